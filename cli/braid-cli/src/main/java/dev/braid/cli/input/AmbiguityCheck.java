@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reports lines that {@code xargs} would split or unquote. A line that names a file is not ambiguous. For use by one thread at a time. */
+/**
+ * Reports input lines that {@code xargs} would split or unquote. A line that is the path of an existing file is not considered ambiguous.
+ * Not thread-safe.
+ */
 public final class AmbiguityCheck {
 
     /** Checking every line would slow down {@code -X} severalfold, and a line that lists files is usually the only line. */
@@ -19,13 +22,22 @@ public final class AmbiguityCheck {
     private long fileListChecks;
     private boolean hasWarned;
 
-    /** Whether the lines have proved to be whole names: one with blanks, or one below an earlier line as in find's output, named a file. */
+    /**
+     * Whether the input has proved to contain one path per line. The evidence is an existing path that either contains blanks or, as in the
+     * output of {@code find}, lies in a directory that was listed earlier.
+     */
     private boolean isListOfNames;
 
-    /** The most recent path that was not below the previous such path, with a trailing slash. No line starts with the initial value. */
+    /**
+     * The directory that the input is presumably listing, with a trailing slash. Any path outside this directory replaces it. The initial
+     * value matches no line.
+     */
     private String directory = "\n";
 
-    /** Skips the first {@code accepted} lines, which an earlier run has checked; its jobs may have removed the files since. */
+    /**
+     * Creates a check that skips the first {@code accepted} lines. An earlier run has already checked them, and its jobs may have deleted
+     * the files since.
+     */
     public AmbiguityCheck(Ambiguity ambiguity, long accepted, Predicate<Job> namesFile, Consumer<String> warn) {
         this.ambiguity = ambiguity;
         this.namesFile = namesFile;
@@ -33,7 +45,7 @@ public final class AmbiguityCheck {
         this.linesToSkip = accepted;
     }
 
-    /** Warns of the first ambiguous line, or throws an {@link InputException}. */
+    /** Checks a line. Depending on the {@link Ambiguity}, an ambiguous line causes a one-time warning or an {@link InputException}. */
     public void check(Job line) {
         if (ambiguity == Ambiguity.IGNORE || !line.problem().isEmpty()) {
             return;
@@ -62,7 +74,7 @@ public final class AmbiguityCheck {
                 .allMatch(word -> !word.isEmpty() && namesFile.test(line.replacing(new Bytes(word))));
     }
 
-    /** Ignores the quotes in {@code it's} and in JSON objects, which nobody wants removed. */
+    /** Returns whether the text looks quoted or escaped. Ignores the quotes in {@code it's} and in JSON objects, which are data. */
     private static boolean hasQuotes(String text) {
         return text.startsWith("\"") || text.startsWith("'") || text.contains("\\ ") || text.contains("\\'");
     }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The inputs of a job that does not correspond to exactly one line.
+ * The inputs of a job that was formed by grouping or splitting lines.
  *
- * @param firstInput the position of the first input among all inputs, from 1
+ * @param firstInput the 1-based position of the batch's first input among all inputs of the run
  * @param firstLine the number of the line on which the first input starts
  * @param lastLine the number of the line on which the last input starts
  */
 public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long lastLine, Grouping grouping) {
 
-    /** Combines inputs into a job, which has the first problem that any of them has. */
+    /** Combines inputs into one job. If any inputs are invalid, the job inherits the first {@linkplain Job#problem problem}. */
     public static Job toJob(long number, List<Job> lines, long firstInput, Grouping grouping) {
         List<Bytes> contents = new ArrayList<>(lines.size());
         boolean hasColumns = false;

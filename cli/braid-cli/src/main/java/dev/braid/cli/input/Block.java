@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** A reference to a part of the input, whose pages are not reused until it is released. For use by one thread at a time. */
+/** A reference to a block of input. The pages that store the block are not reused until the reference is released. Not thread-safe. */
 public final class Block {
 
     private final PagePool pool;
     private final int start;
     private final int length;
 
-    /** Empty after the release. */
+    /** Empty once this reference has been released. */
     private List<Page> pages;
 
     /** @param start the offset of the first byte in the first page */
@@ -44,7 +44,7 @@ public final class Block {
         }
     }
 
-    /** Idempotent. */
+    /** Releases this reference. Further calls have no effect. */
     void release() {
         if (!pages.isEmpty()) {
             pool.releaseBlock(pages);

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds the bytes that have been read and belong to no block yet. For use by one thread. */
+/** Holds the bytes that have been read but not yet assigned to a block. Confined to one thread. */
 final class BlockBuffer implements AutoCloseable {
 
     private final PagePool pool;
@@ -39,7 +39,7 @@ final class BlockBuffer implements AutoCloseable {
         }
     }
 
-    /** Removes the first bytes, at least one, and returns them as a block without copying them. */
+    /** Removes the first {@code length} bytes and returns them as a block, without copying. The length must be positive. */
     Block remove(int length) {
         Block block = new Block(pool, pages.subList(0, (int) Math.ceilDiv(start + length, PAGE_BYTES)), (int) start, length);
         start += length;

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds the ends of blocks in a stream, of which it keeps only the latest chunk. For use by one thread.
+ * Finds the block boundaries in a stream, keeping only the latest chunk in memory. Confined to one thread.
  *
- * <p>Without a record count, a block ends at the last record boundary within its size, which doubles until there is one. The cuts must not
- * depend on how the stream is divided into chunks, and must not change between versions: a resumed run skips blocks by their numbers.
+ * <p>Unless a record count is given, a block ends at the last record boundary within the size limit. If there is no such boundary, the
+ * limit doubles until one is found. A resumed run skips blocks by number, so the boundaries must not depend on how the stream is divided
+ * into chunks, and must not change between versions.
  */
 public final class BlockCutter {
 
@@ -18,7 +19,7 @@ public final class BlockCutter {
     private final RecordBoundary boundary;
     private final String delimiter;
 
-    /** The latest chunk, preceded by the bytes in which a delimiter may have started. One character per byte. */
+    /** The latest chunk, preceded by enough earlier bytes to find a delimiter that spans chunks. Each character represents one byte. */
     private String text = "";
 
     // Offsets in the stream.
@@ -47,7 +48,7 @@ public final class BlockCutter {
         return (int) (blockStart + maxLength - textStart - text.length());
     }
 
-    /** Takes the next chunk. Afterwards, {@link #nextBlockLength} must be called until it returns 0. */
+    /** Takes the next chunk. Afterward, {@link #nextBlockLength} must be called until it returns 0. */
     void accept(byte[] chunk, int length) {
         int dropped = Math.max(0, text.length() - boundary.overlap());
         String added = new String(chunk, 0, length, StandardCharsets.ISO_8859_1);
@@ -55,7 +56,7 @@ public final class BlockCutter {
         textStart += dropped;
     }
 
-    /** Returns the length of the next complete block; 0 if more input is needed. */
+    /** Returns the length of the next complete block, or 0 if more input is needed. */
     int nextBlockLength() throws IOException {
         for (int found = findDelimiter(); found >= 0; found = findDelimiter()) {
             searchStart = textStart + found + 1;
@@ -79,7 +80,10 @@ public final class BlockCutter {
         return 0;
     }
 
-    /** Returns the index of the next delimiter in the text, or of the last one if none has to be counted; negative if there is none. */
+    /**
+     * Returns the index of the next delimiter in the text, or -1 if there is none. Skips ahead to the last delimiter if neither records nor
+     * lines have to be counted.
+     */
     private int findDelimiter() {
         int from = (int) Math.max(0, searchStart - textStart);
         int found = records == 0 && boundary.lines() == 1 ? text.lastIndexOf(delimiter) : text.indexOf(delimiter, from);

@@ -8,31 +8,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream into blocks of whole records, for the standard input of one process each. One block is read ahead. Whoever takes a line
- * must {@linkplain StandardInput#release release} its block.
+ * Splits a stream into blocks of whole records, each of which becomes the standard input of a job. Reads one block ahead. The consumer must
+ * {@linkplain StandardInput#release release} the block of every job that it takes.
  */
 public final class BlockSource implements JobSource {
 
-    /** How much more is read while a complete block waits to be taken. */
+    /** The number of additional bytes to read while a complete block is waiting to be taken. */
     private static final int EAGER_BYTES = 1 << 20;
 
     private final BlockCutter cutter;
     private final PagePool pool;
     private final ReadAhead<Job> ahead = new ReadAhead<>(0);
 
-    /** Written by the reading thread. */
+    /** The number of blocks read so far. Written by the reader thread. */
     private volatile long count;
 
     private volatile boolean isCountFinal;
 
-    // Used by the reading thread.
+    // Accessed only by the reader thread.
     private long offset;
     private String header = "";
 
     /**
-     * Starts to read.
+     * Starts reading.
      *
-     * @param header whether each block begins with the first line of the stream
+     * @param header determines whether a header line is repeated at the start of each block
      */
     public BlockSource(InputStream in, BlockCutter cutter, Header header, PagePool pool) {
         this.cutter = cutter;
@@ -81,7 +81,7 @@ public final class BlockSource implements JobSource {
         return ahead.add(job(number, from, offset, StandardInput.of(new Bytes(header), block)), 1);
     }
 
-    /** Returns the line of a block, which has no argument. Its text tells the place of the block in the input. */
+    /** Returns the job for a block. The job has no arguments, and its content describes the block's byte range in the input. */
     static Job job(long number, long from, long to, StandardInput block) {
         return new Job(number, Bytes.of("bytes " + from + "-" + (to - 1)), List.of(), List.of(), Instant.now(), "", block);
     }

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Converts CR to LF in text that has no LF. Nothing is passed on before the first LF or the end of the text, so the result does not depend
- * on read sizes. To bound memory, the search for an LF stops where the first line would be too long to run; CR, LF and CRLF all end a
- * line in such a text. For use by one thread at a time.
+ * Converts CR to LF in text that contains no LF. Not thread-safe.
+ *
+ * <p>The text is buffered until the first LF or the end of the input, so that the result does not depend on read sizes. To bound memory
+ * use, the search for an LF stops at the maximum line length. If no LF has appeared by then, CR, LF and CRLF are all treated as line
+ * endings.
  */
 final class CarriageReturnStream extends ChunkStream {
 
@@ -56,7 +58,7 @@ final class CarriageReturnStream extends ChunkStream {
         return Math.max(0, count);
     }
 
-    /** Converts line ends in place and returns the new length. */
+    /** Converts line endings in place and returns the new length. */
     private int convert(byte[] bytes, int count) {
         if (hasLineFeed) {
             return count;

@@ -3,17 +3,17 @@ package dev.braid.cli.input;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** An input stream whose bytes a subclass provides in chunks. For use by one thread at a time. */
+/** An input stream whose bytes a subclass provides in chunks. Not thread-safe. */
 abstract class ChunkStream extends InputStream {
 
     private byte[] chunk = {};
 
-    /** The unread part of the chunk. */
+    /** The index of the next unread byte in the chunk. */
     private int position;
 
     private int end;
 
-    /** Reads the next chunk and passes it to {@link #setChunk}; an empty chunk means the end. Blocking. */
+    /** Blocks until the next chunk has been read, and passes it to {@link #setChunk}. An empty chunk signals the end of the stream. */
     abstract void readChunk() throws IOException;
 
     /** Sets the bytes to be read next. The array must not change until they have been read. */

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines each line of one source with each line of another, like two nested loops. The inner lines are kept in memory; the outer source
- * may be long.
+ * Combines each job of one source with each job of another, like two nested loops. The inner source is kept in memory, whereas the outer
+ * source is streamed and can be of any length.
  */
 public final class CrossProductSource extends DerivedSource {
 
     private final JobSource inner;
 
-    // Used by the thread that takes lines.
+    // Accessed only by the consumer thread.
     private @Nullable List<Job> innerLines;
     private @Nullable Job outerLine;
     private int innerIndex;

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects the separator of a table. It asks for few rows, because no job starts before it has decided.
+ * Detects the column separator of a table. Samples only a few rows, because no job can start until the separator is known.
  *
- * <p>A table whose header has no separator has one column. Otherwise the separator is the one that gives all rows the same width, or
- * else the only one that occurs. Values such as URLs often contain a semicolon or a bar, so without a header any separator but the comma
- * must occur in most sampled rows; failing that, the table is plain CSV.
+ * <p>If the header contains no separator, the table has one column. Otherwise, the detector picks the separator that gives all rows the
+ * same number of fields or, failing that, the only separator that occurs. Values such as URLs often contain a semicolon or a vertical bar,
+ * so a table without a header is read as comma-separated unless the other separator occurs in most of the sampled rows.
  */
 final class CsvDetector {
 
     private static final int SAMPLE_ROWS = 10;
     private static final int MAX_SAMPLE_BYTES = 65_536;
 
-    /** A first line with which a file names its separator to Excel. */
+    /** The prefix of an optional first line that declares the separator, which is an Excel convention. */
     private static final String SEPARATOR_LINE = "sep=";
 
     private final Header header;
@@ -27,7 +27,7 @@ final class CsvDetector {
         this.header = header;
     }
 
-    /** Returns the syntax of a complete text; empty if it is ambiguous. */
+    /** Returns the syntax of a complete text, or empty if it is ambiguous. */
     static Optional<CsvSyntax> detect(String text, Header header) {
         var detector = new CsvDetector(header);
         int at = 0;
@@ -70,7 +70,7 @@ final class CsvDetector {
         return choose();
     }
 
-    /** Returns the sampled text, without a line that names the separator. */
+    /** Returns the sampled text, excluding any {@code sep=} line. */
     String sampledRows() {
         return hasSeparatorLine() ? "" : sample.toString();
     }
@@ -113,7 +113,7 @@ final class CsvDetector {
         return header.isPresent() || candidate.syntax.separator() == ',';
     }
 
-    /** The shape of the sample when it is read with one separator. A width is the number of fields in a row that is not empty. */
+    /** Statistics for the sample when it is parsed with a particular separator. A width is the number of fields in a nonempty row. */
     private static final class Candidate {
 
         private final CsvSyntax syntax;
@@ -159,7 +159,7 @@ final class CsvDetector {
             hasContent = false;
         }
 
-        /** Returns whether all rows have the same width, above one, and quotes enclose only whole fields. */
+        /** Returns whether all rows have the same number of fields (at least two), and quotes enclose only whole fields. */
         boolean isRegular() {
             return minWidth > 1 && minWidth == maxWidth && !hasStrayQuote;
         }

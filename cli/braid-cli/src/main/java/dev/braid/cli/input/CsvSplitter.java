@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Splits rows into fields, and warns once if a table that is read as one column may have more. For use by one thread at a time. */
+/** Splits rows into fields. Warns once if a table is read as a single column but appears to have several. Not thread-safe. */
 final class CsvSplitter {
 
     private final Consumer<String> warn;

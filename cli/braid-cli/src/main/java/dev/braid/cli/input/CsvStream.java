@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends each record of a table with a NUL, because the fields of a record may contain line breaks. Empties records whose fields are all
- * blank, which is how spreadsheets write an empty row. For use by one thread at a time.
+ * Terminates each CSV record with a NUL, because fields may contain line breaks. A record whose fields are all blank becomes an empty
+ * record, since that is how spreadsheets export an empty row. Not thread-safe.
  */
 final class CsvStream extends ChunkStream {
 
@@ -21,7 +21,7 @@ final class CsvStream extends ChunkStream {
     private final byte[] buffer = new byte[65_536];
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-    /** The beginning of the current record, as long as it is empty. */
+    /** Buffers the current record for as long as all its fields are blank. */
     private final ByteArrayOutputStream undecided = new ByteArrayOutputStream();
 
     private long lineNumber = 1;
@@ -29,10 +29,10 @@ final class CsvStream extends ChunkStream {
     private boolean isEmptyRecord = true;
     private byte previous;
 
-    /** The ends of empty lines that are held back, because they are dropped if no row follows. */
+    /** The number of record terminators not yet written. Empty lines are held back because they are dropped if no row follows. */
     private long pendingEnds;
 
-    /** Set with the first record by the reading thread, before any other thread gets that record. */
+    /** Set by the reader thread before it hands the first record to another thread. */
     private volatile Optional<CsvSyntax> syntax;
 
     private CsvSyntax.@Nullable Scanner scanner;
@@ -68,14 +68,15 @@ final class CsvStream extends ChunkStream {
         setChunk(kept.toByteArray(), kept.size());
     }
 
-    /** Reads as much as is needed to know the syntax, and returns the scanner for the rest. */
+    /** Reads enough input to determine the syntax, and returns a scanner for the rest. */
     private CsvSyntax.Scanner start() throws IOException {
         if (header.skipsFirstLine()) {
             skipRecord();
         }
         var detector = new CsvDetector(header);
         for (int c = text.read(); c >= 0; c = text.read()) {
-            // Even with a given syntax, the first line may name the separator. A stream that pauses must not delay its first job.
+            // Even if the syntax was specified, there may be a "sep=" line to skip. If the stream pauses, decide early so that the first
+            // job is not delayed.
             if (!detector.add((char) c)
                     || (CsvSyntax.isLineEnd((char) c) && (syntax.isPresent() || (text.available() == 0 && detector.canDecide())))) {
                 break;
@@ -91,7 +92,10 @@ final class CsvStream extends ChunkStream {
         return started;
     }
 
-    /** Discards the first record. It may be a title, so it has no part in the detection, and any usual separator may end its fields. */
+    /**
+     * Discards the first record. That record may be a title, so it is excluded from separator detection, and any common separator is
+     * accepted in it.
+     */
     private void skipRecord() throws IOException {
         CsvSyntax.Scanner skipping = syntax.orElse(CsvSyntax.COMMA).new Scanner();
         for (int c = text.read(); c >= 0; c = text.read()) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a spreadsheet writes tables: fields may be in quotes, and then contain separators, line breaks and doubled quotes (RFC 4180).
+ * The CSV syntax that spreadsheets use (RFC 4180). A quoted field may contain separators, line breaks and doubled quotes.
  *
  * @param separator the character between two fields
  */
@@ -13,7 +13,7 @@ public record CsvSyntax(char separator) {
 
     static final CsvSyntax COMMA = new CsvSyntax(',');
 
-    /** Separates nothing, because no table contains a NUL. */
+    /** A syntax that never splits a record, because tables cannot contain NUL. */
     static final CsvSyntax ONE_COLUMN = new CsvSyntax('\0');
 
     static final List<CsvSyntax> USUAL = List.of(COMMA, new CsvSyntax(';'), new CsvSyntax('\t'), new CsvSyntax('|'));
@@ -27,13 +27,13 @@ public record CsvSyntax(char separator) {
             char c = record.charAt(i);
             switch (scanner.next(c)) {
                 case TEXT -> field.append(c);
-                case FIELD_QUOTE -> field.setLength(0); // only blanks may stand before it
+                case FIELD_QUOTE -> field.setLength(0); // discards any spaces before the opening quote
                 case QUOTE -> {}
                 case FIELD_END -> {
                     fields.add(new Bytes(field.toString()));
                     field.setLength(0);
                 }
-                case RECORD_END -> field.append(c); // the record has been cut out of the file already
+                case RECORD_END -> field.append(c); // the input has already been split into records
             }
         }
         fields.add(new Bytes(field.toString()));
@@ -41,20 +41,20 @@ public record CsvSyntax(char separator) {
     }
 
     static boolean isLineEnd(char c) {
-        return c == '\n' || c == '\r'; // older Macs write the latter alone
+        return c == '\n' || c == '\r'; // classic Mac OS ends lines with a lone CR
     }
 
-    /** What a character is. */
+    /** The role of a character in a table. */
     enum Kind {
         TEXT,
-        /** The quote with which a field begins. */
+        /** The opening quote of a field. */
         FIELD_QUOTE,
-        /** The quote after a field, or the first of two that stand for one. */
+        /** The closing quote of a field, or the first character of a doubled (escaped) quote. */
         QUOTE,
         FIELD_END,
         RECORD_END;
 
-        /** Returns whether a character of this kind keeps its record from being empty. */
+        /** Returns whether the character is nonblank text, which makes its record nonempty. */
         boolean isContent(char c) {
             return this == TEXT && c > ' ';
         }
@@ -66,7 +66,7 @@ public record CsvSyntax(char separator) {
         private boolean isInQuotes;
         private boolean isAtFieldStart = true;
 
-        /** Whether the last character has ended a quoted text, unless another quote follows. */
+        /** Whether the previous character appeared to be a closing quote. If another quote follows, the two form an escaped quote. */
         private boolean wasQuoteEnd;
 
         Kind next(char c) {

@@ -2,13 +2,13 @@ package dev.braid.cli.input;
 
 import java.util.List;
 
-/** A source that takes its lines from others. Unless a subclass says otherwise, it has as many lines as the first of them. */
+/** A source that derives its jobs from other sources. By default, it reports the job count of the first underlying source. */
 public abstract class DerivedSource implements JobSource {
 
     protected final List<JobSource> sources;
-    protected final JobSource source; // the first of them
+    protected final JobSource source; // the first element of sources
 
-    /** Set by the thread that takes lines once it has rejected one. Later lines may be misplaced, so none is returned any more. */
+    /** Set by the consumer thread when an input is rejected. No more input is processed after that, because it could be misaligned. */
     protected boolean hasRejected;
 
     protected DerivedSource(JobSource... sources) {

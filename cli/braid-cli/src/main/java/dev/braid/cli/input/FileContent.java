@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** What would be lost if a file were replaced, judging by its beginning. */
+/** The kind of data in a file that is about to be overwritten, as inferred from the start of the file. */
 public enum FileContent {
     /** The file is missing, empty, or not a regular file. */
     NOTHING("nothing"),
@@ -57,7 +57,7 @@ public enum FileContent {
         return Pattern.compile(pattern).matcher(text).find();
     }
 
-    /** Returns whether this is the record of a run, of a different kind than the one to be written. */
+    /** Returns whether the file contains data recorded by a run, such as a job log or a report, in a format other than {@code written}. */
     public boolean isRecordOtherThan(FileContent written) {
         return this != NOTHING && this != OTHER && this != written;
     }

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a file into parts of whole records, for the standard input of one process each. Reads only the boundaries. */
+/**
+ * Splits a file into parts that consist of whole records. Each part becomes the standard input of a job. The file is read only near the
+ * part boundaries.
+ */
 public final class FilePartSource implements JobSource {
 
     private static final int PIECE_BYTES = 65_536;
@@ -17,7 +20,7 @@ public final class FilePartSource implements JobSource {
     private final Bytes header;
     private final long fileSize;
 
-    /** Where the next part begins, and how many there were; written by the thread that takes lines. */
+    /** The file offset of the next part. Like {@link #count}, it is written by the consumer thread. */
     private volatile long position;
 
     private volatile long count;
@@ -28,7 +31,7 @@ public final class FilePartSource implements JobSource {
     /**
      * Creates a source.
      *
-     * @param parts how large a part is
+     * @param parts determines the size of each part
      * @throws IOException if the file cannot be read
      */
     public FilePartSource(Bytes file, PartSize parts, RecordBoundary boundary, Header header) throws IOException {
@@ -69,7 +72,7 @@ public final class FilePartSource implements JobSource {
         return fileSize;
     }
 
-    /** Tells the size of a part by the size of the file. */
+    /** Computes the part size from the file size. */
     @FunctionalInterface
     public interface PartSize {
 

@@ -2,25 +2,30 @@ package dev.braid.cli.input;
 
 import java.util.function.Predicate;
 
-/** Rejects an empty line inside a group of inputs whose positions matter. For use by one thread at a time. */
+/** Rejects an empty line inside a group of inputs whose positions matter. Not thread-safe. */
 public final class GapCheck {
 
     private final int size;
     private final long logged;
     private final Predicate<Job> usesPositions;
 
-    // The places taken in all groups so far, and how many of the last ones are empty rows. Skipped lines take no place.
+    // The number of group positions filled so far, and the number of consecutive empty rows just seen. An empty row (a row of only tabs)
+    // fills a position, whereas a skipped empty line does not.
     private long places;
     private long emptyRows;
 
-    /** @param logged the places that an earlier run has covered; empty rows there are accepted unless they displace a line */
+    /** @param logged the number of inputs covered by an earlier run; empty rows among them are accepted unless they shift another input */
     public GapCheck(int size, long logged, Predicate<Job> usesPositions) {
         this.size = size;
         this.logged = logged;
         this.usesPositions = usesPositions;
     }
 
-    /** Throws an {@link InputException} if a line would change its position, given how many empty lines were skipped before it. */
+    /**
+     * Throws an {@link InputException} if empty lines would shift the input to the wrong position in its group.
+     *
+     * @param gap the number of empty lines that were skipped just before the input
+     */
     public void check(Job line, long gap) {
         boolean isInsideGroup = places % size != 0 || (emptyRows % size != 0 && places > logged);
         if (!line.isEmptyRow() && gap + emptyRows > 0 && isInsideGroup && usesPositions.test(line)) {

@@ -5,7 +5,7 @@ import dev.braid.cli.script.Expansion;
 /**
  * How inputs are combined into jobs. An input is a line, or a word if lines are split.
  *
- * @param size the inputs per job, or {@link #AS_MANY_AS_FIT}
+ * @param size the number of inputs per job, or {@link #AS_MANY_AS_FIT}
  */
 public record Grouping(int size, Expansion expansion, Splitting splitting, Ambiguity ambiguity) {
 
@@ -28,7 +28,7 @@ public record Grouping(int size, Expansion expansion, Splitting splitting, Ambig
         }
     }
 
-    /** What happens to a line that {@code xargs} would read differently. */
+    /** How to handle a line that {@code xargs} would parse differently. */
     public enum Ambiguity {
         IGNORE,
         WARN_OF_QUOTES,
@@ -43,7 +43,10 @@ public record Grouping(int size, Expansion expansion, Splitting splitting, Ambig
         return size > 1 || splitting != Splitting.NONE;
     }
 
-    /** Returns equivalent options; empty if there are no batches. Stored job logs depend on the exact text. */
+    /**
+     * Returns the command-line options for this grouping, or an empty string if it forms no batches. Stored job logs depend on the exact
+     * text.
+     */
     public String describe() {
         String count = size == AS_MANY_AS_FIT ? "-X" : (splitting == Splitting.LINES_OF_WORDS ? "-L " : "-n ") + size;
         return formsBatches() ? count + splitting.options : "";

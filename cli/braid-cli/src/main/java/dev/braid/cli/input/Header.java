@@ -3,11 +3,11 @@ package dev.braid.cli.input;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Which lines at the beginning of an input are not data. */
+/** Specifies whether an input has a header, and whether its first line is skipped. */
 public enum Header {
     NONE,
     FIRST_LINE,
-    /** No header, and the first line is skipped. */
+    /** The first line is skipped, and there is no header. */
     SKIPPED,
     /** The first line is skipped, and the second is the header. */
     SECOND_LINE;
@@ -29,12 +29,12 @@ public enum Header {
         return skipsFirstLine() ? readLine(in).length() : 0;
     }
 
-    /** Reads the header of raw input, which may be empty. Must be called after {@link #skip}. */
+    /** Reads the header line from raw input, or returns an empty string if there is no header. Must be called after {@link #skip}. */
     String read(InputStream in) throws IOException {
         return isPresent() ? readLine(in) : "";
     }
 
-    /** Returns a line with its end. Reads no further. */
+    /** Reads one line, including its newline, without reading ahead. */
     private static String readLine(InputStream in) throws IOException {
         var line = new StringBuilder();
         for (int b = in.read(); b >= 0; b = in.read()) {

@@ -4,10 +4,10 @@ import dev.braid.cli.text.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the first line of another source for the names of the columns in the others, which it numbers from 1. */
+/** Reads column names from the first row of another source. The remaining rows get those names, and are renumbered from 1. */
 public final class HeaderSource extends DerivedSource {
 
-    /** Null before the first line. Used by the thread that takes lines. */
+    /** Null until the header has been read. Accessed only by the consumer thread. */
     private @Nullable List<Bytes> names;
 
     public HeaderSource(JobSource source) {

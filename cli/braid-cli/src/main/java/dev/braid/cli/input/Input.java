@@ -7,41 +7,41 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a run, without those that an earlier run has done. One thread at a time may take lines; the other methods may be called by
- * any thread.
+ * The jobs of a run, excluding any that an earlier run completed. Only one thread at a time, the consumer, may take jobs. The other methods
+ * are thread-safe.
  */
 public final class Input implements Iterator<Job>, AutoCloseable {
 
     private final JobSource source;
 
-    /** Tells the lines that an earlier run has done. */
+    /** Tests whether an earlier run completed a job. */
     private final Predicate<Job> isDone;
 
-    /** How many of these lines were skipped; written by the thread that takes lines. */
+    /** The number of jobs skipped because an earlier run completed them. Written by the consumer thread. */
     private volatile long doneJobCount;
 
     /** Set by the thread that closes the input; {@link #hasNext} is false after that. */
     private volatile boolean isClosed;
 
-    /** The line announced by {@link #hasNext}. Used by the thread that takes lines. */
+    /** The job that {@link #hasNext} has prefetched. Accessed only by the consumer thread. */
     private @Nullable Job next;
 
     public Input(JobSource source) {
         this(source, _ -> false);
     }
 
-    /** @param isDone tells the lines to skip, because an earlier run has done them; called once for each line */
+    /** @param isDone tests whether to skip a job because an earlier run completed it; called once per job */
     public Input(JobSource source, Predicate<Job> isDone) {
         this.source = source;
         this.isDone = isDone;
     }
 
-    /** Returns the number of lines known so far, without skipped ones. */
+    /** Returns the number of jobs known so far, excluding skipped jobs. */
     public long jobCount() {
         return source.jobCount() - doneJobCount;
     }
 
-    /** Returns how many lines were skipped so far because an earlier run has done them. */
+    /** Returns the number of jobs skipped so far because an earlier run completed them. */
     public long doneJobCount() {
         return doneJobCount;
     }
@@ -56,7 +56,7 @@ public final class Input implements Iterator<Job>, AutoCloseable {
         return source.emptyLineCount();
     }
 
-    /** @throws InputException if the input could not be read to its end */
+    /** @throws InputException if the input could not be read completely */
     @Override
     public boolean hasNext() {
         if (next == null && !isClosed) {
@@ -67,7 +67,8 @@ public final class Input implements Iterator<Job>, AutoCloseable {
 
     @Override
     public Job next() {
-        Job job = next != null || hasNext() ? next : null; // the line that hasNext has announced, even if the input was closed since
+        // Once hasNext has returned true, return its job even if the input has since been closed.
+        Job job = next != null || hasNext() ? next : null;
         if (job == null) {
             throw new NoSuchElementException();
         }
@@ -75,14 +76,14 @@ public final class Input implements Iterator<Job>, AutoCloseable {
         return job;
     }
 
-    /** Ends the input, also for a thread that waits for a line. Does not wait for a read in progress. */
+    /** Closes the input, and wakes any thread that is waiting for a job. Does not wait for a read in progress. */
     @Override
     public void close() {
         isClosed = true;
         source.close();
     }
 
-    /** Takes the lines that were read and not run. Must be called after {@link #close}. */
+    /** Passes each job that has been read but not taken to {@code action}. Must be called after {@link #close}. */
     public void drain(Consumer<? super Job> action) {
         for (Job job = next == null ? nextFromSource() : next; job != null; job = nextFromSource()) {
             action.accept(job);

@@ -1,6 +1,6 @@
 package dev.braid.cli.input;
 
-/** The input could not be read to its end. The message says why and after which line. */
+/** Thrown if the input is invalid or cannot be read completely. The message gives the reason and, if known, the location. */
 public final class InputException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

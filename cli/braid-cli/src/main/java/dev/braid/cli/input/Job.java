@@ -9,16 +9,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A line of the input: one task of {@code braid run}.
+ * A unit of work for {@code braid run}: the input for one execution of the user's command.
  *
- * @param number from 1
- * @param content the text as read; lines of several inputs are joined by spaces
- * @param arguments one per input or column
- * @param columnNames the names of the arguments, or of the first ones; empty if they have none
- * @param readAt when the line was read
- * @param problem why no command can be run for the line; empty if one can
- * @param standardInput what the process of the line reads
- * @param batch present if inputs were grouped or split into this job, in which case {@code number} counts jobs instead of lines
+ * <p>Each input line starts as a job of its own. Later {@linkplain JobSource sources} may combine it with lines from other inputs, split it
+ * into columns or words, or group it with its neighbors into a {@link Batch}. An instance may therefore be an intermediate value, such as a
+ * table row, that never runs by itself. With {@code --pipe} or {@code --pipe-part}, a job represents a block of input instead.
+ *
+ * @param number the 1-based job number, which starts out as the line number
+ * @param content the text as it was read; combined or grouped inputs are joined with spaces
+ * @param arguments one argument per input or column
+ * @param columnNames the names of the arguments, of which there may be fewer than arguments; empty if there is no header
+ * @param readAt when the job's input was read
+ * @param problem the reason why the job cannot run, or an empty string if it can
+ * @param standardInput the standard input of the job's process
+ * @param batch present if the job was formed by grouping or splitting lines, in which case {@code number} is not a line number
  */
 public record Job(
         long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
@@ -47,8 +51,9 @@ public record Job(
     }
 
     /**
-     * Returns whether this is a row of only tabs, or a job made of such rows. They are skipped only after jobs are formed, because the job
-     * numbers and input ranges in stored job logs count them. Blocks have no arguments either, so the caller must rule them out.
+     * Returns whether this is a row of only tabs, or a job made of such rows. These rows are not skipped until jobs have been formed,
+     * because they count toward the job numbers and input ranges in stored job logs. This method also returns true for a block, so the
+     * caller must rule out blocks.
      */
     public boolean isEmptyRow() {
         return arguments.isEmpty();
@@ -62,34 +67,34 @@ public record Job(
         return batch.isPresent() ? batch.get().grouping().expansion() : Expansion.JOINED;
     }
 
-    /** Returns a copy with other arguments. */
+    /** Returns a copy with the given arguments. */
     public Job withArguments(List<Bytes> others) {
         return new Job(number, content, others, columnNames, readAt, problem, standardInput, batch);
     }
 
-    /** Returns a copy with one text in place of its content and of each argument. */
+    /** Returns a copy in which the content and every argument are replaced with {@code text}. */
     public Job replacing(Bytes text) {
         return new Job(number, text, Collections.nCopies(arguments.size(), text), columnNames, readAt, problem, standardInput);
     }
 
-    /** Returns a copy without the text for standard input, which may be large. */
+    /** Returns this job without its standard input, which may be large. */
     public Job withoutInput() {
         return standardInput.size() == 0 ? this : new Job(number, content, arguments, columnNames, readAt, problem, StandardInput.EMPTY);
     }
 
-    /** Returns a copy whose arguments have names. */
+    /** Returns a copy with the given column names and job number. */
     Job withNames(List<Bytes> names, long newNumber) {
         return new Job(newNumber, content, arguments, names, readAt, problem, standardInput);
     }
 
-    /** Returns a copy with a problem, unless it is empty or this line has one already. */
+    /** Returns a copy with the given problem. Returns this job if {@code found} is empty or the job already has a problem. */
     public Job withProblem(String found) {
         return found.isEmpty() || !problem.isEmpty()
                 ? this
                 : new Job(number, content, arguments, columnNames, readAt, found, standardInput, batch);
     }
 
-    /** Returns this line with the arguments of another line appended. */
+    /** Returns a job that has this job's arguments followed by the other job's arguments. */
     Job with(Job other, long newNumber) {
         Bytes bothContents = new Bytes(content.latin1() + " " + other.content.latin1());
         List<Bytes> names = columnNames.isEmpty() ? columnNames : concat(columnNames, other.columnNames);

@@ -2,28 +2,37 @@ package dev.braid.cli.input;
 
 import org.jspecify.annotations.Nullable;
 
-/** A source of lines. One thread at a time may take lines; the other methods may be called by any thread. */
+/**
+ * A source of {@linkplain Job jobs}.
+ *
+ * <p>Sources form a chain. Each input line starts as a job of its own, in a {@link StreamSource} or a {@link ListSource}. Later sources may
+ * combine jobs from several inputs ({@link CrossProductSource}), split a job into words ({@link WordSource}), or group consecutive jobs
+ * into a {@link Batch}. Only the jobs from the last source in the chain are run.
+ *
+ * <p>Only one thread at a time, the <i>consumer thread</i>, may call {@link #next}, {@link #isReady} and {@link #lastGap}. The other
+ * methods are thread-safe.
+ */
 public interface JobSource {
 
     /**
-     * Returns the next line, null at the end. Blocking; after {@link #close} it returns only lines that were already read and does not
-     * wait.
+     * Blocks until the next job is available and returns it, or returns null at the end of the input. After {@link #close}, this method no
+     * longer blocks, and returns only jobs that have already been read.
      *
-     * @throws InputException if the input could not be read to its end
+     * @throws InputException if the input could not be read completely
      */
     @Nullable Job next();
 
-    /** Returns true only if a further line of the input has been read completely. Must be called by the thread that takes lines. */
+    /** Returns true only if another complete input line has already been read. Must be called by the consumer thread. */
     default boolean isReady() {
         return false;
     }
 
-    /** Returns how many empty lines the last call of {@link #next} skipped. Must be called by the thread that takes lines. */
+    /** Returns how many empty lines the last call of {@link #next} skipped. Must be called by the consumer thread. */
     default long lastGap() {
         return 0;
     }
 
-    /** Returns the number of lines known so far, without skipped ones. */
+    /** Returns the number of jobs known so far, excluding skipped lines. */
     long jobCount();
 
     /** Returns whether {@link #jobCount} covers the whole input. */
@@ -34,6 +43,6 @@ public interface JobSource {
         return 0;
     }
 
-    /** Ends a wait for the next line and stops reading. */
+    /** Stops reading, and wakes any thread that is blocked in {@link #next}. */
     void close();
 }

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 public sealed interface LineFormat {
 
     /**
-     * Returns the lines of a stream and starts to read.
+     * Starts reading a stream, and returns a source with one job per line.
      *
      * @param header whether the first line is skipped, and whether the first line returned is a header
      * @param warn receives a message if this format seems to be the wrong one
      */
     JobSource read(InputStream in, Header header, Consumer<String> warn);
 
-    /** Returns the lines that are known already, all of them. */
+    /** Returns a source for a fixed list of lines. */
     JobSource read(List<Bytes> lines, Header header, Consumer<String> warn);
 
     /** Each line is one argument. */
@@ -38,9 +38,9 @@ public sealed interface LineFormat {
     }
 
     /**
-     * Columns are separated by a pattern, whatever they contain. The blanks around them are dropped.
+     * Columns are separated by a pattern, regardless of any quotes. Whitespace around each column is removed.
      *
-     * @param column matches what stands between two columns, in strings with one character per byte
+     * @param column matches the column separator, in strings with one character per byte
      */
     record Columns(Separator separator, Pattern column) implements LineFormat {
 
@@ -54,7 +54,7 @@ public sealed interface LineFormat {
             return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
         }
 
-        /** Makes a row of only tabs an {@linkplain Job#isEmptyRow empty row}, if tabs separate the columns. */
+        /** Marks a row that contains only tabs as an {@linkplain Job#isEmptyRow empty row}, provided that the columns are tab-separated. */
         public Job markIfEmpty(Job line) {
             String row = line.content().latin1();
             boolean isEmpty = row.isBlank() && row.contains("\t") && separator.isText() && column.matcher("\t").matches();
@@ -63,10 +63,10 @@ public sealed interface LineFormat {
     }
 
     /**
-     * A table as spreadsheets write it.
+     * A CSV table, as exported by a spreadsheet.
      *
-     * @param syntax empty to find it out from the beginning
-     * @param isLinked whether empty lines at the end count as rows, because {@code --link} would otherwise wrap around
+     * @param syntax the syntax of the table, or empty to detect it from the first rows
+     * @param isLinked whether {@code --link} was given; trailing empty lines then count as rows, so that the table does not wrap around
      */
     record Table(Optional<CsvSyntax> syntax, boolean isLinked) implements LineFormat {
 
@@ -90,7 +90,7 @@ public sealed interface LineFormat {
         }
     }
 
-    /** Splits lines into columns. For use by one thread at a time. */
+    /** Splits lines into columns. Not thread-safe. */
     final class Splitter {
 
         private final Pattern column;

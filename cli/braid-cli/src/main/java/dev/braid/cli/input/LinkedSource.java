@@ -7,24 +7,26 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one line of each source at a time, as often as the longest one has lines. Shorter ones wrap around, so their lines are kept in
- * memory. A source whose empty lines at the end make it as long as the longest is not shorter: its last values are missing.
+ * Zips several sources for {@code --link}, taking one input from each until the longest source is exhausted. Shorter sources wrap around,
+ * so their inputs are kept in memory. A source that is shorter only because it ends with empty lines does not wrap around; its last values
+ * are reported as missing.
  */
 public final class LinkedSource extends DerivedSource {
 
-    // Used by the thread that takes lines. Positions also count empty lines.
-    private final List<List<Job>> kept = new ArrayList<>(); // the lines of each source so far, except for the longest one
+    // Accessed only by the consumer thread. Positions include empty lines.
+    private final List<List<Job>> kept = new ArrayList<>(); // the inputs read from each source that may have to wrap around
     private final Queue<Job> rows = new ArrayDeque<>();
     private int count;
     private long position;
-    private long lastEmptyPosition; // in the sources that have ended; rows are held back until it has been passed
+    // The position of the last trailing empty line in any exhausted source. Rows are held back until reading has passed it.
+    private long lastEmptyPosition;
 
     public LinkedSource(List<JobSource> sources) {
         super(sources.toArray(JobSource[]::new));
         sources.forEach(_ -> kept.add(new ArrayList<>()));
     }
 
-    /** @throws InputException also if a line is empty in only some sources, and skipping it would give other lines the wrong partner */
+    /** @throws InputException if reading fails, or if a line is empty in only some sources and skipping it would misalign them */
     @Override
     public @Nullable Job next() {
         long nextPosition = position + 1;
@@ -40,7 +42,7 @@ public final class LinkedSource extends DerivedSource {
 
     private @Nullable Job readRow() {
         List<Job> row = new ArrayList<>();
-        long gap = -1; // stays negative if all sources have ended
+        long gap = -1; // stays negative if all sources are exhausted
         for (int i = 0; i < sources.size(); i++) {
             JobSource list = sources.get(i);
             List<Job> earlier = kept.get(i);
@@ -61,7 +63,8 @@ public final class LinkedSource extends DerivedSource {
         }
         for (JobSource list : sources) {
             long ownGap = list.lastGap();
-            // A one-line list pairs with every row, so a gap cannot mispair it. If the list has a further line, the run stops anyway.
+            // A one-line list pairs with every row, so a gap cannot misalign it. Calling next() to check is safe, because the run fails
+            // anyway if there is another line.
             if (ownGap < gap && !(list.next() == null && list.jobCount() == 1 && (count > 0 || list.emptyLineCount() == 0))) {
                 throw mispaired(position + ownGap + 1, "from both");
             }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lines that are known from the start, such as those on the command line. */
+/** A source for a fixed list of values, such as the arguments after {@code :::}. */
 public final class ListSource implements JobSource {
 
     private final List<Bytes> lines;
@@ -16,7 +16,7 @@ public final class ListSource implements JobSource {
         this.lines = lines;
     }
 
-    /** Creates a source with one line per element, including empty ones. */
+    /** Creates a source with one job per element, including empty elements. */
     public static ListSource of(List<Bytes> contents) {
         return new ListSource(contents);
     }

@@ -7,14 +7,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Changes, skips or rejects each line of another source. It can work ahead, so that an error usually precedes the first job. */
+/**
+ * Transforms, skips or rejects each job of another source. It can look ahead, so that invalid input is usually detected before the first
+ * job starts.
+ */
 public final class MappedSource extends DerivedSource {
 
     private final Function<Job, @Nullable Job> change;
     private final BooleanSupplier looksAhead;
-    private final AtomicLong skippedCount = new AtomicLong(); // incremented by the thread that takes lines
+    private final AtomicLong skippedCount = new AtomicLong(); // incremented by the consumer thread
 
-    // Used by the thread that takes lines.
+    // Accessed only by the consumer thread.
     private final Queue<Job> ready = new ArrayDeque<>();
 
     public MappedSource(JobSource source, Function<Job, @Nullable Job> change) {
@@ -22,8 +25,9 @@ public final class MappedSource extends DerivedSource {
     }
 
     /**
-     * @param change must keep the line's number; returns null to skip it as empty, or throws an {@link InputException} to end the input
-     * @param looksAhead decides after each line whether to process the next one too
+     * @param change transforms a job without changing its number; may return null to skip the job as an empty line, or throw an
+     *     {@link InputException} to reject it and stop reading
+     * @param looksAhead decides after each job whether to process the next job right away
      */
     public MappedSource(JobSource source, Function<Job, @Nullable Job> change, BooleanSupplier looksAhead) {
         super(source);
@@ -35,7 +39,7 @@ public final class MappedSource extends DerivedSource {
     public @Nullable Job next() {
         boolean needsLine = ready.isEmpty();
         for (Job line; needsLine && !hasRejected && (line = source.next()) != null; ) {
-            hasRejected = true; // stays set if the change throws
+            hasRejected = true; // stays set if change.apply throws
             Job changed = change.apply(line);
             hasRejected = false;
             if (changed == null) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides the pages in which blocks are stored. They are outside the Java heap, whose limit is fixed before the options are parsed.
  *
- * <p>Pages are reference-counted, because neighboring blocks share them, and are reused, so the pool is only as large as the blocks in
- * flight have been. It grows in memory up to a third of what is available, which leaves the rest to the jobs, and then in a temporary file.
- * If that is impossible too, the reader waits for a job to finish, and fails if there is none.
+ * <p>Pages are reference-counted, because neighboring blocks share them. They are also reused, so the pool grows only to the peak size of
+ * the blocks in flight. It uses up to a third of the available memory, leaving the rest to the jobs, and then spills to a temporary file.
+ * If the file cannot grow either, the reader waits for a job to release its block, or fails if no block is in use.
  *
  * <p>One thread, the reader, takes pages; any thread may open and release blocks.
  */
@@ -31,7 +31,7 @@ public final class PagePool {
     /** The memory that the JVM may still need for its heap and threads. */
     private static final long RESERVE_BYTES = 64L << 20;
 
-    /** {@link #PAGE_BYTES} bytes of a store. */
+    /** A region of {@link #PAGE_BYTES} bytes in a store. */
     static final class Page {
 
         final ByteStore store;
@@ -49,14 +49,14 @@ public final class PagePool {
     private final MemoryLimits limits;
     private final Bytes directory;
 
-    // Guarded by this. Free pages in memory precede those in the file.
+    // Guarded by this. The free list has in-memory pages first and file-backed pages last.
     private final Deque<Page> free = new ArrayDeque<>();
     private final List<ByteStore> stores = new ArrayList<>();
     private int openBlocks;
     private boolean isCancelled;
     private boolean isFinished;
 
-    // Used by the reader.
+    // Accessed only by the reader thread.
     private long memoryBytes;
     private @Nullable TemporaryFile file;
 
@@ -66,7 +66,7 @@ public final class PagePool {
         this.directory = directory;
     }
 
-    /** Returns a page with one reference. May wait until a block is released. */
+    /** Returns a page with a reference count of 1. May wait until a block is released. */
     Page take() throws IOException {
         while (!hasFreePage()) {
             int blocks = openBlocks();
@@ -116,7 +116,7 @@ public final class PagePool {
         notifyAll();
     }
 
-    /** Called by the reader when it no longer uses any page. The storage is freed with the last block. */
+    /** Called by the reader when it no longer uses any page. The storage is freed once the last block has been released. */
     synchronized void finish() {
         isFinished = true;
         closeIfUnused();
@@ -130,7 +130,7 @@ public final class PagePool {
         return openBlocks;
     }
 
-    /** Checks the limits each time, because jobs and other processes use the same memory. */
+    /** Adds pages to the pool. Rechecks the available memory each time, because jobs and other processes compete for it. */
     private void grow() throws IOException {
         if (memoryBytes == 0 || 2 * memoryBytes + RESERVE_BYTES < limits.available()) {
             addPages(register(new NativeMemory(GROWTH_BYTES)), 0);

@@ -2,13 +2,16 @@ package dev.braid.cli.input;
 
 import org.jspecify.annotations.Nullable;
 
-/** Pairs the lines of two sources, up to the end of the shorter one. */
+/** Pairs the inputs of two sources by position, until the shorter source is exhausted. */
 public final class PairedSource extends DerivedSource {
 
-    /** In a table, an empty row must not have a partner even if it is at the end. In a plain list, it is just a stray newline there. */
+    /**
+     * Whether the sources are CSV tables. In a table, even a trailing empty row is an error if the other source has a value for it. In a
+     * plain list, a trailing empty line is just a stray newline.
+     */
     private final boolean isTable;
 
-    // Used by the thread that takes lines. The position also counts empty lines.
+    // Accessed only by the consumer thread. The position includes empty lines.
     private long pairCount;
     private long position;
     private long lastGap;
@@ -22,12 +25,12 @@ public final class PairedSource extends DerivedSource {
         this.isTable = format instanceof LineFormat.Table;
     }
 
-    /** @throws InputException also if only one line of a pair is empty and was skipped: all following lines would get the wrong partner */
+    /** @throws InputException if reading fails, or if only one line of a pair is empty, which would misalign all later pairs */
     @Override
     public @Nullable Job next() {
         lastGap = 0;
         if (hasRejected || (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == jobCount())) {
-            return null; // do not wait for a line without a partner
+            return null; // the shorter source is exhausted, so do not wait for the longer source
         }
         JobSource first = sources.getFirst();
         JobSource second = sources.getLast();
@@ -58,7 +61,7 @@ public final class PairedSource extends DerivedSource {
 
     @Override
     public boolean isCountFinal() {
-        // Each count must be read after the flag that makes it final, or a source that finishes in between would look like the shorter.
+        // Call isCountFinal before jobCount. Otherwise, a source that finishes between the calls could be mistaken for the shorter one.
         return sources.stream().anyMatch(list -> list.isCountFinal() && list.jobCount() == jobCount());
     }
 }

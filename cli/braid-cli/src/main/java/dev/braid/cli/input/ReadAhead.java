@@ -7,8 +7,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pieces of an input that a daemon thread has read ahead. Reads of standard input cannot be interrupted, so no other thread should block in
- * one.
+ * A bounded queue of input that a daemon thread reads ahead. Reads from standard input cannot be interrupted, so only the daemon thread
+ * should ever block on them.
  */
 final class ReadAhead<T> {
 
@@ -25,12 +25,12 @@ final class ReadAhead<T> {
     private boolean isClosed;
     private @Nullable String problem;
 
-    /** @param maxSize the reader waits while the pieces are larger than this in total */
+    /** @param maxSize the total size of queued pieces above which the reader thread waits */
     ReadAhead(long maxSize) {
         this.maxSize = maxSize;
     }
 
-    /** @param reader reads the whole input, {@linkplain #add adds} its pieces and {@linkplain #finish finishes} */
+    /** @param reader reads the whole input, calling {@link #add} for each piece and {@link #finish} at the end */
     void start(Runnable reader) {
         Thread.ofPlatform().daemon().name("braid-input").start(() -> {
             try {
@@ -70,9 +70,9 @@ final class ReadAhead<T> {
     }
 
     /**
-     * Marks the input as read.
+     * Signals that no more pieces will be added.
      *
-     * @param why the reason if it could not be read to its end; otherwise null
+     * @param why the error message if reading failed, or null if the whole input was read
      */
     void finish(@Nullable String why) {
         lock.lock();
@@ -94,7 +94,7 @@ final class ReadAhead<T> {
         }
     }
 
-    /** Ends the waits of both threads. Pieces that were read can still be taken. */
+    /** Closes the queue, and wakes both the reader and the consumer. Pieces that are already queued can still be taken. */
     void close() {
         lock.lock();
         try {
@@ -108,7 +108,7 @@ final class ReadAhead<T> {
     /**
      * Waits for the next piece. Returns null at the end.
      *
-     * @throws InputException if the input could not be read to its end
+     * @throws InputException if the input could not be read completely
      */
     @Nullable T take() {
         lock.lock();

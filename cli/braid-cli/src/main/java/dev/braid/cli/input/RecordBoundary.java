@@ -1,10 +1,11 @@
 package dev.braid.cli.input;
 
 /**
- * Where a text may be cut: between the end of a record and the beginning of the next. Texts have one character per byte.
+ * Defines the boundary between two records, where the input may be split. All strings have one character per byte. If both {@code end} and
+ * {@code start} are empty, every position is a boundary.
  *
- * @param end with which a record ends; may be empty
- * @param start with which the next one begins; may be empty. If both are, any place is a boundary
+ * @param end the text that ends a record; may be empty
+ * @param start the text that starts a record; may be empty
  * @param lines the number of lines per record; 1 unless records end with a newline
  */
 public record RecordBoundary(String end, String start, int lines) {
@@ -20,13 +21,13 @@ public record RecordBoundary(String end, String start, int lines) {
         return new RecordBoundary("\n", "", lines);
     }
 
-    /** Returns the first place in the text at which it may be cut; negative if there is none. */
+    /** Returns the index of the first boundary in the text, or -1 if there is none. */
     int firstIn(String text) {
         int found = text.indexOf(end + start);
         return found < 0 ? found : found + end.length();
     }
 
-    /** Returns how many characters at the end of a text may belong to a boundary that is not complete. */
+    /** Returns the maximum number of characters at the end of a chunk that can be part of an incomplete delimiter. */
     int overlap() {
         return Math.max(0, end.length() + start.length() - 1);
     }

@@ -1,6 +1,6 @@
 package dev.braid.cli.input;
 
-/** The byte that ends a line, and how the other bytes are treated. */
+/** The line delimiter, together with the way in which the input is normalized. */
 public record Separator(byte character, Mode mode) {
 
     public static final Separator NEWLINE = new Separator((byte) '\n', Mode.TEXT);
@@ -9,11 +9,11 @@ public record Separator(byte character, Mode mode) {
 
     /** How the input is normalized before it is split. */
     public enum Mode {
-        /** Every byte counts. */
+        /** The input is left unchanged, and empty lines are kept. */
         BINARY,
         /** Like {@link #BINARY}, but empty lines are dropped and get no number. */
         RECORDS,
-        /** Byte-order marks, carriage returns before newlines and empty lines are dropped. */
+        /** Byte order marks, carriage returns before newlines and empty lines are dropped. */
         TEXT,
         /** Like {@link #TEXT}, but carriage returns end the lines if the input has no newline. */
         TEXT_WITH_CR_FALLBACK

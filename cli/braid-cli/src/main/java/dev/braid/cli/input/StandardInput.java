@@ -8,9 +8,9 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process reads from its standard input: a text, and then a block of a stream or a part of a file.
+ * The standard input of a job: some leading text, such as a header, followed by either a block of a stream or a part of a file.
  *
- * @param file is not read if {@code from} equals {@code to}
+ * @param file the file that contains the part; ignored if {@code from} equals {@code to}
  * @param from the offset of the part's first byte
  * @param to the offset after its last byte
  */
@@ -28,12 +28,12 @@ public record StandardInput(Bytes text, @Nullable Block block, Bytes file, long 
         return new StandardInput(text, block, Bytes.of(""), 0, 0);
     }
 
-    /** Returns a copy that stays readable until it is released itself. */
+    /** Returns a copy with its own reference to the block, which must be released separately. */
     public StandardInput retain() {
         return block == null ? this : of(text, block.retain());
     }
 
-    /** Lets the storage of the block be reused; it cannot be read afterwards. Idempotent. */
+    /** Releases the block so that its storage can be reused. The block cannot be read afterward. Further calls have no effect. */
     public void release() {
         if (block != null) {
             block.release();
@@ -45,7 +45,7 @@ public record StandardInput(Bytes text, @Nullable Block block, Bytes file, long 
         return text.latin1().length() + (block == null ? 0 : block.length()) + to - from;
     }
 
-    /** Writes everything. */
+    /** Writes the entire input to {@code out}. */
     public void writeTo(OutputStream out) throws IOException {
         for (int at = 0; at < text.latin1().length(); at += PIECE_BYTES) {
             int end = Math.min(text.latin1().length(), at + PIECE_BYTES);

@@ -8,21 +8,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a stream. Up to 8 MB are read ahead, so that the number of lines is known early. The text stays in the chunks in which it was
- * read, because an object per line would take more memory.
+ * Produces one job per line of a stream. Reads up to 8 MB ahead, so that the number of lines is known early. The text is buffered in raw
+ * chunks, because an object per line would take more memory.
  */
 public final class StreamSource implements JobSource {
 
-    /** The maximum length of an argument on any system. */
+    /** An upper bound on the length of a command-line argument on any system. */
     static final int MAX_LINE_BYTES = 2 << 20;
 
-    /** How much of a longer line is kept for messages. */
+    /** The number of bytes of an overlong line that are kept for error messages. */
     private static final int SHOWN_BYTES = 1_000;
 
     private static final String UTF_16_HINT =
             " (this looks like UTF-16 without a byte order mark; convert it with iconv -f UTF-16LE -t UTF-8)";
 
-    /** Lines up to this length do not reveal their encoding. */
+    /** Lines up to this length are too short to guess their encoding. */
     private static final int AMBIGUOUS_BYTES = 3;
 
     private static final int CHUNK_BYTES = 65_536;
@@ -41,35 +41,35 @@ public final class StreamSource implements JobSource {
 
     private final ReadAhead<Chunk> ahead = new ReadAhead<>(MAX_BUFFERED_BYTES);
 
-    /** The number of lines read, the number of empty lines skipped, and whether the end was reached; written by the reading thread. */
+    /** The number of lines read, excluding skipped lines. This field and the next two are written by the reader thread. */
     private volatile long lineCount;
 
     private volatile long emptyLineCount;
     private volatile boolean isCountFinal;
 
-    // Used by the thread that takes lines.
+    // Accessed only by the consumer thread.
     private @Nullable Chunk chunk;
     private int position;
     private long number;
     private long lastGap;
 
     /**
-     * Starts to read.
+     * Starts reading.
      *
-     * @param separator ends each line; optional after the last one
+     * @param separator the line delimiter, which is optional after the last line
      */
     public StreamSource(InputStream in, Separator separator) {
         this(in, separator, Header.NONE);
     }
 
-    /** Starts to read. A skipped first line is neither counted nor numbered; the header itself is an ordinary line here. */
+    /** Starts reading. A skipped first line is neither counted nor numbered. A header is returned like any other line. */
     StreamSource(InputStream in, Separator separator, Header header) {
         this.separator = separator;
         InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
         ahead.start(() -> read(lines, header));
     }
 
-    // Reading thread
+    // Methods for the reader thread
 
     private void read(InputStream in, Header header) {
         byte[] buffer = new byte[CHUNK_BYTES];
@@ -102,7 +102,7 @@ public final class StreamSource implements JobSource {
         return b >= 0;
     }
 
-    /** Counts lines at their beginning. Returns whether the next byte begins a line. */
+    /** Counts the lines that start in this text. Returns whether the byte after the text starts a new line. */
     private boolean countLines(String text, boolean isFirstAtLineStart) {
         boolean isAtLineStart = isFirstAtLineStart;
         long lines = lineCount;
@@ -122,7 +122,7 @@ public final class StreamSource implements JobSource {
         return isAtLineStart;
     }
 
-    // Any thread
+    // Methods for any thread
 
     @Override
     public long jobCount() {
@@ -144,7 +144,7 @@ public final class StreamSource implements JobSource {
         ahead.close();
     }
 
-    // Thread that takes lines
+    // Methods for the consumer thread
 
     @Override
     public @Nullable Job next() {
@@ -172,7 +172,7 @@ public final class StreamSource implements JobSource {
         return text.indexOf(end, start) >= 0 || (start < text.length() && isCountFinal && ahead.isEmpty());
     }
 
-    /** Returns the next line, even if it is empty; null at the end. */
+    /** Returns the next line, even if it is empty, or null at the end of the input. */
     private @Nullable Job line() {
         StringBuilder partial = new StringBuilder();
         long length = 0;
@@ -181,7 +181,8 @@ public final class StreamSource implements JobSource {
         while (true) {
             Chunk current = currentChunk();
             if (current == null) {
-                return hasPartial && isCountFinal ? line(partial.toString(), length, readAt) : null; // otherwise its end was not read
+                // An unterminated line is complete only if the whole input was read.
+                return hasPartial && isCountFinal ? line(partial.toString(), length, readAt) : null;
             }
             readAt = hasPartial ? readAt : current.readAt();
             hasPartial = true;
@@ -225,7 +226,7 @@ public final class StreamSource implements JobSource {
         return separator.isText() ? " (for NUL-separated input, as from find -print0, use -0)" : "";
     }
 
-    /** Returns the chunk with the next unread byte, null at the end. */
+    /** Returns the chunk with the next unread byte, or null at the end of the input. */
     private @Nullable Chunk currentChunk() {
         Chunk current = chunk;
         if (current == null || position == current.latin1().length()) {

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Normalises a text file to lines in UTF-8. Drops carriage returns before newlines, and byte-order marks at the beginning of any line,
- * where {@code cat} of several files leaves them. Decodes text that begins with the byte-order mark of UTF-16. All other bytes are
- * unchanged. For use by one thread at a time.
+ * Normalizes a text file to UTF-8 lines. Removes carriage returns before newlines. Also removes a byte order mark from the start of any
+ * line, since concatenated files can contain several. Converts text that starts with a UTF-16 byte order mark. All other bytes are
+ * unchanged. Not thread-safe.
  */
 public final class TextStream extends ChunkStream {
 
@@ -17,12 +17,12 @@ public final class TextStream extends ChunkStream {
     private final InputStream original;
     private final Separator.Mode mode;
 
-    /** The original in UTF-8; null before the first read. */
+    /** The original stream converted to UTF-8, or null before the first read. */
     private @Nullable InputStream utf8;
 
     private final byte[] buffer = new byte[65_536];
 
-    /** The end of the buffer that may begin a byte-order mark or a line end and waits for the next byte. */
+    /** The offset of the trailing bytes that are held back because they may be the start of a byte order mark or a CRLF. */
     private int pendingFrom;
 
     private int pendingTo;
@@ -60,7 +60,7 @@ public final class TextStream extends ChunkStream {
         return utf8;
     }
 
-    /** Returns how many of the last bytes may begin a sequence to be dropped. */
+    /** Returns the number of trailing bytes that may be the start of a byte order mark or a CRLF. */
     private int pendingLength(int end) {
         for (int length = BOM.length - 1; length > 0; length--) {
             if (end >= length && Arrays.equals(buffer, end - length, end, BOM, 0, length)) {
@@ -71,7 +71,7 @@ public final class TextStream extends ChunkStream {
     }
 
     /**
-     * Drops marks and carriage returns from the first {@code decidedLength} bytes and moves the rest together. Returns the new
+     * Removes byte order marks and line-ending carriage returns from the first {@code decidedLength} bytes, in place. Returns the new
      * length.
      */
     private int compact(int decidedLength, int availableLength) {

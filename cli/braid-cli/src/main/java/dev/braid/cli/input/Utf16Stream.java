@@ -9,10 +9,10 @@ import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** Converts UTF-16, in which Notepad and PowerShell save text, to UTF-8. For use by one thread at a time. */
+/** Converts UTF-16 text, as saved by Notepad and PowerShell, to UTF-8. Not thread-safe. */
 final class Utf16Stream extends ChunkStream {
 
-    // The bytes of the byte-order mark: FF FE for little endian, FE FF for big endian.
+    // The bytes of the byte order mark: FF FE for little endian, FE FF for big endian.
     private static final byte MARK_FF = (byte) 0xff;
     private static final byte MARK_FE = (byte) 0xfe;
     private static final int FIRST_READ = 65_536;
@@ -25,13 +25,14 @@ final class Utf16Stream extends ChunkStream {
     }
 
     /**
-     * Returns the text in UTF-8 if it begins with the byte-order mark of UTF-16, otherwise unchanged. Blocks until the first bytes arrive.
+     * Returns the input converted to UTF-8 if it starts with a UTF-16 byte order mark, and unchanged otherwise. Blocks until the first
+     * bytes arrive.
      */
     static InputStream toUtf8(InputStream in) throws IOException {
         byte[] first = new byte[FIRST_READ];
         int count = in.read(first);
         if (count < 0) {
-            return nullInputStream(); // reading a terminal again after its end would wait for new input
+            return nullInputStream(); // reading from a terminal again after EOF would wait for new input
         }
         if (count == 1 && (first[0] == MARK_FF || first[0] == MARK_FE)) {
             count += Math.max(0, in.read(first, 1, first.length - 1));

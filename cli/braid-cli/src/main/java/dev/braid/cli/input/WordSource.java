@@ -7,19 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits lines as POSIX specifies for {@code xargs}: at blanks, except within single or double quotes and after a backslash. Each result
- * has the number of the line on which it starts.
+ * Splits lines into words as POSIX specifies for {@code xargs}: at blanks, unless they are quoted or escaped with a backslash. Each
+ * resulting job gets the number of the line on which it starts.
  */
 public final class WordSource extends DerivedSource {
 
     private final Grouping.Splitting splitting;
 
-    /** The number of results returned, and whether there are no more; written by the thread that takes lines. */
+    /** The number of jobs returned so far. Like {@link #isExhausted}, it is written by the consumer thread. */
     private volatile long count;
 
     private volatile boolean isExhausted;
 
-    // Used by the thread that takes lines. A line is scanned lazily, because it may have a million words.
+    // Accessed only by the consumer thread. A line is scanned lazily, because it may have a million words.
     private Job line = new Job(0, Bytes.of(""), Instant.EPOCH);
     private String text = "";
     private int position;
@@ -46,7 +46,7 @@ public final class WordSource extends DerivedSource {
         return new Job(first.number(), content, List.copyOf(words), List.of(), first.readAt(), "", StandardInput.EMPTY);
     }
 
-    /** A trailing blank continues a line on the next one. */
+    /** Returns whether the logical line continues. As in {@code xargs}, a trailing blank joins a line to the next line. */
     private boolean continuesLine() {
         return position < text.length() || (!text.isEmpty() && isBlank(text.charAt(text.length() - 1)));
     }
@@ -75,7 +75,7 @@ public final class WordSource extends DerivedSource {
                 word.append('\n');
                 long following = line.number() + 1;
                 if (readLine() && line.number() != following) {
-                    break; // at the empty line that the source has skipped
+                    break; // the source skipped an empty line, which ends the word
                 }
             }
         }

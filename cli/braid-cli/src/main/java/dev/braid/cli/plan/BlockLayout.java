@@ -27,7 +27,7 @@ public final class BlockLayout {
         this.args = args;
     }
 
-    /** Returns the layout; empty if jobs get lines. */
+    /** Returns the layout, or empty if the input is not split into blocks. */
     public static Optional<BlockLayout> of(Sources sources, List<Bytes> arguments) throws UsageException {
         if (sources.blocks().isEmpty()) {
             return Optional.empty();
@@ -36,7 +36,7 @@ public final class BlockLayout {
         return Optional.of(new BlockLayout(sources.blocks().get(), args));
     }
 
-    /** Returns the block size in a result of {@link #describe}; empty unless it describes {@code --pipepart}. */
+    /** Extracts the block size from text that {@link #describe} produced. Returns empty unless the text describes {@code --pipepart}. */
     public static OptionalLong partSizeIn(String description) {
         Matcher size = PART_SIZE.matcher(description);
         return size.lookingAt() ? OptionalLong.of(Long.parseLong(size.group(1))) : OptionalLong.empty();
@@ -47,7 +47,7 @@ public final class BlockLayout {
         return blocks.size() < 0;
     }
 
-    /** Returns whether {@code -L} moves the blocks. Versions that logged no block sizes ignored it. */
+    /** Returns whether {@code -L} affects the block boundaries. Older versions, which did not log block sizes, ignored that option. */
     public boolean hasMultilineRecords() {
         return args.last(RunOption.MAX_LINES).filter(given -> Integer.parseInt(given.value()) > 1).isPresent();
     }

@@ -23,23 +23,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How the input is cut into the standard inputs of processes.
+ * The settings for {@code --pipe} and {@code --pipe-part}, which split the input into blocks that jobs read from standard input.
  *
- * @param size the bytes of a block, or the negated number of blocks for each process that can run at a time
- * @param records how many records a block has; 0 for as many as fit
- * @param isInPlace whether processes get parts of a file, which is not read before
- * @param jobs how many processes run at a time
+ * @param size the block size in bytes; a negative value {@code -n} means {@code n} blocks per job slot
+ * @param records the number of records per block, or 0 for as many as fit
+ * @param isInPlace whether blocks are read directly from the file instead of being buffered first ({@code --pipe-part})
+ * @param jobs the concurrency limit
  */
 record Blocks(long size, int records, RecordBoundary boundary, Header header, boolean isInPlace, int jobs) {
 
     private static final long DEFAULT_SIZE = 1L << 20;
 
-    /** Options that are about lines, of which there are none. */
+    /** Options that turn lines into arguments, and therefore cannot be used with blocks. */
     private static final List<RunOption> OF_LINES = List.of(
             RunOption.COLSEP, RunOption.CSV, RunOption.NULL, RunOption.DELIMITER, RunOption.LINK, RunOption.REPLACE,
             RunOption.FILL, RunOption.FILL_ONCE, RunOption.SPLIT_WORDS);
 
-    /** Returns what the options say; empty if processes get lines. */
+    /** Parses the block options. Returns empty if neither {@code --pipe} nor {@code --pipe-part} was given. */
     static Optional<Blocks> parse(CommandArguments args, List<Part> parts, Header header, int jobs) throws UsageException {
         Optional<GivenOption> pipe = args.last(RunOption.PIPE_PART).or(() -> args.last(RunOption.PIPE));
         for (RunOption option : List.of(RunOption.BLOCK, RunOption.RECORD_START, RunOption.RECORD_END)) {
@@ -130,7 +130,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         return start.isEmpty() && end.isEmpty() ? RecordBoundary.NEWLINE : new RecordBoundary(end.orElse(""), start.orElse(""));
     }
 
-    /** Starts to cut. */
+    /** Opens the input, and returns a source with one job per block. */
     JobSource open(Origin origin, Console console) {
         if (!isInPlace) {
             InputStream in = origin instanceof Origin.File file ? file.read() : console.in();

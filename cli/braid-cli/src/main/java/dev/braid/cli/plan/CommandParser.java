@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the command, its placeholders, its shell and its folder. */
+/** Parses the user's command, including its placeholders, shell and working directory. */
 final class CommandParser {
 
     private final CommandArguments args;
@@ -35,7 +35,7 @@ final class CommandParser {
     /**
      * Parses the command.
      *
-     * @param lists the arguments from the first {@code :::} on
+     * @param lists the first {@code :::} and all arguments after it
      * @param columns the maximum number of arguments of a job
      * @param usualShell the user's shell; empty for the default
      */
@@ -124,7 +124,7 @@ final class CommandParser {
         if (folder.isPresent() && folder.get().value().isEmpty()) {
             throw folder.get().invalid("must be a directory name");
         }
-        if (folder.isPresent() && folder.get().value().equals("...")) { // GNU parallel's name for one
+        if (folder.isPresent() && folder.get().value().equals("...")) { // in GNU parallel, "..." means a temporary directory
             throw folder.get().invalid(
                     "temporary working directories are not supported; specify a directory, as in " + folder.get().name() + " work/{#}");
         }

@@ -1,13 +1,13 @@
 package dev.braid.cli.plan;
 
-/** When outputs are printed. */
+/** Determines when job output is printed. */
 public enum Delivery {
-    /** Each output whole, in the order of the lines. */
+    /** Each job's output is printed as a unit, in input order. */
     ORDERED,
-    /** Each output whole, as tasks end. */
+    /** Each job's output is printed as a unit, in completion order. */
     UNORDERED,
-    /** Line by line, as the processes print. */
+    /** Each line is printed as soon as it is complete. */
     LINES,
-    /** In pieces, as the processes print; those of several processes may share a line. */
+    /** Output is printed as soon as it arrives, so a line may contain text from several jobs. */
     PIECES
 }

@@ -4,7 +4,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces the escape sequences of {@code printf} in the value of an option, such as {@code '\t'}. */
+/** Expands {@code printf}-style escape sequences, such as {@code \t}, in option values. */
 final class Escapes {
 
     private static final Pattern SEQUENCE = Pattern.compile("\\\\(?:([ntr\\\\])|x([0-9a-fA-F]{1,2})|([0-3]?[0-7]{1,2}))");

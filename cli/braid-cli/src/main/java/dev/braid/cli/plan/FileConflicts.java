@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds files that a run would overwrite though it needs them, before it opens any. */
+/** Checks that a run will not overwrite a file that it needs. The check happens before any file is opened for writing. */
 public final class FileConflicts {
 
     private static final String USED_BY_COMMAND = "the command uses it";
@@ -44,7 +44,8 @@ public final class FileConflicts {
      * Checks the outputs of a run.
      *
      * @param arguments the command line that the options were parsed from
-     * @throws UsageException if an output would replace an input, another output, or a run's record of another kind
+     * @throws UsageException if an output file would overwrite an input, another output, or data that an earlier run recorded in a
+     *     different format
      */
     public static void check(RunOptions options, List<Bytes> arguments, Console console) throws UsageException {
         var conflicts = new FileConflicts(options, arguments, console);
@@ -97,7 +98,8 @@ public final class FileConflicts {
             throw new UsageException(
                     option + " " + file + ": it contains " + existing.description() + "; use another file, or delete it first");
         }
-        if (existing == FileContent.OTHER) { // the previous run's output may be an argument, as with ::: *
+        // Only unrecognized files are protected here, because a glob such as ::: * may match the previous run's log or report.
+        if (existing == FileContent.OTHER) {
             requireOther(option, file, commandFiles());
         }
         files.add(new UsedFile(file, "it is already used by " + option));

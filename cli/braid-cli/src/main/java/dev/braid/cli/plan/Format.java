@@ -1,10 +1,10 @@
 package dev.braid.cli.plan;
 
-/** The format of outputs. */
+/** The format in which job output is printed. */
 public enum Format {
     TEXT,
-    /** Text; each line is preceded by a tag. */
+    /** Text with a tag at the start of each line. */
     TAGGED,
-    /** One object per input line. */
+    /** One JSON object per job. */
     JSON
 }

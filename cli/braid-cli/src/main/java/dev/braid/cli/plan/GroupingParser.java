@@ -16,7 +16,7 @@ import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the options that give a job several inputs, or split a line into several. */
+/** Parses the options that group several inputs into one job, or split one line into several inputs. */
 final class GroupingParser {
 
     private static final List<RunOption> OTHER_SEPARATORS =
@@ -25,7 +25,7 @@ final class GroupingParser {
     private final CommandArguments args;
     private final List<Sources.Part> parts;
 
-    /** The last of {@code -n}, {@code -N} and {@code -L}. */
+    /** Whichever of {@code -n}, {@code -N} and {@code -L} was given last. */
     private final Optional<GivenOption> count;
 
     private GroupingParser(CommandArguments args, List<Sources.Part> parts) {
@@ -36,7 +36,7 @@ final class GroupingParser {
                 .reduce((_, last) -> last);
     }
 
-    /** Returns the grouping. With {@code --pipe}, the counts belong to {@link Blocks} instead. */
+    /** Parses the grouping options. With {@code --pipe}, {@code -N} and {@code -L} are handled by {@link Blocks} instead. */
     static Grouping parse(CommandArguments args, List<Sources.Part> parts, Console console) throws UsageException {
         if (args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART)) {
             return new Grouping(1, Expansion.JOINED, Splitting.NONE, Ambiguity.IGNORE);

@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many lines that end in some way affect the other lines, and how.
+ * The {@code --halt} setting, which determines when and how a run stops early.
  *
- * @param event which lines count
- * @param threshold the number or percentage of these lines; a number is at least 1
- * @param isPercentage whether {@code threshold} is a percentage of all lines
- * @param isDefault whether no option has chosen this policy
+ * @param event the job outcome that counts toward the threshold
+ * @param threshold the number (at least 1) or percentage of jobs with that outcome at which the run stops
+ * @param isPercentage whether {@code threshold} is a percentage of all jobs
+ * @param isDefault whether this policy applies by default, rather than because of an option
  */
 public record HaltPolicy(Effect effect, Event event, double threshold, boolean isPercentage, boolean isDefault) {
 
@@ -22,19 +22,19 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
 
     /** The effect of reaching the threshold. */
     public enum Effect {
-        /** Starts no more tasks and ends the running ones. */
+        /** Starts no more jobs, and cancels the running jobs. */
         NOW,
-        /** Starts no more tasks. */
+        /** Starts no more jobs, but lets the running jobs finish. */
         SOON,
         /** No effect. */
         NEVER
     }
 
-    /** How a line ends. */
+    /** A job outcome that can count toward the threshold. */
     public enum Event {
         FAIL("failure", "failures"),
         SUCCESS("success", "successes"),
-        /** Either. */
+        /** Either success or failure. */
         DONE("finished job", "finished jobs");
 
         private final String singular;
@@ -45,7 +45,7 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
             this.plural = plural;
         }
 
-        /** Returns {@code the first failure} or {@code 3 failures}. */
+        /** Returns text like {@code the first failure} or {@code 3 failures}. */
         public String describe(long count) {
             return count == 1 ? "the first " + singular : count + " " + plural;
         }
@@ -57,7 +57,7 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
 
     /** Parses the option's value; empty if it is invalid. */
     static Optional<HaltPolicy> parse(String text) {
-        Matcher match = SYNTAX.matcher(switch (text) { // the numbers are GNU parallel's older names
+        Matcher match = SYNTAX.matcher(switch (text) { // the numeric values are GNU parallel's legacy syntax
             case "0" -> "never";
             case "1" -> "soon,fail=1";
             case "2" -> "now,fail=1";

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The value of {@code --joblog}.
  *
- * @param name without the plus sign
+ * @param name the file name, without any leading plus sign
  */
 public record LogTarget(Bytes name, Mode mode) {
 
@@ -20,7 +20,7 @@ public record LogTarget(Bytes name, Mode mode) {
         STANDARD_ERROR
     }
 
-    /** Returns the target; empty if the run has no job log. */
+    /** Returns the target, or empty if the run has no job log. */
     public static Optional<LogTarget> of(RunOptions.Records records) throws UsageException {
         if (records.log().isEmpty()) {
             return Optional.empty();
@@ -46,7 +46,10 @@ public record LogTarget(Bytes name, Mode mode) {
         return new LogTarget(name, value.startsWith("+") ? Mode.APPEND : Mode.REPLACE);
     }
 
-    /** Returns whether the log goes to a standard stream. Opening that by name would truncate a file that it is redirected to. */
+    /**
+     * Returns whether the log goes to stdout or stderr. These streams must not be reopened by name, because that would truncate the file
+     * that they are redirected to.
+     */
     public boolean isStream() {
         return mode == Mode.STANDARD_OUTPUT || mode == Mode.STANDARD_ERROR;
     }

@@ -4,14 +4,14 @@ import dev.braid.cli.console.UsageException;
 import dev.braid.cli.os.MachineStatus;
 
 /**
- * What the machine must have left for another process to start.
+ * The resources that must be available on this machine before another job starts.
  *
- * @param memory in bytes; 0 for any
- * @param load how many running threads there must be fewer than; infinite for any
+ * @param memory the minimum free memory in bytes, or 0 for no minimum
+ * @param load the exclusive upper limit on the number of running threads, or infinity for no limit
  */
 public record MachineRoom(long memory, double load) {
 
-    /** Refuses a room that the machine can never have. */
+    /** Throws if the required free memory exceeds the machine's total memory. */
     public void check(MachineStatus machine) throws UsageException {
         if (memory > 0 && memory > machine.totalMemory()) {
             throw new UsageException("--memfree: this machine has only " + (machine.totalMemory() >> 20)

@@ -46,7 +46,7 @@ public final class OptionParser {
         this.args = args;
     }
 
-    /** Returns the options; empty if {@code --help} was given. With {@code --cluster}, reads the cluster secret. */
+    /** Returns the options, or empty if {@code --help} was given. With {@code --cluster}, reads the cluster secret. */
     public static Optional<RunOptions> parse(List<Bytes> all, Console console) throws UsageException {
         int lists = SourceParser.firstListMarker(all);
         CommandArguments args = new CommandArguments(all.subList(0, lists));
@@ -88,7 +88,7 @@ public final class OptionParser {
                         + "or 0 for as many as possible");
     }
 
-    /** Returns the number that a value like {@code +2} or {@code 50%} means on this machine; empty if it is another value. */
+    /** Resolves a value such as {@code +2} or {@code 50%} against the CPU count. Returns empty if the value is not relative. */
     private static Optional<Integer> relativeJobs(String value) {
         int processors = Runtime.getRuntime().availableProcessors();
         Matcher relative = RELATIVE_JOBS.matcher(value);
@@ -99,7 +99,7 @@ public final class OptionParser {
         return Optional.of(Math.max(1, jobs));
     }
 
-    /** Parses what the machine must have left for another process. */
+    /** Parses {@code --memfree} and {@code --load}. */
     private MachineRoom room() throws UsageException {
         Optional<GivenOption> memory = args.last(RunOption.MEMORY);
         Optional<GivenOption> load = args.last(RunOption.LOAD);
@@ -115,7 +115,7 @@ public final class OptionParser {
         return new MachineRoom(bytes.getAsLong(), load.isEmpty() ? Double.POSITIVE_INFINITY : load(load.get()));
     }
 
-    /** Parses a load in the notation of {@code -j}. */
+    /** Parses a load limit, which may be relative to the CPU count, as with {@code -j}. */
     private static double load(GivenOption given) throws UsageException {
         Optional<Integer> relative = relativeJobs(given.value());
         if (relative.isPresent()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Parses the options that decide how outputs and progress are printed. */
+/** Parses the options that control how job output and progress are printed. */
 final class OutputParser {
 
     private final CommandArguments args;
@@ -22,7 +22,7 @@ final class OutputParser {
         this.args = args;
     }
 
-    /** Parses the options for lines that have at most {@code columns} arguments. */
+    /** Parses the options for jobs that have at most {@code columns} arguments. */
     static OutputOptions parse(CommandArguments args, int columns, Console console) throws UsageException {
         var parser = new OutputParser(args);
         return new OutputOptions(

@@ -2,9 +2,12 @@ package dev.braid.cli.plan;
 
 /** How progress is shown. */
 public enum ProgressMode {
-    /** A bar if standard error is a terminal, lines if CI is set, and a summary if it has news. */
+    /**
+     * Prints progress lines if {@code CI} is set, or else draws a progress bar if standard error is a terminal. In all other cases, only an
+     * unsuccessful run prints a summary.
+     */
     AUTO,
-    /** A line every few seconds. */
+    /** Prints a progress line every few seconds. */
     PLAIN,
     NONE
 }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * The parsed command line of {@code braid run}.
  *
  * @param temporaryDirectory replaces {@code TMPDIR} for the run and its local jobs
- * @param cluster runs the processes; empty for this machine
+ * @param cluster the cluster that runs the jobs, or empty to run them locally
  */
 public record RunOptions(
         Pace pace,
@@ -29,11 +29,11 @@ public record RunOptions(
         Optional<ClusterOptions> cluster) {
 
     /**
-     * Concurrency, retries and rate.
+     * The settings for concurrency, retries and rate limiting.
      *
-     * @param jobs how many processes run at a time; 0 for as many as possible
-     * @param rate how often processes start
-     * @param room what the machine must have left for another process
+     * @param jobs the concurrency limit, or 0 for as many jobs as possible
+     * @param rate the rate limit for starting jobs
+     * @param room the resources that must be available before another job starts
      */
     public record Pace(int jobs, Retries retries, Optional<JobRate> rate, MachineRoom room) {}
 
@@ -46,10 +46,10 @@ public record RunOptions(
     }
 
     /**
-     * How failing lines are retried.
+     * The settings for retrying failed jobs.
      *
-     * @param attempts the maximum, including the first
-     * @param backoff the wait before the second attempt; it doubles before each further one
+     * @param attempts the maximum number of attempts, including the first
+     * @param backoff the delay before the first retry, which doubles with each further retry
      */
     public record Retries(int attempts, Optional<Duration> backoff) {
 
@@ -57,7 +57,7 @@ public record RunOptions(
             return attempts == 1;
         }
 
-        /** Returns the wait after this many failures. */
+        /** Returns the delay before the next attempt, given the number of failures so far. */
         public Duration backoffAfter(int failures) {
             double factor = Math.pow(2, failures - 1.0);
             return backoff.map(first -> Duration.ofNanos((long) (first.toNanos() * factor))).orElse(Duration.ZERO); // the cast saturates
@@ -67,14 +67,14 @@ public record RunOptions(
     /**
      * Time limits.
      *
-     * @param run for the whole run
-     * @param task for each attempt at a line
-     * @param grace for processes to end after TERM, before they are killed
+     * @param run the timeout for the whole run
+     * @param task the timeout for each attempt of a job
+     * @param grace how long a process has to exit after SIGTERM before it is killed
      */
     public record TimeLimits(Optional<Duration> run, Optional<Duration> task, Duration grace) {}
 
     /**
-     * How outputs and progress are printed.
+     * The settings for printing job output and progress.
      *
      * @param tagString replaces the input line as the tag
      * @param isVerbose whether each command is printed before it runs
@@ -84,22 +84,22 @@ public record RunOptions(
     /**
      * Files that record the run.
      *
-     * @param log the job log, with an entry for each line that was run
-     * @param resumption which lines of an existing log are skipped
-     * @param results the folder for the outputs of processes
+     * @param log the job log, with an entry for each job that ran
+     * @param resumption determines which jobs in an existing log are skipped
+     * @param results the directory in which job output is stored
      */
     public record Records(Optional<Bytes> log, Resumption resumption, Optional<Bytes> results) {}
 
     /**
-     * What shows the run to people, beside the terminal.
+     * The settings for visualizing a run outside the terminal.
      *
-     * @param report the file for a page
+     * @param report the file for the HTML report
      * @param trace the file for trace events
-     * @param port where browsers find the live page; 0 for any free port
+     * @param port the port of the live dashboard, or 0 for any free port
      */
     public record ViewOptions(Optional<Bytes> report, Optional<Bytes> trace, OptionalInt port) {}
 
-    /** Which lines of an earlier run are skipped. */
+    /** Determines which jobs of an earlier run are skipped. */
     public enum Resumption {
         NONE,
         ALL_DONE,

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Parses the sources of lines: options, and GNU parallel's lists after the command. */
+/** Parses the input sources, which are given as options or as GNU parallel-style lists after the command. */
 final class SourceParser {
 
     /** An argument that begins a list. */
@@ -55,12 +55,12 @@ final class SourceParser {
         }
     }
 
-    /** Separates the columns of lines below a header if no option says otherwise, as in GNU parallel. */
+    /** The default column separator when {@code --header} is given, as in GNU parallel. */
     private static final Pattern TAB = Pattern.compile("\t");
 
     private SourceParser() {}
 
-    /** Returns the index of the first list marker, where the command ends; the number of arguments if there is none. */
+    /** Returns the index of the first list marker, which ends the command, or {@code args.size()} if there is no marker. */
     static int firstListMarker(List<Bytes> args) {
         int at = 0;
         while (at < args.size() && ListMarker.of(args.get(at)).isEmpty()) {
@@ -69,7 +69,7 @@ final class SourceParser {
         return at;
     }
 
-    /** @param jobs how many processes run at a time */
+    /** @param jobs the concurrency limit */
     static Sources parse(CommandArguments args, List<Bytes> lists, int jobs, Console console) throws UsageException {
         List<Part> parts = new ArrayList<>();
         for (GivenOption given : args.options()) {
@@ -91,7 +91,8 @@ final class SourceParser {
             parts.add(new Part(new Origin.StandardInput(), false));
         }
         Header header = header(args);
-        boolean needsNames = Bytes.join(args.operands()).latin1().matches("(?s).*(?<!\\$)\\{[A-Za-z_\\x80-\\xff].*"); // as in {name}
+        // Look for a placeholder such as {name}.
+        boolean needsNames = Bytes.join(args.operands()).latin1().matches("(?s).*(?<!\\$)\\{[A-Za-z_\\x80-\\xff].*");
         Sources sources = new Sources(
                 parts, format(args), header, needsNames, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs),
                 GroupingParser.parse(args, parts, console));

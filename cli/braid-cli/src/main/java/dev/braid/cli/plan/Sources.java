@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The sources of a run's lines.
+ * The input sources of a run.
  *
- * @param parts each is combined with the ones before it
- * @param header whether each part begins with the names of its columns. As in GNU parallel, a line is skipped in the first part only
+ * @param parts the sources in order; each source is combined with the preceding sources
+ * @param header whether each part starts with column names. As in GNU parallel, {@code --skip-first-line} affects only the first part
  * @param needsNames whether the command may use column names. If not, a first row of only tabs is a header of unnamed columns
- * @param isLinked whether the parts are taken side by side, and shorter ones begin again
- * @param blocks is present if processes read pieces of the only part from their standard input
+ * @param isLinked whether the parts are zipped, with shorter parts wrapping around ({@code --link})
+ * @param blocks present if the input is split into blocks that jobs read from standard input; there is then only one part
  */
 public record Sources(
         List<Part> parts, LineFormat format, Header header, boolean needsNames, boolean isLinked, Optional<Blocks> blocks,
@@ -36,7 +36,7 @@ public record Sources(
     /** Standard input, a file, or arguments. */
     sealed interface Origin {
 
-        /** Opens the origin and starts to read. */
+        /** Opens the origin and starts reading. */
         JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn);
 
         record StandardInput() implements Origin {
@@ -75,11 +75,12 @@ public record Sources(
     }
 
     /**
-     * An origin of lines. If {@code isPaired}, its lines are paired with those of the part before it, otherwise combined with each of them.
+     * One input source. If {@code isPaired} is true, its lines are paired by position with the lines of the preceding part. Otherwise, the
+     * parts form a cross product.
      */
     record Part(Origin origin, boolean isPaired) {}
 
-    /** Returns the maximum number of columns of a line. */
+    /** Returns the maximum number of columns that an input can have. */
     int columnsAtMost() {
         return format instanceof LineFormat.Whole && blocks.isEmpty() ? parts.size() : Integer.MAX_VALUE;
     }
@@ -98,7 +99,7 @@ public record Sources(
     }
 
     /**
-     * Opens all parts as one source and starts to read.
+     * Opens all parts as one source and starts reading.
      *
      * @throws InputException if a file cannot be read
      */

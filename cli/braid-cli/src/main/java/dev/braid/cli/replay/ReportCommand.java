@@ -18,7 +18,7 @@ import dev.braid.view.internal.file.ReportWriter;
 import java.io.IOException;
 import java.util.List;
 
-/** Implements {@code braid report}: writes the page of an earlier run, or one that compares two. */
+/** Implements {@code braid report}, which writes an HTML report for an earlier run or compares two runs. */
 public final class ReportCommand {
 
     private static final Bytes COMPARE = Bytes.of(SubcommandOptions.COMPARE.name());
@@ -38,10 +38,11 @@ public final class ReportCommand {
         }
         Bytes page = args.contains(COMPARE) ? compare(files, console) : show(files, console);
         boolean isPrinted = StreamFiles.isStandardOutput(page) || FileIdentity.isSame(page, StreamFiles.nameOf(console.out()));
-        return isPrinted ? ExitStatus.OK : console.print(page + "\n"); // the name would damage a printed page
+        // If the report itself went to standard output, printing the file name there would corrupt it.
+        return isPrinted ? ExitStatus.OK : console.print(page + "\n");
     }
 
-    /** Returns the name of the page. */
+    /** Writes the report for a single file, and returns the report's file name. */
     private static Bytes show(List<Bytes> files, Console console) throws UsageException {
         if (files.isEmpty() || files.size() > 2) {
             throw new UsageException(
@@ -73,7 +74,7 @@ public final class ReportCommand {
         }
     }
 
-    /** Returns the name of the last source with another ending. */
+    /** Derives the report's file name from the last source file by replacing its extension with {@code ending}. */
     private static Bytes defaultName(List<Bytes> sources, String command, String ending) throws UsageException {
         String typed = command + Bytes.join(sources);
         if (sources.getLast().latin1().startsWith("/dev/")) {
@@ -93,7 +94,10 @@ public final class ReportCommand {
         }
     }
 
-    /** A page made from JSON lines replaces any page. Given two reports of different runs, the user almost certainly wants to compare. */
+    /**
+     * Throws if the user probably forgot {@code --compare}: either the output file contains JSON lines, or the two files are reports of
+     * different runs. A report generated from JSON lines may overwrite any existing report.
+     */
     private static void requireNoForgottenCompare(StoredFile run, Bytes source, Bytes page) throws UsageException {
         FileContent existing = FileContent.of(page);
         if (existing == FileContent.JSON_LINES || (existing == FileContent.PAGE && run.isReportOfOtherRunThan(page))) {

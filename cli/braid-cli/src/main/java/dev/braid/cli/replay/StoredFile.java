@@ -18,7 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A file that {@code braid report} reads: JSON lines, or a report. */
+/** An input file for {@code braid report}, which contains either JSON lines or an HTML report. */
 final class StoredFile implements AutoCloseable {
 
     private static final String PAGE = "<!doctype html";
@@ -91,7 +91,7 @@ final class StoredFile implements AutoCloseable {
         }
     }
 
-    /** Returns whether this file and a page are reports of different runs. */
+    /** Returns whether this file and {@code page} are HTML reports of different runs. */
     boolean isReportOfOtherRunThan(Bytes page) {
         if (FileContent.of(name) != FileContent.PAGE) {
             return false;
@@ -100,7 +100,7 @@ final class StoredFile implements AutoCloseable {
         return other.isPresent() && !other.equals(logHead(name));
     }
 
-    /** Returns the first line of a report's log, which has its start time. */
+    /** Returns the first line of the event log embedded in a report. That line identifies the run by its start time. */
     private static Optional<String> logHead(Bytes page) {
         try (var lines = new BufferedReader(new InputStreamReader(FdInput.open(page), StandardCharsets.UTF_8))) {
             return lines.lines().filter(line -> line.startsWith("{\"braid\":")).findFirst();
@@ -109,7 +109,7 @@ final class StoredFile implements AutoCloseable {
         }
     }
 
-    /** Writes the log of its runs, and prints what it has left out. */
+    /** Writes the event log of the stored runs to {@code sink}, and warns about any lines that were skipped. */
     void writeTo(LineSink sink, Console console) throws UsageException {
         try {
             content.writeTo(sink, console);

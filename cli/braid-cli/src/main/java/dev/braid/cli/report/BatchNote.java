@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Identifies the inputs of a batch, in a shell comment after its command in the job log.
+ * Identifies the inputs of a batch. The job log stores the note as a shell comment after the job's command.
  *
- * @param first the position of the first input, from 1
+ * @param first the 1-based position of the first input
  * @param options the {@linkplain Grouping#describe grouping}
  */
 record BatchNote(long first, long last, long checksum, String options) {
@@ -28,7 +28,7 @@ record BatchNote(long first, long last, long checksum, String options) {
         return new BatchNote(batch.firstInput(), last, checksum.getValue(), batch.grouping().describe());
     }
 
-    /** Returns the note at the end of a logged command; empty if there is none, or it was cut off. */
+    /** Parses the note at the end of a logged command. Returns empty if the note is missing or truncated. */
     static Optional<BatchNote> parse(Bytes command) {
         int start = command.latin1().lastIndexOf(START);
         if (start < 0) {

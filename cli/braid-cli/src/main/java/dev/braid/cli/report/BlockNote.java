@@ -11,12 +11,12 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Describes the input of a block's job, so that a resumed run can verify it. The job log has the size in its Send column and the rest in
- * a shell comment after the command, because GNU parallel accepts no other kind of line.
+ * Describes a block of input, so that a resumed run can verify it. The job log stores the size in its Send column and the other fields in a
+ * shell comment after the command, because GNU parallel does not accept any other log format.
  *
- * @param range such as {@code bytes 0-975}
+ * @param range the byte range, such as {@code bytes 0-975}
  * @param check the size of the file, as in {@code of 3893}, or for a stream the block's checksum, as in {@code crc32 1a2b3c4d}
- * @param options how the input was split
+ * @param options the options that were used to split the input
  */
 public record BlockNote(long size, String range, String check, String options) {
 
@@ -36,7 +36,7 @@ public record BlockNote(long size, String range, String check, String options) {
         return new BlockNote(block.standardInput().size(), block.content().latin1(), check, options);
     }
 
-    /** Returns the note at the end of a logged command; empty if there is none, or it was cut off. */
+    /** Parses the note at the end of a logged command. Returns empty if the note is missing or truncated. */
     static Optional<BlockNote> parse(long size, Bytes command) {
         int start = command.latin1().lastIndexOf(" # bytes ");
         if (size == 0 || start < 0) {
@@ -52,7 +52,10 @@ public record BlockNote(long size, String range, String check, String options) {
         return " # " + range + " " + check + " (" + options + ")";
     }
 
-    /** Returns a negative hash. A block with a checksum may move, so that a failed block before it can be corrected. */
+    /**
+     * Returns a hash that is always negative. If the block has a checksum, the hash ignores the byte range, so that the user can correct an
+     * earlier failed block even if that shifts this block.
+     */
     long fingerprint() {
         long hash = size;
         for (byte b : Bytes.of(check.startsWith(CHECKSUM) ? check : range + check).toArray()) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The lines that an earlier run has done, according to their last entries in its job log. For use by one thread at a time. */
+/** The jobs that an earlier run completed, according to the last entry for each job in the job log. Not thread-safe. */
 public final class EarlierRun {
 
     private static final Pattern ENTRY =
@@ -30,7 +30,7 @@ public final class EarlierRun {
     private final LoggedCommands commands = new LoggedCommands();
     private int warnings;
 
-    /** What a resumed run does with the lines that failed. */
+    /** Determines whether a resumed run skips or repeats the jobs that failed. */
     public enum Failures {
         SKIP,
         REPEAT
@@ -40,7 +40,7 @@ public final class EarlierRun {
         this.failures = failures;
     }
 
-    /** Returns a run that has done nothing. */
+    /** Returns an instance with no completed jobs. */
     public static EarlierRun none() {
         return new EarlierRun(Failures.SKIP);
     }
@@ -75,7 +75,7 @@ public final class EarlierRun {
         }
     }
 
-    /** A log that was created with {@code +FILE} has no header. */
+    /** Returns whether a job log can start with this line. A log that was created with {@code +FILE} has no header. */
     private static boolean isBeginning(String line) {
         return line.equals(JobLog.HEADER) || ENTRY.matcher(line).matches();
     }
@@ -108,17 +108,17 @@ public final class EarlierRun {
         return blocks;
     }
 
-    /** Returns whether a line is done. */
+    /** Returns whether the job is in the log and does not need to run again. */
     public boolean isDone(long number) {
         return logged.hasBit(number) && (failures == Failures.SKIP || !failed.hasBit(number));
     }
 
-    /** Returns whether a line that is done has failed. */
+    /** Returns whether the job's last log entry records a failure. */
     public boolean hasFailed(long number) {
         return failed.hasBit(number);
     }
 
-    /** Compares a line that is done with the one that was run then, and warns if another had its number: the list has changed. */
+    /** Warns if the log entry with this job's number was written for different input, which means that the input has changed. */
     public void compare(Job job, CommandForm form, Consumer<String> warn) {
         if (warnings < MAX_WARNINGS && !commands.isFor(job, form)) {
             warnings++;

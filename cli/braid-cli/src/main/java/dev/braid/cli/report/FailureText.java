@@ -6,7 +6,7 @@ import dev.braid.cli.text.DurationText;
 import dev.braid.view.internal.terminal.Style;
 import java.util.List;
 
-/** Describes the failure of a line. */
+/** Formats the error message for a failed job. */
 final class FailureText {
 
     private static final int MAX_COMMAND_LENGTH = 200;

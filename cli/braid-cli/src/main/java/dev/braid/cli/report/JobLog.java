@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 
 /**
- * A file with an entry for each line that was run, in GNU parallel's format. Its first line names the nine columns and thereby the version
- * of the format. Safe for use by many threads.
+ * A file with an entry for each job that ran, in GNU parallel's format. The header lists the nine columns, which also identifies the format
+ * version. Thread-safe.
  */
 public final class JobLog implements AutoCloseable {
 
     static final String HEADER = "Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand";
 
-    /** Written if the process has no exit status, or one that does not count. */
+    /** Logged in place of the exit status if the job has none or timed out. */
     private static final int NO_STATUS = -1;
 
     private final Screen screen;
@@ -38,7 +38,7 @@ public final class JobLog implements AutoCloseable {
         this.target = target;
     }
 
-    /** Returns a log that is printed between the outputs of jobs, on the stream that {@code choice} picks from stdout and stderr. */
+    /** Returns a log that is printed along with the job output. {@code choice} selects either stdout or stderr. */
     public static JobLog printed(BinaryOperator<OutputStream> choice, Screen screen) {
         return new JobLog(new OutputStream() {
             @Override
@@ -58,7 +58,7 @@ public final class JobLog implements AutoCloseable {
         target.write((HEADER + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Appends a line that was run. Cancelled lines are left out, so that a resumed run repeats them. */
+    /** Appends an entry for a finished job. Cancelled jobs are omitted, so that a resumed run repeats them. */
     public void append(TaskResult result, Optional<BlockNote> block) {
         if (result.outcome() != JobOutcome.CANCELLED) {
             write(entry(result, block));

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps other runs away from a job log and its waiting outputs. The lock belongs to a descriptor that no child inherits, so the kernel
- * releases it when this process dies.
+ * Gives a run exclusive access to a job log and the unprinted output stored with it. The lock is held on a file descriptor that no child
+ * process inherits, so the kernel releases it when this process dies.
  */
 public final class JobLogLock implements AutoCloseable {
 
@@ -22,7 +22,7 @@ public final class JobLogLock implements AutoCloseable {
 
     private final FdFile file;
 
-    /** The path of a log that exists only because it was locked. */
+    /** The path of the log file, if it was created just to be locked and has not been used yet. */
     private Optional<Bytes> created;
 
     private JobLogLock(FdFile file, Optional<Bytes> created) {
@@ -31,7 +31,7 @@ public final class JobLogLock implements AutoCloseable {
     }
 
     /**
-     * Locks a regular file without changing it, and creates it if necessary. Warns if the file system has no locks.
+     * Locks a regular file without changing it, and creates it if necessary. Warns if the file system does not support locking.
      *
      * @throws IOException if the file cannot be written, or another run holds the lock
      */
@@ -55,7 +55,7 @@ public final class JobLogLock implements AutoCloseable {
         return new JobLogLock(file, created);
     }
 
-    /** Returns the locked file for the run to write, and keeps it from now on. */
+    /** Returns the locked file for writing. After this call, {@link #close} no longer deletes the file. */
     public FdFile use() {
         created = Optional.empty();
         return file;

@@ -39,7 +39,10 @@ public final class JsonReport implements Report {
     private final FailureText failures;
     private final Invocation invocation;
 
-    /** Set by the thread that prints the first object. Only that one has the run's command line, which may list every input. */
+    /**
+     * Set by the thread that prints the first object. Only the first object includes the run's command line, which can be very long because
+     * it may list every input.
+     */
     private final AtomicBoolean hasPrinted = new AtomicBoolean();
 
     public JsonReport(Screen screen, ScratchSpace scratch, Style style, Invocation invocation) {
@@ -88,7 +91,8 @@ public final class JsonReport implements Report {
     }
 
     private void end(JsonGenerator json, Screen target) throws IOException {
-        if (target == screen && !hasPrinted.getAndSet(true)) { // another target stores an object that has to wait for earlier ones
+        // Any other target stores the object for later, so that object will not be the first to be printed.
+        if (target == screen && !hasPrinted.getAndSet(true)) {
             json.writeStringField("run_command", invocation.commandLine());
         } else {
             json.writeNullField("run_command");
@@ -182,7 +186,7 @@ public final class JsonReport implements Report {
         }
     }
 
-    /** Streams the text, so that its length does not matter. */
+    /** Streams the text, so that output of any size can be written without loading it into memory. */
     private static void writeText(JsonGenerator json, String name, Spool spool) throws IOException {
         json.writeFieldName(name);
         try (InputStreamReader reader = new InputStreamReader(spool.open(), StandardCharsets.UTF_8)) {

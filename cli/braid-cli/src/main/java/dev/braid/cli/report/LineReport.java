@@ -13,10 +13,10 @@ import dev.braid.cli.task.TaskOutput;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.view.internal.terminal.Style;
 
-/** Prints outputs as the processes print: line by line, or at once. */
+/** Prints job output while the jobs are running, either line by line or unbuffered. */
 public final class LineReport implements Report {
 
-    /** Creates the destination of one stream of a process. */
+    /** Creates the sink for a job's stdout or stderr. */
     @FunctionalInterface
     private interface SinkFactory {
 
@@ -36,7 +36,7 @@ public final class LineReport implements Report {
         return new LineReport((job, slot, choice) -> new LineSink(screen, choice, tags.of(job, slot), scratch), style);
     }
 
-    /** Returns a report that waits for no end of a line. */
+    /** Returns a report that prints output immediately, without waiting for a complete line. */
     public static LineReport ofPieces(Screen screen, Style style) {
         return new LineReport((_, _, choice) -> new PieceSink(screen, choice), style);
     }
@@ -82,7 +82,7 @@ public final class LineReport implements Report {
             return false;
         }
 
-        /** Does nothing: the output is printed already. */
+        /** Does nothing, because the output has already been printed. */
         @Override
         public void printOutput(TaskResult result, Screen target) {}
 

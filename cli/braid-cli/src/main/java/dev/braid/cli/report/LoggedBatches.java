@@ -10,22 +10,23 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * What a job log says about the batches of an earlier run. Their sizes may have depended on {@code -j}, the command and the machine, so a
- * resumed run takes them from the log. For use by one thread at a time.
+ * The batches that an earlier run recorded in its job log. Batch sizes can depend on {@code -j}, the command and the machine, so a resumed
+ * run takes them from the log. Not thread-safe.
  */
 public final class LoggedBatches {
 
     private static final String REMEDY = "; use the input and grouping options of the earlier run, or start a new job log";
 
-    /** A number of inputs that must be divided among exactly this many jobs. */
+    /** A range of {@code inputs} inputs that must be divided among exactly {@code jobs} jobs. */
     public record Span(long inputs, long jobs) {}
 
-    // By job number. A checksum is stored plus one, and only if the job is skipped, so a failed job's inputs may be corrected.
+    // These arrays are indexed by job number. Checksums are offset by 1, so that 0 means absent. They are stored only for jobs that will be
+    // skipped, which lets the user correct the inputs of a failed job.
     private final SparseArray firsts = new SparseArray();
     private final SparseArray lasts = new SparseArray();
     private final SparseArray checksums = new SparseArray();
 
-    /** A job number for each grouping in the log. Entries without a note count as the empty grouping. */
+    /** Maps each grouping in the log to the first job that used it. The key is empty for entries without a {@link BatchNote}. */
     private final Map<String, Integer> groupings = new TreeMap<>();
 
     private long lastNumber;
@@ -44,7 +45,7 @@ public final class LoggedBatches {
         return found.isPresent();
     }
 
-    /** Returns why the log cannot be resumed with a grouping; empty if it can. */
+    /** Returns the reason why the run cannot be resumed with the given grouping, or empty if it can. */
     public Optional<String> conflict(Grouping grouping) {
         return groupings.entrySet().stream()
                 .filter(logged -> !logged.getKey().equals(grouping.describe()))
@@ -54,14 +55,14 @@ public final class LoggedBatches {
                         + ", but this run " + (grouping.formsBatches() ? "uses " + grouping.describe() : "does not group inputs") + REMEDY);
     }
 
-    /** Returns the position of the last input in the log; 0 if there is none. */
+    /** Returns the position of the last input in the log, or 0 if there is none. */
     public long lastInput() {
         return lasts.get(lastNumber);
     }
 
     /**
-     * Returns the inputs of a logged job, or those in the gap before the next logged job; empty after the last one. The job number must
-     * not decrease between calls.
+     * Returns the span that starts at the given job. If the job is in the log, the span covers only that job. Otherwise, it covers the gap
+     * up to the next logged job. Returns empty past the end of the log. The job number must not decrease between calls.
      */
     public Optional<Span> spanAt(long number, long firstInput) {
         if (number > lastNumber) {
@@ -80,7 +81,7 @@ public final class LoggedBatches {
         return Optional.of(span);
     }
 
-    /** Throws an {@link InputException} if a job is to be skipped, but the earlier run had other inputs for it. */
+    /** Throws an {@link InputException} if the job would be skipped although its inputs have changed since the earlier run. */
     public void verify(Job job) {
         long expected = checksums.get(job.number());
         if (expected != 0 && expected != BatchNote.of(job.batch().orElseThrow()).checksum() + 1) {

@@ -4,12 +4,15 @@ import dev.braid.cli.text.Bytes;
 import java.util.Optional;
 
 /**
- * What a job log says about the blocks of an earlier run. An entry has a {@link BlockNote}, only a size (GNU parallel's {@code --pipe}), or
- * neither (its {@code --pipepart}, and earlier versions of Braid).
+ * The blocks that an earlier run recorded in its job log. Braid logs a {@link BlockNote} for each block. GNU parallel logs only the size
+ * with {@code --pipe}, and no block information with {@code --pipepart}. Earlier versions of Braid logged no block information either.
  */
 public final class LoggedBlocks {
 
-    /** By block number: a fingerprint, which is negative, or a size, or 0 if the block cannot or need not be verified. */
+    /**
+     * The expected value for each block number. A negative value is a fingerprint, a positive value is a size, and 0 means that the block
+     * is not verified.
+     */
     private final SparseArray expected = new SparseArray();
 
     private Optional<String> options = Optional.empty();
@@ -24,7 +27,10 @@ public final class LoggedBlocks {
         hasDone = true;
     }
 
-    /** Adds a block that runs again. It may change, unless it is needed to locate other blocks because the log has no notes. */
+    /**
+     * Adds a block that will be rerun. If its entry has a note, the block is allowed to change. Otherwise, its size must stay the same,
+     * because the sizes are then the only way to locate later blocks.
+     */
     void addRepeated(int number, long size, Bytes command) {
         if (BlockNote.parse(size, command).isPresent()) {
             expected.set(number, 0);
@@ -34,22 +40,22 @@ public final class LoggedBlocks {
         }
     }
 
-    /** Returns how the finished blocks were split; empty if the log does not say. */
+    /** Returns the options that were used to split the completed blocks, or empty if the log does not record them. */
     public Optional<String> options() {
         return options;
     }
 
-    /** Returns the number of the last block that the input must have; 0 if no block is skipped. */
+    /** Returns the minimum number of blocks that the input must contain, or 0 if no block will be skipped. */
     public long lastNumber() {
         return hasDone ? lastNumber : 0;
     }
 
-    /** Returns whether blocks are skipped although no entry has a size. */
+    /** Returns whether there are blocks to skip, but the log records no sizes with which to verify them. */
     public boolean lacksSizes() {
         return hasDone && expected.isEmpty();
     }
 
-    /** Returns whether a block was logged with at least its size. */
+    /** Returns whether the log records the block's size, with or without a note. */
     public boolean hasSize(long number) {
         return expected.get(number) != 0;
     }

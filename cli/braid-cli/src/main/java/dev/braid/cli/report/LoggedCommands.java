@@ -11,21 +11,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The commands in a job log, without their quotes. A log may be longer than the memory, so their words are kept in a Bloom filter, which misses
- * some differences in a log of millions of lines. For use by one thread at a time.
+ * The commands in a job log, with shell quoting removed. A log may not fit in memory, so the words are kept in a Bloom filter, which can
+ * miss some differences if there are millions of entries. Not thread-safe.
  */
 final class LoggedCommands {
 
     private static final int FILTER_SHIFT = 6; // 2^26 bits
     private static final int ANY_PLACE = 0;
 
-    /** The forms of a line that tell it from its neighbours, which its folder does not. */
+    /** The placeholders whose values identify an input. The directory is omitted, because many inputs usually share it. */
     private static final Template FORMS = Template.ofText(Stream.of("{}", "{.}", "{/}", "{/.}").map(Bytes::of).toList(), Integer.MAX_VALUE);
 
-    /** An argument of which no form is a word of any real command. */
+    /** A dummy argument that appears in no real command, whichever placeholder is applied to it. */
     private static final Bytes IMPOSSIBLE = Bytes.of("k7Qz0xW3/k7Qz0xW3");
 
-    /** The same for a script that accepts only numbers. */
+    /** The equivalent of {@link #IMPOSSIBLE} for a script that accepts only numbers. */
     private static final Bytes IMPOSSIBLE_NUMBER = Bytes.of("7310468295730");
 
     private final BitSet filter = new BitSet();
@@ -40,8 +40,11 @@ final class LoggedCommands {
     }
 
     /**
-     * Returns whether the command with the number of a line was run for this line. If its fixed words are the current ones, all others
-     * must be the same, but for the slot. Otherwise the user has mended the command, or GNU parallel ran it, and a trace of the line is enough.
+     * Returns whether the command that was logged under this job's number had the same input.
+     *
+     * <p>If the constant words of the command are unchanged, the remaining words must match too, except for the slot number. If they have
+     * changed, the user has edited the command or GNU parallel wrote the log. It is then enough that the logged command contains some form
+     * of the input.
      */
     boolean isFor(Job job, CommandForm form) {
         int number = (int) job.number();
@@ -84,7 +87,7 @@ final class LoggedCommands {
         return index < other.size() && command.get(index).equals(other.get(index));
     }
 
-    /** Returns a number for the index of a word and the length of its command. */
+    /** Encodes the index of a word and the length of its command in one number. */
     private static int place(List<Bytes> command, int index) {
         return command.size() << 16 | index;
     }
@@ -93,7 +96,7 @@ final class LoggedCommands {
         return mix(mix(mix(word.hashCode()) + number) + place) >>> FILTER_SHIFT;
     }
 
-    /** Spreads similar numbers. */
+    /** Scrambles the bits, so that similar values get very different hashes. */
     private static int mix(int value) {
         int product = value * 0x9e3779b9;
         return product ^ product >>> 15;

@@ -4,13 +4,13 @@ import dev.braid.cli.output.Screen;
 import dev.braid.view.internal.terminal.StatusLine;
 import java.util.function.IntSupplier;
 
-/** The line below the outputs, which stay as they are. */
+/** A status line that is drawn below the job output without disturbing it. */
 public final class ScreenStatus implements StatusLine {
 
     private final Screen screen;
     private final IntSupplier columns;
 
-    /** @param columns the width of the terminal; 0 while another program uses it */
+    /** @param columns supplies the terminal width, or 0 while another program is using the terminal */
     public ScreenStatus(Screen screen, IntSupplier columns) {
         this.screen = screen;
         this.columns = columns;

@@ -3,14 +3,17 @@ package dev.braid.cli.report;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Longs or bits by job number, initially zero. Allocates only the pages in use, because a damaged job log can contain any number. */
+/**
+ * An array of longs or bits that is indexed by job number and initially all zero. Pages are allocated on demand, because a corrupt job log
+ * can contain arbitrarily large numbers.
+ */
 final class SparseArray {
 
     private static final int PAGE_LENGTH = 64;
 
     private final Map<Long, long[]> pages = new HashMap<>();
 
-    /** Returns whether no value other than zero was ever set. */
+    /** Returns true if a nonzero value has never been stored. */
     boolean isEmpty() {
         return pages.isEmpty();
     }

@@ -6,7 +6,7 @@ import dev.braid.cli.output.Spool;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.task.TaskOutput;
 
-/** Stores both outputs of a task whole. Subclasses print them. */
+/** Buffers a job's entire stdout and stderr for a subclass to print. */
 abstract class SpooledOutput implements TaskOutput {
 
     final Spool out;

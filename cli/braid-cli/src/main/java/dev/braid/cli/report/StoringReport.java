@@ -12,7 +12,10 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Stores the outputs of line 57 in {@code 57/stdout} and {@code 57/stderr} of a folder and passes them on to another report. */
+/**
+ * Stores job output in the {@code --results} directory, and forwards it to another report. For example, the output of job 57 goes to
+ * {@code 57/stdout} and {@code 57/stderr}.
+ */
 public final class StoringReport implements Report {
 
     private final Bytes folder;
@@ -20,7 +23,7 @@ public final class StoringReport implements Report {
     private final Report report;
 
     /**
-     * Creates the folder if it does not exist.
+     * Creates the directory if it does not exist.
      *
      * @throws IOException if it cannot be created; the message says why
      */
@@ -45,7 +48,7 @@ public final class StoringReport implements Report {
         }
     }
 
-    /** The files of one line. */
+    /** The output files of one job. */
     private record StoredFiles(StoredFile out, StoredFile err) {
 
         static StoredFiles create(Bytes folder) throws IOException {
@@ -93,7 +96,7 @@ public final class StoringReport implements Report {
         report.skipped(job);
     }
 
-    /** Writes both outputs to files, if these could be created, and passes them on. */
+    /** Forwards a job's stdout and stderr, and also copies them to the job's files if those could be created. */
     private record StoredOutput(TaskOutput output, Optional<StoredFiles> files, String problem, String storageError) implements TaskOutput {
 
         @Override

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Formats the last message of a run: how it ended and how many lines succeeded and failed. */
+/** Formats the final message of a run, which gives its outcome and the numbers of successful and failed jobs. */
 public final class Summary {
 
     private final Tally tally;
@@ -37,19 +37,22 @@ public final class Summary {
         return tally.hasFailures() ? style.failure(text + ": " + tally.failedJobs() + failuresByMember()) : style.success(text + inputs);
     }
 
-    /** Returns the summary of a run that was stopped because it had failed. */
+    /** Returns the summary of an unsuccessful run that was stopped early. */
     public String stopped(String reason, Duration duration) {
         return style.failure(describeStop(reason, duration, "") + failuresByMember());
     }
 
-    /** Like {@link #stopped}, but suggests -k. Blocks always get the hint, because grep fails for any block without a match. */
+    /**
+     * Like {@link #stopped}, but suggests {@code -k} if that would help. The hint is always shown if the failed job read a block, because
+     * {@code grep} fails on any block without a match.
+     */
     public String stoppedByDefault(String reason, Duration duration, Job failed) {
         boolean wouldHelp = failed.isBlock() || tally.counts().of(JobOutcome.CANCELLED) > 0 || !tally.hasStartedAll(input);
         String hint = wouldHelp ? "; use -k or --keep-going to run all jobs" : "";
         return style.failure(describeStop(reason, duration, hint) + failuresByMember());
     }
 
-    /** Returns the summary of a run that was stopped because it had enough. */
+    /** Returns the summary of a successful run that stopped early because its {@code --halt} condition was met. */
     public String satisfied(String reason, Duration duration) {
         return style.success(describeStop(reason, duration, ""));
     }
@@ -84,7 +87,7 @@ public final class Summary {
         return count == 0 ? "" : ", " + count + " " + what;
     }
 
-    /** Counts the lines that this run did not consider: done by an earlier run, or empty. */
+    /** Describes the skipped input: jobs that an earlier run completed, and empty lines. */
     private String skippedLines() {
         long empty = input.emptyLineCount();
         return countIfAny(input.doneJobCount(), "done by an earlier run")

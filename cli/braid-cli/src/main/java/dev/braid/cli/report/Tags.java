@@ -5,10 +5,10 @@ import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 
-/** The tag before each line of an output. Control characters that come from the input are escaped, so a tag cannot forge a line. */
+/** Creates the tag that precedes each output line. Control characters from the input are escaped, so a tag cannot forge a line. */
 public sealed interface Tags {
 
-    /** Returns the tag and its tab; empty for no tag. */
+    /** Returns the tag followed by a tab, or an empty array if there is no tag. */
     byte[] of(Job job, int slot);
 
     /** No tag. */
@@ -20,7 +20,7 @@ public sealed interface Tags {
         }
     }
 
-    /** The input line. */
+    /** Uses the job's input as the tag. */
     record WholeLine() implements Tags {
 
         @Override
@@ -29,7 +29,7 @@ public sealed interface Tags {
         }
     }
 
-    /** The text of {@code --tagstring}. Its own control characters, such as colors, are kept. */
+    /** Uses {@code --tagstring} as the tag. Control characters in the option itself, such as color codes, are preserved. */
     record Text(Template template) implements Tags {
 
         @Override

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Counts lines by outcome. Safe for use by many threads. */
+/** Counts jobs by outcome. Thread-safe. */
 public final class Tally {
 
     private static final int MAX_NAMED = 5;
 
-    /** More than {@link #MAX_NAMED}, because retried lines are removed again. */
+    /** The maximum number of failed jobs to remember. Exceeds {@link #MAX_NAMED} because a job is removed when it is retried. */
     private static final int MAX_KEPT = 1_000;
 
     /** A consistent snapshot. */
@@ -43,14 +43,15 @@ public final class Tally {
     private long started;
     private long endedInputs;
     private final Map<JobOutcome, Long> byOutcome = new EnumMap<>(JobOutcome.class);
-    private final NavigableMap<Long, String> failedJobs = new TreeMap<>(); // descriptions, because a job's inputs may be large
+    // Holds descriptions instead of jobs, because a job's inputs may be large.
+    private final NavigableMap<Long, String> failedJobs = new TreeMap<>();
     private final Map<String, Long> failuresByMember = new TreeMap<>();
 
     public synchronized void countStarted() {
         started++;
     }
 
-    /** Counts a finished line; {@code member} is empty unless it ran on a cluster. */
+    /** Counts a finished job. {@code member} is empty unless the job ran on a cluster. */
     public synchronized void countEnded(Job job, JobOutcome outcome, String member) {
         byOutcome.merge(outcome, 1L, Long::sum);
         endedInputs += job.inputCount();
@@ -60,12 +61,12 @@ public final class Tally {
         }
     }
 
-    /** Takes back {@link #countStarted} for a line that was not started after all. */
+    /** Undoes {@link #countStarted} for a job that was not started after all. */
     public synchronized void uncountStarted() {
         started--;
     }
 
-    /** Takes back {@link #countEnded} for a line that is retried. */
+    /** Undoes {@link #countEnded} for a job that is being retried. */
     public synchronized void uncountEnded(Job job, JobOutcome outcome, String member) {
         byOutcome.merge(outcome, -1L, Long::sum);
         endedInputs -= job.inputCount();
@@ -89,7 +90,7 @@ public final class Tally {
         return input.isCountFinal() && started == input.jobCount();
     }
 
-    /** Returns whether no task is running. */
+    /** Returns true if no job is running. */
     public boolean isIdle() {
         return counts().running() == 0;
     }
@@ -98,7 +99,7 @@ public final class Tally {
         return new Counts(started, new EnumMap<>(byOutcome));
     }
 
-    /** Returns whether any line has failed. */
+    /** Returns whether any job has failed. */
     public boolean hasFailures() {
         return counts().failed() > 0;
     }
@@ -112,7 +113,7 @@ public final class Tally {
                 .collect(Collectors.joining(", ", "", failuresByMember.size() > MAX_NAMED ? ", …" : ""));
     }
 
-    /** Returns the first failed lines, as in {@code lines 4 ("d"), 17 ("q") and 80 ("x")}. */
+    /** Lists the first few failed jobs, as in {@code lines 4 ("d"), 17 ("q") and 80 ("x")}. */
     synchronized String failedJobs() {
         long others = counts().failed() - Math.min(MAX_NAMED, failedJobs.size());
         if (counts().failed() == 1) {

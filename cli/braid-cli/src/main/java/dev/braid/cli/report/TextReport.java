@@ -15,7 +15,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Prints each output as a whole, if wanted with a tag before each line, and describes failures. */
+/** Prints each job's output as a unit, optionally with a tag before each line, and reports failures. */
 public final class TextReport implements Report {
 
     private final Screen screen;

@@ -20,8 +20,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outputs of lines that are logged and not printed yet, in a folder beside the job log: {@code 57.out} has what line 57 is to print on
- * standard output, and {@code 57.err} the rest. If this process is killed, a resumed run prints them. Safe for use by many threads.
+ * Stores the output of jobs that have been logged but not yet printed, so that a resumed run can print it if this process is killed. The
+ * files are in a directory next to the job log. For example, {@code 57.out} holds the text that job 57 will print on stdout, and
+ * {@code 57.err} holds its text for stderr. Thread-safe.
  */
 public final class WaitingOutputs implements AutoCloseable {
 
@@ -30,10 +31,10 @@ public final class WaitingOutputs implements AutoCloseable {
     private final Bytes folder;
     private final Screen screen;
 
-    /** Set by the first thread that has created the folder. */
+    /** Set by the thread that creates the directory. */
     private volatile boolean hasFolder;
 
-    /** The lines whose outputs an earlier run has left. */
+    /** The numbers of the jobs whose output an earlier run left unprinted. */
     private final BitSet left = new BitSet();
 
     /** @param log the name of the job log */
@@ -48,12 +49,12 @@ public final class WaitingOutputs implements AutoCloseable {
         }
     }
 
-    /** Returns whether an earlier run has left any output. */
+    /** Returns whether an earlier run left any output unprinted. */
     public boolean hasLeftovers() {
         return !left.isEmpty();
     }
 
-    /** Deletes what an earlier run has left, but for these lines. Must be called before anything is stored. */
+    /** Deletes the output left by an earlier run, except for the selected jobs. Must be called before anything is stored. */
     public void retain(IntPredicate lines) {
         for (int number : left.stream().filter(lines.negate()).toArray()) {
             FdFile.delete(file(number, "out"));
@@ -62,7 +63,7 @@ public final class WaitingOutputs implements AutoCloseable {
         }
     }
 
-    /** Returns the output of a line that an earlier run has left; empty if there is none. */
+    /** Returns the output that an earlier run left unprinted for the given job, if any. */
     public Optional<FinishedOutput> leftBy(long number) {
         if (number > Integer.MAX_VALUE || !left.get((int) number)) {
             return Optional.empty();
@@ -70,7 +71,7 @@ public final class WaitingOutputs implements AutoCloseable {
         return Optional.of(new StoredOutput(number, FdFile.exists(file(number, "out")), FdFile.exists(file(number, "err"))));
     }
 
-    /** Moves the output of a result into files. Returns nothing if that is not possible; the result is then unchanged. */
+    /** Moves a job's output into files, and returns the updated result. On failure, returns empty and leaves the original intact. */
     public Optional<TaskResult> store(TaskResult result) {
         long number = result.job().number();
         var out = new StoredStream(file(number, "out"));
@@ -102,13 +103,13 @@ public final class WaitingOutputs implements AutoCloseable {
         return new Bytes(folder.latin1() + "/" + number + "." + suffix);
     }
 
-    /** Deletes the folder if all outputs were printed. */
+    /** Deletes the directory if all output has been printed. */
     @Override
     public void close() {
         Folder.delete(folder);
     }
 
-    /** A file that is created with its first byte. */
+    /** An output stream that creates its file on the first write. */
     private final class StoredStream extends OutputStream {
 
         private final Bytes name;
@@ -146,7 +147,7 @@ public final class WaitingOutputs implements AutoCloseable {
         }
     }
 
-    /** An output in files, which are deleted once they are printed. */
+    /** A job's output, stored in files that are deleted once they have been printed. */
     private final class StoredOutput implements FinishedOutput {
 
         private final long number;
@@ -193,7 +194,7 @@ public final class WaitingOutputs implements AutoCloseable {
             return true;
         }
 
-        /** Keeps the files: if they were not printed, a resumed run does that. */
+        /** Leaves any unprinted files in place, so that a resumed run can print them. */
         @Override
         public void close() {}
     }

@@ -10,21 +10,24 @@ import dev.braid.cli.text.PackedList;
 /**
  * Limits the size of a job's command line.
  *
- * @param textBytes for the arguments and their terminators
- * @param systemBytes for the arguments and their pointers, which is how Linux counts
+ * @param textBytes the maximum size of the arguments, including their terminators
+ * @param systemBytes the maximum size as Linux measures it, which also includes a pointer per argument
  */
 record ArgumentLimit(long textBytes, long systemBytes) {
 
-    /** The default of {@code xargs}. It is also Linux's limit for a single argument, such as a script. */
+    /** The default limit of {@code xargs}. It is also Linux's limit for a single argument, such as a script. */
     private static final long USUAL_TEXT_BYTES = 128L << 10;
 
     /** Leaves room for the variables that Braid adds, and for the path and interpreter of the program. */
     private static final long HEADROOM_BYTES = 8L << 10;
 
-    /** The members' limits are unknown. This is half of Linux's default. */
+    /** The limits of cluster members are unknown, so assume half of the Linux default. */
     private static final long CLUSTER_BYTES = 1L << 20;
 
-    /** A script exports its values, so the programs that it calls receive them as variables and, maybe repeatedly, as arguments. */
+    /**
+     * A safety factor for scripts. A script exports its inputs, so each program that it calls receives them once in the environment and
+     * possibly several more times as arguments.
+     */
     private static final int SCRIPT_COPIES = 4;
 
     static ArgumentLimit of(JobCommand.Location location) {
@@ -41,7 +44,7 @@ record ArgumentLimit(long textBytes, long systemBytes) {
         return new ArgumentLimit(Math.min(textBytes, bytes), systemBytes);
     }
 
-    /** Returns the share of the limit that a job uses; above 1 if it does not fit. */
+    /** Returns the fraction of the limit that a job uses. A value above 1 means that the job does not fit. */
     double usage(CommandForm form, Job job) {
         PackedList arguments = PackedList.of(form.fill(job, 1));
         long text = arguments.joined().latin1().length() + 1L;

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Counts the attempts at each line and decides on retries. A failure counts towards the {@link HaltLimit} as soon as it is final. Safe
- * for use by many threads.
+ * Counts the attempts of each job, and decides whether to retry it. A failure counts toward the {@link HaltLimit} as soon as it is final.
+ * Thread-safe.
  */
 final class AttemptCounter {
 
@@ -23,27 +23,27 @@ final class AttemptCounter {
     private final Context run;
     private final HaltLimit limit;
 
-    /** Failed attempts by line number, of lines that will be retried. */
+    /** The number of failed attempts of each job that will be retried, keyed by job number. */
     private final ConcurrentMap<Long, Integer> failures = new ConcurrentHashMap<>();
 
-    /** @param run has the deadline */
+    /** @param run the run's context, which provides the deadline */
     AttemptCounter(Retries retries, Context run, HaltLimit limit) {
         this.retries = retries;
         this.run = run;
         this.limit = limit;
     }
 
-    /** Returns the number of the current or next attempt, from 1. */
+    /** Returns the 1-based number of the current or next attempt. */
     int attemptNumber(Job job) {
         return 1 + failures.getOrDefault(job.number(), 0);
     }
 
-    /** Returns whether a line is to run again, unless the run stops: its process was cancelled, or has failed and attempts remain. */
+    /** Returns whether a job is due for a retry, because it was cancelled or because it failed and has attempts left. */
     boolean isToRetry(TaskResult result) {
         return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.job().number()));
     }
 
-    /** Returns the wait before the next process of a line. */
+    /** Returns the delay before the job's next attempt. */
     Duration backoff(TaskResult result) {
         return result.outcome().isFailure() ? retries.backoffAfter(attemptNumber(result.job()) - 1) : Duration.ZERO;
     }
@@ -58,7 +58,7 @@ final class AttemptCounter {
         }
     }
 
-    /** Returns whether a finished attempt is followed by another. */
+    /** Decides whether to start another attempt now that this attempt has finished. */
     boolean shouldRetry(TaskResult result) {
         Job job = result.job();
         if (!isToRetry(result)) {
@@ -66,9 +66,10 @@ final class AttemptCounter {
             return false;
         }
         if (limit.isReached()) {
-            return false; // but it stays to be retried: its next attempt was cancelled
+            return false; // the job stays marked for a retry, so it will be reported as cancelled
         }
-        if (result.outcome().isFailure() && !canRetry(job, attemptNumber(job) - 1)) { // the deadline has come closer since the failure
+        // Check again, because the deadline is closer now than when the failure was recorded.
+        if (result.outcome().isFailure() && !canRetry(job, attemptNumber(job) - 1)) {
             recordFinalFailure(job);
             return false;
         }

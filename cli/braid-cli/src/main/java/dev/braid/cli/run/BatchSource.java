@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchSource extends DerivedSource {
 
-    /** Up to this many inputs per job probably belong together, as a source and its target do, so they are never separated. */
+    /** In a group up to this size, the inputs probably belong together (such as a source and a target), so they are never separated. */
     private static final int MAX_TUPLE_SIZE = 16;
 
     /** Bounds the memory for the inputs of all running jobs. */
@@ -28,10 +28,10 @@ final class BatchSource extends DerivedSource {
 
     private static final int SAMPLE_SIZE = 128;
 
-    /** An estimate aims a little below the limit, so that it rarely has to be repeated. */
+    /** Size estimates aim slightly below the limit, so that a batch rarely has to be shrunk twice. */
     private static final double TARGET_USAGE = 0.98;
 
-    /** The jobs and inputs returned so far. */
+    /** The numbers of jobs and inputs returned so far. */
     private record Progress(long jobs, long inputs) {}
 
     private final Grouping grouping;
@@ -40,13 +40,13 @@ final class BatchSource extends DerivedSource {
     private final IntSupplier slots;
     private final LoggedBatches logged;
 
-    /** Written by the thread that takes lines; the others estimate the total from it. */
+    /** Written by the consumer thread. Other threads use it to estimate the total number of jobs. */
     private volatile Progress progress = new Progress(0, 0);
 
     /** Set by the thread that closes the input; the last job may then lack inputs that were never read. */
     private volatile boolean isClosed;
 
-    // Used by the thread that takes lines.
+    // Accessed only by the consumer thread.
     private final List<Job> pending = new ArrayList<>();
     private int share;
     private int jobsLeftInRound;
@@ -75,7 +75,10 @@ final class BatchSource extends DerivedSource {
         return job;
     }
 
-    /** The sizes of the jobs in a gap of the log are unknown, but any sizes will do as long as they fill it. */
+    /**
+     * Rebuilds a job of the earlier run. Jobs that are missing from the log have unknown sizes, but any sizes work as long as they fill the
+     * gap between the logged jobs.
+     */
     private Job restore(LoggedBatches.Span span) {
         int count = read(Math.ceilDiv(span.inputs(), span.jobs()));
         return span.jobs() == 1 || grouping.size() <= MAX_TUPLE_SIZE ? job(count) : shrinkToFit(count, limit.relaxed());
@@ -93,13 +96,17 @@ final class BatchSource extends DerivedSource {
         return shrinkToFit(count, perJob);
     }
 
-    /** Returns the job size with which the remaining inputs fill all slots in each round of jobs. It is recomputed once per round. */
+    /**
+     * Returns a job size that spreads the remaining inputs evenly over all slots. The size is recomputed once per round, where a round is
+     * one job for each slot.
+     */
     private int evenShare(int capacity) {
         if (jobsLeftInRound == 0) {
             int width = slots.getAsInt();
             long remaining = source.jobCount() - progress.inputs();
             long minJobs = Math.ceilDiv(remaining, capacity);
-            int started = minJobs > width ? (int) (progress.jobs() % width) : 0; // before the number of inputs was known
+            // Some jobs of this round may have started before the number of inputs was known.
+            int started = minJobs > width ? (int) (progress.jobs() % width) : 0;
             long jobs = Math.max(1, Math.ceilDiv(minJobs + started, width)) * width - started;
             share = Math.clamp(Math.ceilDiv(remaining, jobs), 1, capacity);
             jobsLeftInRound = width - started;
@@ -108,7 +115,7 @@ final class BatchSource extends DerivedSource {
         return share;
     }
 
-    /** Returns how many of the wanted inputs exist. */
+    /** Reads up to {@code wanted} inputs, and returns the number available. */
     private int read(long wanted) {
         int count = 0;
         while (count < wanted && hasInput(count)) {
@@ -117,7 +124,7 @@ final class BatchSource extends DerivedSource {
         return count;
     }
 
-    /** Returns how many inputs fit, but at least one. An unusable input gets a job of its own, so that no others fail with it. */
+    /** Returns how many inputs fit, but at least one. An invalid input gets its own job, so that valid inputs do not fail with it. */
     private int readWithin(long maxBytes) {
         int count = 0;
         for (long bytes = 0; count < grouping.size() && hasInput(count); count++) {
@@ -139,8 +146,8 @@ final class BatchSource extends DerivedSource {
     }
 
     /**
-     * Measures the real command, because placeholders can repeat an input and add any amount of text to it. A small sample comes first, so
-     * that no command is built that is many times too large.
+     * Returns a job of at most {@code wanted} inputs that fits the limit. Measures the expanded command, because placeholders can repeat an
+     * input and add any amount of text to it. Starts with a small sample to avoid building a command that is far too large.
      */
     private Job shrinkToFit(int wanted, ArgumentLimit perJob) {
         int count = wanted;
@@ -173,7 +180,10 @@ final class BatchSource extends DerivedSource {
         return seen.jobs() + Math.ceilDiv(Math.max(0, source.jobCount() - seen.inputs()), grouping.size());
     }
 
-    /** With a fixed job size, the count is reported as final early, for the progress display; the size limit rarely changes it. */
+    /**
+     * If the job size is fixed, reports the count as final as soon as the input has been read, so that the progress display can show a
+     * total. The size limit can still raise the count, but rarely does.
+     */
     @Override
     public boolean isCountFinal() {
         return source.isCountFinal() && (grouping.size() != Grouping.AS_MANY_AS_FIT || progress.inputs() >= source.jobCount());

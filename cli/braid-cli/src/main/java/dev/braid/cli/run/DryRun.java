@@ -50,7 +50,7 @@ final class DryRun {
         }
     }
 
-    /** Assigns slots as if all tasks took the same time. */
+    /** Prints a job's command. Slots are assigned round-robin, as if all jobs took the same time. */
     private void print(Job job, OutputStream out) throws IOException {
         int slot = (int) ((job.number() - 1) % jobs) + 1;
         out.write((command.formFor(job, slot).commandLine(job, slot) + "\n").getBytes(StandardCharsets.UTF_8));

@@ -35,15 +35,15 @@ import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the lines as tasks of a {@link FanOut} and prints their results. */
+/** Runs the jobs as tasks of a {@link FanOut}, and prints their results. */
 final class FanOutRun {
 
-    /** How many results may wait for a slow task before them. */
+    /** The number of results that may be buffered behind a slow job. */
     private static final int WINDOW = 32_768;
 
     /**
-     * Disables {@link FanOut}'s warning about tasks that ignore cancellation: processes are killed, so only a slow reader of the output can
-     * keep a task.
+     * A grace period long enough to disable {@link FanOut}'s warning about tasks that ignore cancellation. Processes are killed on
+     * cancellation, so a task can linger only if the program that reads Braid's output is slow.
      */
     private static final Duration NO_WARNING = Duration.ofDays(10_000);
 
@@ -62,18 +62,21 @@ final class FanOutRun {
     private final MachineGate gate;
     private final AttemptCounter attemptCounter;
 
-    /** The numbers of the lines that queue for the screen: in order from when they are taken, otherwise from their end on. */
+    /**
+     * The numbers of the jobs that are waiting to be printed. With ordered output, a job is added when it is taken from the input.
+     * Otherwise, it is added when it finishes.
+     */
     private final NavigableSet<Long> queue = new ConcurrentSkipListSet<>();
 
-    /** Lines taken from the input and not yet started, by number. */
+    /** The jobs that have been taken from the input but not yet started, keyed by job number. */
     private final ConcurrentNavigableMap<Long, Job> claimed = new ConcurrentSkipListMap<>();
 
-    /** The standard inputs that another attempt may still read, by line number. */
+    /** The standard input of each job that may still need it for an attempt, keyed by job number. */
     private final Map<Long, StandardInput> inputs = new ConcurrentHashMap<>();
 
     private final ResultBuffer unprinted = new ResultBuffer();
 
-    /** @param context all tasks run in it; failures cancel it */
+    /** @param context the context in which all jobs run; the halt policy may cancel it */
     FanOutRun(
             RunOptions options, JobLimit jobs, CancellableContext context, Input input, JobRunner runner, MachineGate gate,
             Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
@@ -94,8 +97,8 @@ final class FanOutRun {
     }
 
     /**
-     * Runs all lines and prints their results. Blocking. Throws what {@link FanOut} throws if the run ends early; {@link #limit} has the
-     * details of failures.
+     * Runs all jobs and prints their results, blocking until they have finished. If the run stops early, propagates the exception from
+     * {@link FanOut}, and {@link #limit} provides the details of any failures.
      */
     void run() throws InterruptedException {
         FanOut policy = policy();
@@ -118,14 +121,18 @@ final class FanOutRun {
     private FanOut policy() {
         FanOut policy = trace.observe(
                 jobs.policy().withGrace(NO_WARNING).withWindow(window()), RunResult.timedOut(options.limits().run()).reason());
-        if (options.cluster().isEmpty()) { // otherwise the members measure the timeout, so that it excludes the wait for a slot
+        // On a cluster, the members enforce the timeout instead, so that it excludes the wait for a slot.
+        if (options.cluster().isEmpty()) {
             policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
         }
         policy = pace.retries().isNone() && pace.room().memory() == 0 ? policy : policy.withRetry(retry());
         return pace.rate().map(JobRate::limit).map(policy::withRate).orElse(policy);
     }
 
-    /** Leaves the number of attempts and their backoff to the counter, because a process that the gate has ended is not counted. */
+    /**
+     * Returns a retry policy that delegates the attempt limit and the backoff to {@link AttemptCounter}, because an attempt that
+     * {@link MachineGate} cancels must not count.
+     */
     private Retry retry() {
         return Retry.times(Integer.MAX_VALUE)
                 .unless(Exception.class)
@@ -137,7 +144,10 @@ final class FanOutRun {
         return attempt instanceof Optional<?> result ? result.map(TaskResult.class::cast) : Optional.empty();
     }
 
-    /** Returns whether a line runs again. Waits for room here, between two attempts, where no time-out of a process runs. */
+    /**
+     * Returns whether to retry a job. Waits for machine resources here, between attempts, so that the wait does not count toward the job's
+     * timeout.
+     */
     private boolean awaitRetry(TaskResult result) {
         boolean isStopped = attemptCounter.isToRetry(result) && !gate.awaitRoom();
         boolean isRetried = !isStopped && attemptCounter.shouldRetry(result);
@@ -154,7 +164,10 @@ final class FanOutRun {
         }
     }
 
-    /** Returns how many results may wait: in order, for a slow task before them; otherwise only for the reader of the output. */
+    /**
+     * Returns the maximum number of buffered results. Ordered output needs a large window, because results queue up behind a slow job.
+     * Unordered results wait only for the program that reads the output.
+     */
     private int window() {
         return isOrdered() ? Math.max(WINDOW, jobs.ceiling()) : 2 * jobs.ceiling();
     }
@@ -163,17 +176,17 @@ final class FanOutRun {
         return options.output().delivery() == Delivery.ORDERED;
     }
 
-    /** Returns the limit, which tells whether ended lines have ended the run or the input. */
+    /** Returns the halt limit, which records whether the {@code --halt} condition was met. */
     HaltLimit limit() {
         return limit;
     }
 
-    /** Returns the result of a line that has ended and was not printed. */
+    /** Returns the job's result if the job has finished but has not been printed. */
     Optional<TaskResult> unprintedResult(Job job) {
         return unprinted.get(job);
     }
 
-    /** Returns whether a result still has text for standard output. */
+    /** Returns whether any finished job still has text to print on standard output. */
     boolean hasUnprintedOutput() {
         return unprinted.all().stream().anyMatch(result -> result.output().hasPendingOutput());
     }
@@ -187,12 +200,12 @@ final class FanOutRun {
                     unprinted.awaitRoom();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    return false; // the run is over
+                    return false; // the run was cancelled
                 }
                 if (input.hasNext()) {
                     return gate.awaitRoom();
                 }
-                limit.recheck(); // the number of lines is known at the end of the input
+                limit.recheck(); // the total number of jobs is known now
                 return false;
             }
 
@@ -210,9 +223,10 @@ final class FanOutRun {
         };
     }
 
-    /** Makes one attempt at a line. Returns the previous attempt's result, or empty, if nothing may be started any more. */
+    /** Runs one attempt of a job. If the run has halted, starts nothing and returns the result of the previous attempt, if any. */
     private Optional<TaskResult> runAttempt(Job jobWithInput) throws InterruptedException {
-        Job job = jobWithInput.withoutInput(); // thousands of results may wait for an earlier line
+        // Drop the standard input, because thousands of results may be buffered behind a slow job.
+        Job job = jobWithInput.withoutInput();
         Optional<TaskResult> done = files.unprintedResult(job);
         if (done.isPresent()) {
             releaseInput(job);
@@ -224,8 +238,8 @@ final class FanOutRun {
             return done;
         }
         Optional<TaskResult> earlier = unprinted.get(job);
-        // The count comes before the check of the limit: a thread that reaches the limit and then counts no running task knows that none
-        // will start.
+        // Count the job as running before checking the limit. That way, a thread that reaches the limit and then sees no running jobs knows
+        // that no more will start.
         earlier.ifPresentOrElse(last -> tally.uncountEnded(job, last.outcome(), last.member()), tally::countStarted);
         if (limit.isReached()) {
             earlier.ifPresentOrElse(last -> tally.countEnded(job, last.outcome(), last.member()), tally::uncountStarted);
@@ -245,7 +259,8 @@ final class FanOutRun {
             limit.recordEnd(job, Event.SUCCESS);
         }
         if (result.outcome() == JobOutcome.CANCELLED && !ended.isPostponed()) {
-            new CountDownLatch(1).await(); // its interrupt, sent or on its way, marks the task as cancelled
+            // Wait for the interrupt, which may not have arrived yet, so that FanOut sees this task as cancelled.
+            new CountDownLatch(1).await();
         }
         if (result.output().hasPendingOutput()) {
             screen.requireReader();
@@ -256,8 +271,8 @@ final class FanOutRun {
     }
 
     /**
-     * Ends the run after the limit is reached and the last task has ended: lines that wait for their rate limit, their next attempt or room on
-     * the machine must not delay it.
+     * Cancels the run once the halt limit has been reached and no job is running. Otherwise, jobs that are waiting for the rate limit, a
+     * retry or machine resources would delay the exit.
      */
     private void endIfIdle() {
         boolean mayWait = !pace.retries().isNone() || pace.rate().isPresent() || !pace.room().isAny();
@@ -266,7 +281,10 @@ final class FanOutRun {
         }
     }
 
-    /** Puts a finished line into the queue. If it has to wait there, it is logged now, and the returned result has its output in files. */
+    /**
+     * Queues a finished job for printing. If the job has to wait and there is a job log, logs the job now and returns a result whose output
+     * is stored in files.
+     */
     private TaskResult enqueue(TaskResult result) {
         long number = result.job().number();
         queue.add(number);
@@ -310,7 +328,8 @@ final class FanOutRun {
     }
 
     private void print(Optional<TaskResult> result) {
-        if (!limit.hasEndedRun()) { // otherwise flush prints all results, the decisive failure last
+        // If the halt policy has cancelled the run, flush prints the results instead, so that the failure that caused it comes last.
+        if (!limit.hasEndedRun()) {
             result.ifPresent(this::printResult);
         }
         jobs.onPrinted();
@@ -327,7 +346,7 @@ final class FanOutRun {
         queue.remove(result.job().number());
     }
 
-    /** Returns the result of a line that was to run again when the run was stopped. */
+    /** Marks a job as cancelled because the run stopped before the job could be retried. */
     private TaskResult cancel(TaskResult last) {
         tally.uncountEnded(last.job(), last.outcome(), last.member());
         tally.countEnded(last.job(), JobOutcome.CANCELLED, last.member());
@@ -335,9 +354,9 @@ final class FanOutRun {
     }
 
     /**
-     * Prints all results that {@link #run} left unprinted and reports the lines that were not started.
+     * Prints all results that {@link #run} left unprinted, and reports the jobs that were not started.
      *
-     * @param decisiveFailure the failure that ended the run; printed last
+     * @param decisiveFailure the failure that stopped the run, which is printed last
      */
     void flush(Optional<TaskResult> decisiveFailure) {
         try {
@@ -364,7 +383,7 @@ final class FanOutRun {
         try {
             input.drain(report::skipped);
         } catch (InputException e) {
-            // not the reason for which the run ended; lines after the unreadable place are unknown
+            // The run has already stopped for another reason. Jobs beyond the input error are unknown, so they cannot be reported.
         }
     }
 }

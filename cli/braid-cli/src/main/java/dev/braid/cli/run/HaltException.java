@@ -1,6 +1,6 @@
 package dev.braid.cli.run;
 
-/** The cause with which {@link HaltLimit} cancels the running tasks. No task throws it. */
+/** The cancellation cause that {@link HaltLimit} uses to stop the running jobs. It is never thrown by a task. */
 final class HaltException extends Exception {
 
     private static final long serialVersionUID = 1;

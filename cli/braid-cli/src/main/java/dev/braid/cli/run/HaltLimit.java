@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts failed or successful lines and applies the {@link HaltPolicy}: at its threshold it closes the input and may cancel the run. Safe for use by many
- * threads.
+ * Counts finished jobs and enforces the {@link HaltPolicy}. When the threshold is reached, closes the input and, depending on the policy,
+ * cancels the run. Thread-safe.
  */
 final class HaltLimit {
 
@@ -22,26 +22,26 @@ final class HaltLimit {
     private long count;
     private @Nullable Job lastJob;
 
-    /** The line that reached the threshold, and the number of counted lines at that moment. */
+    /** The job that brought the count to the threshold, or null if the threshold has not been reached. */
     private @Nullable Job decisiveJob;
 
     private long countAtLimit;
 
-    /** @param run is cancelled if the policy ends running tasks */
+    /** @param run the context to cancel if the policy stops running jobs */
     HaltLimit(HaltPolicy halt, Input input, CancellableContext run) {
         this.halt = halt;
         this.input = input;
         this.run = run;
     }
 
-    /** Counts a line that has ended and will not be retried, if the policy is about such lines. */
+    /** Records a job's final outcome, which counts toward the threshold if it matches the policy's event. */
     void recordEnd(Job job, Event event) {
         if (halt.event().includes(event) && countAndTest(job)) {
             stopRun();
         }
     }
 
-    /** Compares again once the number of lines is known, which a percentage needs. */
+    /** Checks the threshold again. A percentage cannot be evaluated until the total number of jobs is known. */
     void recheck() {
         if (countAndTest(null)) {
             stopRun();
@@ -71,37 +71,37 @@ final class HaltLimit {
         }
     }
 
-    /** Returns whether the threshold was reached. Nothing is started afterwards. */
+    /** Returns whether the threshold has been reached, after which no more jobs start. */
     boolean isReached() {
         return decisiveJob().isPresent();
     }
 
-    /** Returns whether the threshold was reached and running tasks were cancelled. */
+    /** Returns whether the threshold has been reached and the running jobs were cancelled. */
     boolean hasEndedRun() {
         return halt.effect() == HaltPolicy.Effect.NOW && decisiveJob().isPresent();
     }
 
-    /** Returns whether the run has succeeded by reaching the threshold, whatever failed before. */
+    /** Returns whether a success threshold has been reached, in which case the run succeeds despite any failed jobs. */
     boolean isSuccess() {
         return halt.event() == Event.SUCCESS && isReached();
     }
 
-    /** Returns {@code the first failure} or {@code 3 failures}: the number that reached the threshold. */
+    /** Describes the count at which the threshold was reached, as in {@code the first failure} or {@code 3 failures}. */
     synchronized String describeCount() {
         return halt.event().describe(countAtLimit);
     }
 
-    /** Returns the line that reached the threshold, as a continuation of {@link #describeCount}. */
+    /** Describes the job that triggered the halt, in a form that can be appended to {@link #describeCount}. */
     synchronized String describeDecisiveJob() {
         return decisiveJob == null ? "" : (countAtLimit == 1 ? ", " : ", most recently ") + decisiveJob.toShortString();
     }
 
-    /** Returns the failed line that reached the threshold, if the policy is about failures. */
+    /** Returns the job that triggered the halt, provided that the policy counts failures. */
     Optional<Job> decisiveFailure() {
         return decisiveJob().filter(_ -> halt.event() == Event.FAIL);
     }
 
-    /** Returns the line that reached the threshold; empty if it was not reached. */
+    /** Returns the job that triggered the halt, or empty if the threshold has not been reached. */
     private synchronized Optional<Job> decisiveJob() {
         return Optional.ofNullable(decisiveJob);
     }

@@ -5,19 +5,19 @@ import dev.braid.FanOut;
 /** Decides how many jobs run at a time. Thread-safe. */
 sealed interface JobLimit permits JobLimit.Fixed, SlotLimit {
 
-    /** Returns the most jobs that ever run at a time. */
+    /** Returns the upper bound on the number of concurrent jobs. */
     int ceiling();
 
     /** Returns the policy that the jobs must run under. */
     FanOut policy();
 
-    /** Waits until the next line may be read. */
+    /** Waits until the next job may be taken from the input. */
     default void awaitRoom() throws InterruptedException {}
 
-    /** Called when a line becomes a task of the {@link #policy}. */
+    /** Called when a job is taken from the input to run under the {@link #policy}. */
     default void onTaken() {}
 
-    /** Called when the result of a task has been printed. */
+    /** Called when a job's result has been printed. */
     default void onPrinted() {}
 
     /** A limit that the policy enforces by itself. */

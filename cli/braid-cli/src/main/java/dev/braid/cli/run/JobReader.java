@@ -31,13 +31,13 @@ final class JobReader {
     private final RecordFiles files;
     private final JobSource inputs;
 
-    /** The inputs of the jobs that an earlier run has done; written by the thread that takes lines. */
+    /** The number of inputs in the jobs that an earlier run completed. Written by the consumer thread. */
     private final AtomicLong doneInputs = new AtomicLong();
 
-    /** The file that the previous job replaces, if every job does. Used by the thread that takes lines. */
+    /** The file that every job would overwrite, if checking the previous job found one. Accessed only by the consumer thread. */
     private Optional<Bytes> sharedOutput = Optional.empty();
 
-    /** Starts to read. */
+    /** Starts reading. */
     JobReader(RunOptions options, JobCommand command, RecordFiles files, Console console, Consumer<String> warn) {
         this.options = options;
         this.grouping = options.sources().grouping();
@@ -61,12 +61,12 @@ final class JobReader {
         }, () -> (hasGroups || options.sources().parts().size() > 1) && lines.isReady());
     }
 
-    /** Returns the jobs that an earlier run has not done. Must be called only once. */
+    /** Returns the jobs to run, excluding any that an earlier run completed. Must be called only once. */
     Input jobs(List<Bytes> arguments, ArgumentLimit limit, IntSupplier slots) throws UsageException {
         JobSource all = grouping.formsBatches() ? new BatchSource(inputs, grouping, command, limit, slots, files.loggedBatches()) : inputs;
         boolean hasBlocks = options.sources().blocks().isPresent();
-        // Reading the second job before starting the first stops the run before a shared file is overwritten. Blocks are an exception,
-        // because the second one may not fit in memory until the first job has finished.
+        // If jobs would share an output file, read the second job before starting the first, so that the run fails before the file is
+        // overwritten. Blocks are an exception, because the second block may not fit in memory until the first job has finished.
         var jobs = new MappedSource(
                 files.verified(all, arguments), job -> !hasBlocks && job.isEmptyRow() ? null : check(job),
                 () -> sharedOutput.isPresent() && !hasBlocks);
@@ -81,7 +81,8 @@ final class JobReader {
             throw new InputException("every job would overwrite " + sharedOutput.get() + "; "
                     + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy) + ", or add -q to overwrite it anyway");
         }
-        sharedOutput = options.halt().event() == Event.SUCCESS ? Optional.empty() : command.sharedOutput(job); // one result is enough
+        // A run that halts on success needs only one result, so its jobs may share an output file.
+        sharedOutput = options.halt().event() == Event.SUCCESS ? Optional.empty() : command.sharedOutput(job);
         return command.checkText(options.output().tagString(), command.check(job));
     }
 
@@ -91,9 +92,10 @@ final class JobReader {
         return isDone;
     }
 
-    /** Returns how many inputs this run has to process, as far as they have been read. */
+    /** Returns the number of inputs that this run has to process, counting only those read so far. */
     TaskTotal inputTotal() {
-        boolean isFinal = inputs.isCountFinal(); // read first, because the count is complete by then
+        // Read the flag before the count, so that an outdated count is never reported as final.
+        boolean isFinal = inputs.isCountFinal();
         return new TaskTotal(inputs.jobCount() - doneInputs.get(), isFinal);
     }
 }

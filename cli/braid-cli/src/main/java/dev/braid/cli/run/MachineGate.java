@@ -13,49 +13,49 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Lets processes start only while the machine has room for them. If memory runs short nevertheless, ends the youngest process, whose line
- * then runs again. Safe for use by many threads.
+ * Delays new jobs until the machine satisfies {@code --memfree} and {@code --load}. If memory runs low anyway, cancels the most recently
+ * started job, which is rerun later. Thread-safe.
  */
 final class MachineGate {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** How long the previous process may take until it counts in the load. */
+    /** The time allowed for a newly started process to show up in the load. */
     private static final Duration TIME_TO_START = Duration.ofMillis(20);
 
-    /** After this number of pauses, a message says why the run waits. */
+    /** The number of pauses after which the user is told why the run is waiting. */
     private static final int PAUSES_UNTIL_MESSAGE = 100;
 
-    /** Below this part of the memory that must be free, a process is ended. */
+    /** A job is cancelled when free memory falls below this fraction of {@code --memfree}. */
     private static final double SHORTAGE = 0.5;
 
-    /** The smallest load that can be asked for: one running thread is too many, none is not. */
+    /** The lowest effective load limit. It is above zero so that {@code --load 0} still lets a job start on an idle machine. */
     private static final double LEAST_LOAD = 0.01;
 
-    /** The cause with which the gate ends a process. */
+    /** The cancellation cause for a job that is stopped to free memory. */
     private static final class ShortageException extends Exception {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** @param isPostponed whether the gate has cancelled the process, so that its line must run again */
+    /** @param isPostponed whether the job was cancelled to free memory, and must therefore be rerun */
     record GatedResult(TaskResult result, boolean isPostponed) {}
 
     private final MachineRoom room;
     private final MachineStatus machine;
     private final Consumer<String> messages;
 
-    /** The contexts of the running processes, the youngest last. */
+    /** The contexts of the running jobs, in the order in which they started. */
     private final Deque<CancellableContext> running = new ConcurrentLinkedDeque<>();
 
-    /** @param messages receives the reason for a long wait, and for the end of a process */
+    /** @param messages receives explanations for long waits and cancelled jobs */
     MachineGate(MachineRoom room, MachineStatus machine, Consumer<String> messages) {
         this.room = room;
         this.machine = machine;
         this.messages = messages;
     }
 
-    /** Waits until another process may start. Returns false, and keeps the interrupt, if the thread is interrupted before. */
+    /** Waits until another job may start. If the thread is interrupted, restores its interrupt status and returns false. */
     boolean awaitRoom() {
         try {
             if (room.limitsLoad()) {
@@ -80,7 +80,7 @@ final class MachineGate {
         return hasMemory && (!room.limitsLoad() || machine.load() < Math.max(LEAST_LOAD, room.load()));
     }
 
-    /** Runs a process, which is cancelled if memory runs short. Blocking. */
+    /** Runs a process and waits for it to exit. The process may be cancelled if memory runs low. */
     GatedResult run(Supplier<TaskResult> process) throws InterruptedException {
         if (room.memory() == 0) {
             return new GatedResult(process.get(), false);
@@ -99,7 +99,7 @@ final class MachineGate {
         }
     }
 
-    /** Ends the youngest process if memory is short and another one runs. */
+    /** Cancels the most recently started job if memory is low, unless it is the only running job. */
     private void relieve() {
         boolean isEndingOne = running.stream().anyMatch(Context::isCancelled);
         if (machine.freeMemory() < SHORTAGE * room.memory() && running.size() > 1 && !isEndingOne) {
@@ -110,7 +110,7 @@ final class MachineGate {
         }
     }
 
-    /** Relieves the machine from time to time, on a thread that ends when it is interrupted. */
+    /** Starts a thread that periodically checks for low memory. Interrupt the thread to stop it. */
     Thread watch() {
         return Thread.ofVirtual().name("braid-memory").start(() -> {
             try {
@@ -119,7 +119,7 @@ final class MachineGate {
                     relieve();
                 }
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the run is over
+                Thread.currentThread().interrupt(); // the run has finished
             }
         });
     }

@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The files that record a run, and those that an earlier run of the same lines has left. Safe for use by many threads. */
+/** Manages the job log and the stored output of a run, including the files left by an earlier run. Thread-safe. */
 final class RecordFiles implements AutoCloseable {
 
     private final RunOptions options;
@@ -42,10 +42,10 @@ final class RecordFiles implements AutoCloseable {
     private final Screen screen;
     private final Optional<LogTarget> target;
 
-    /** How many failed jobs of the earlier run were skipped so far; incremented by the thread that takes lines. */
+    /** The number of jobs skipped so far that failed in the earlier run. Incremented by the consumer thread. */
     private final AtomicLong skippedFailures = new AtomicLong();
 
-    // Set before any line runs. Only a run that holds the lock may change the waiting outputs.
+    // These fields are set before any job starts. Only a run that holds the lock may modify the stored output.
     private Optional<JobLogLock> lock = Optional.empty();
     private Optional<WaitingOutputs> waiting = Optional.empty();
     private EarlierRun earlier = EarlierRun.none();
@@ -101,7 +101,7 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
-    /** Returns whether the directory of a file is missing, and creating {@code results} creates it. */
+    /** Returns whether the parent directory of {@code file} is missing, but would be created along with {@code results}. */
     private static boolean isCreatedWith(Bytes results, Bytes file) {
         String path = FileIdentity.resolve(file).latin1();
         String parent = path.substring(0, path.lastIndexOf('/') + 1);
@@ -132,10 +132,11 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /**
-     * Returns the source to take lines from. If there is a job log, blocks are verified against it and described in it.
+     * Returns the source to take jobs from. If there is a job log, the returned source verifies each block against the log and prepares a
+     * note for the block's log entry.
      *
      * @param arguments the command line
-     * @throws UsageException if the earlier run had other blocks; {@code source} is then closed
+     * @throws UsageException if the blocks do not match the earlier run, in which case {@code source} is closed
      */
     JobSource verified(JobSource source, List<Bytes> arguments) throws UsageException {
         if (target.isEmpty()) {
@@ -155,7 +156,10 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
-    /** Returns whether an earlier run has done a line, and warns if that was another line. Must be called by one thread at a time. */
+    /**
+     * Returns whether an earlier run completed the job, and warns if it was logged with different input. Must be called by one thread at a
+     * time.
+     */
     boolean isDone(Job job) {
         if (!earlier.isDone(job.number())) {
             return false;
@@ -169,7 +173,7 @@ final class RecordFiles implements AutoCloseable {
         return true;
     }
 
-    /** Prints how many jobs were skipped although they had failed, if any. */
+    /** Warns if any jobs were skipped even though they failed in the earlier run. */
     void warnOfSkippedFailures() {
         long count = skippedFailures.get();
         if (count > 0) {
@@ -178,7 +182,7 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
-    /** Returns the result of a line that an earlier run has done and not printed; empty if the line must run. */
+    /** Returns the job's result if an earlier run completed the job but did not print its output. */
     Optional<TaskResult> unprintedResult(Job job) {
         if (!earlier.isDone(job.number())) {
             return Optional.empty();
@@ -188,7 +192,7 @@ final class RecordFiles implements AutoCloseable {
                 .map(output -> TaskResult.ofEarlierRun(job, command.formFor(job, 1), outcome, output));
     }
 
-    /** Opens the job log. Empties the file, and deletes outputs that wait beside it, unless this run resumes or appends. */
+    /** Opens the job log. Unless this run resumes or appends, truncates the log and deletes any unprinted output stored with it. */
     void openJobLog() throws UsageException {
         if (target.isEmpty()) {
             return;
@@ -207,7 +211,7 @@ final class RecordFiles implements AutoCloseable {
         } catch (IOException e) {
             throw named.invalid("cannot be written: " + e.getMessage());
         }
-        waiting.ifPresent(outputs -> outputs.retain(earlier::isDone)); // nothing is done if this run resumes none
+        waiting.ifPresent(outputs -> outputs.retain(earlier::isDone)); // retains nothing unless this run is resuming
     }
 
     private FdFile openLogFile(LogTarget named) throws IOException {
@@ -220,14 +224,14 @@ final class RecordFiles implements AutoCloseable {
         }
         int last = file.lastByte();
         if (last >= 0 && last != '\n') {
-            file.write('\n'); // ends an entry that was cut off
+            file.write('\n'); // terminates a truncated entry
         }
         return file;
     }
 
     /**
-     * Logs a line that has ended and whose output has to wait, which it does in files from now on. Returns the result with that output. If
-     * there is no log, or no room for the output, the result is the same and not logged yet.
+     * Logs a finished job that cannot be printed yet, and moves its output into files. Returns a result that refers to those files. If
+     * there is no log or the output cannot be stored, returns the original result without logging it.
      */
     TaskResult logWaiting(TaskResult result) {
         Optional<TaskResult> stored = waiting.flatMap(outputs -> outputs.store(result));
@@ -235,7 +239,7 @@ final class RecordFiles implements AutoCloseable {
         return stored.orElse(result);
     }
 
-    /** Logs a line whose output was printed, unless it is logged already. */
+    /** Logs a job whose output has been printed, unless the job is already logged. */
     void logPrinted(TaskResult result) {
         if (!result.output().isStored()) {
             append(result);
@@ -249,7 +253,9 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
-    /** Returns whether a job is omitted from the log for lack of a verdict, so that {@code --resume} runs it. */
+    /**
+     * Returns whether to omit a job from the log so that {@code --resume} reruns it. This applies to failures that are not the job's fault.
+     */
     boolean isLeftForResume(TaskResult result) {
         return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.job());
     }
@@ -262,7 +268,10 @@ final class RecordFiles implements AutoCloseable {
         };
     }
 
-    /** Returns whether {@code +FILE} has another run's entry with this job number, which would count for the job unless superseded. */
+    /**
+     * Returns whether the log that this run appends to ({@code +FILE}) already has another run's entry with this job number. A resumed run
+     * would mistake that entry for this job's result, unless a newer entry supersedes it.
+     */
     private synchronized boolean hasUnrelatedEntry(Job job) {
         LogTarget file = target.orElseThrow();
         if (file.mode() != LogTarget.Mode.APPEND || isResumed() || lock.isEmpty()) {
@@ -274,7 +283,8 @@ final class RecordFiles implements AutoCloseable {
             }
             return unrelated.isDone(job.number());
         } catch (IOException e) {
-            return true; // a resumed run reports a logged failure, but would skip a stale success silently
+            // When in doubt, log the job. A resumed run warns about a logged failure, but would silently trust a stale success.
+            return true;
         }
     }
 

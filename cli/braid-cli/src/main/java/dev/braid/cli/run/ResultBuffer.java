@@ -10,8 +10,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Results of ended tasks that are not printed yet, for example because an earlier line is still running. Bounded by memory, because lines
- * may be long: while it is full, no more tasks start. Safe for use by many threads.
+ * Holds the results of finished jobs that cannot be printed yet, for example because an earlier job is still running. The buffer is bounded
+ * by memory use, because inputs may be long. No more jobs start while it is full. Thread-safe.
  */
 final class ResultBuffer {
 
@@ -30,7 +30,7 @@ final class ResultBuffer {
         addBytes(result.memoryBytes());
     }
 
-    /** Removes and returns the result of a line; empty if there is none. */
+    /** Removes and returns the job's result, if any. */
     Optional<TaskResult> remove(Job job) {
         Optional<TaskResult> removed = Optional.ofNullable(results.remove(job.number()));
         removed.ifPresent(result -> addBytes(-result.memoryBytes()));
@@ -53,7 +53,10 @@ final class ResultBuffer {
         }
     }
 
-    /** Waits until the buffer has room. Cannot deadlock: the line to be printed next is already running or claimed, and needs no room. */
+    /**
+     * Waits until the buffer has room. This cannot deadlock, because the next job to be printed has already been taken from the input and
+     * does not wait for room.
+     */
     void awaitRoom() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -65,7 +68,7 @@ final class ResultBuffer {
         }
     }
 
-    /** Returns the results in the order of their lines. */
+    /** Returns the results, ordered by job number. */
     Collection<TaskResult> all() {
         return results.values();
     }

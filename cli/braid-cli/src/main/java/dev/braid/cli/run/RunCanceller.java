@@ -12,13 +12,18 @@ import dev.braid.cli.process.Processes;
 import dev.braid.cli.task.ProcessRunner;
 
 /**
- * Cancels a run on signals and when the reader of its output is gone. The first signal cancels the run: processes get their grace period
- * and their output is kept. The second kills all processes at once, whatever other threads are waiting for. After the run, the next signal
- * cancels the clean-up, and one more ends this process.
+ * Cancels a run when a signal arrives or the output pipe is closed.
+ *
+ * <p>The first signal cancels the run gracefully: processes get their grace period, and their output is kept. A second signal kills all
+ * processes immediately, even if other threads are blocked. Once the run has finished, a signal cancels the cleanup, and a further signal
+ * terminates this process.
  */
 final class RunCanceller {
 
-    /** How long the message about killed processes may take. Only a stalled reader uses this up; a busy machine needs much of it. */
+    /**
+     * The maximum time to wait for the "killed" message to be printed. It is generous to allow for a busy machine, and should expire only
+     * if nothing is reading standard error.
+     */
     private static final long KILLED_MESSAGE_MILLIS = 1_000;
 
     private final Console console;
@@ -31,7 +36,7 @@ final class RunCanceller {
 
     private final CancellableContext cleanupContext = Context.current().withCancel();
 
-    /** Written by the run's thread when the run is over. No process runs after that. */
+    /** Set by the run's thread when the run has finished. No job is running after that. */
     private volatile boolean isRunOver;
 
     RunCanceller(Console console, Screen screen, Processes processes, ProcessRunner runner, ScratchSpace scratch) {
@@ -43,12 +48,15 @@ final class RunCanceller {
         this.scratch = scratch;
     }
 
-    /** Returns the context of the run. It is cancelled by signals, and when output is to be written that has no reader. */
+    /** Returns the run's context, which is cancelled by a signal or a broken output pipe. */
     Context context() {
         return context;
     }
 
-    /** Starts to listen. A run without output continues when its reader is gone, because none may be needed. */
+    /**
+     * Starts listening for signals and for the output pipe to close. A closed pipe does not cancel a run that has produced no output,
+     * because that run may never need the pipe.
+     */
     void listen(FanOutRun run) {
         console.signals().onSignal(this::handleSignal);
         console.signals().onSuspend(() -> processes.signalAll(Signal.STOP), () -> processes.signalAll(Signal.CONT));
@@ -60,18 +68,18 @@ final class RunCanceller {
         }));
     }
 
-    /** Cancels the run for a user of its page; returns whether it was in progress. */
+    /** Cancels the run at the request of a dashboard user. Returns whether the run was still in progress. */
     boolean cancelFromPage() {
         return !isRunOver && context.cancel(RunStoppedException.onPage());
     }
 
-    /** Marks the run as over. Returns a context for the clean-up, which the next signal cancels. */
+    /** Marks the run as finished. Returns a context for the cleanup, which the next signal cancels. */
     Context finishRun() {
         isRunOver = true;
         return cleanupContext;
     }
 
-    /** Returns the exit status of the command: that of a signal during the clean-up, otherwise the run's. */
+    /** Returns the command's exit status. A signal during cleanup overrides the run's status, unless that already indicates a signal. */
     int exitStatus(int exitStatus) {
         return exitStatus < ExitStatus.SIGNAL_BASE && cleanupContext.cause().orElse(null) instanceof RunStoppedException stop
                 ? ExitStatus.SIGNAL_BASE + stop.signal()
@@ -100,7 +108,7 @@ final class RunCanceller {
     }
 
     private void kill(int signal) {
-        boolean endsRun = !isRunOver; // before the run ends by this
+        boolean endsRun = !isRunOver; // read this first, because killing the processes lets the run finish
         processes.killAll();
         scratch.close();
         if (endsRun) {
@@ -109,7 +117,7 @@ final class RunCanceller {
         console.signals().die(signal);
     }
 
-    /** Prints a line without waiting for a reader that takes nothing. */
+    /** Prints a line on standard error, but stops waiting if the write blocks for too long. */
     private void tryPrintError(String line) {
         try {
             Thread.ofPlatform().daemon().start(() -> console.printError(line)).join(KILLED_MESSAGE_MILLIS);

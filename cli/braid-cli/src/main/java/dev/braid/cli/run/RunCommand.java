@@ -50,13 +50,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Implements {@code braid run}: connects options, input, tasks and reports, and returns the exit status. */
+/** Implements {@code braid run} by wiring together the options, the input, the job runner and the reports. */
 public final class RunCommand {
 
     private static final Duration MIN_STALL_TIMEOUT = Duration.ofSeconds(1);
     private static final int FILES_PER_RESULT = 2;
 
-    /** Members that join a run raise the number of parallel jobs up to this. */
+    /** The concurrency limit can grow up to this value as members join the cluster during a run. */
     private static final int MAX_GROWN_JOBS = 10_000;
 
     private final List<Bytes> arguments;
@@ -69,7 +69,7 @@ public final class RunCommand {
     private final RunViews views;
     private final long start = System.nanoTime();
 
-    /** How many jobs can run at a time when the run starts. Set before the first line is taken. */
+    /** The initial concurrency limit. Set before the first job is taken from the input. */
     private int slots = 1;
 
     private RunCommand(List<Bytes> arguments, Console console, RunOptions options) {
@@ -82,10 +82,10 @@ public final class RunCommand {
     }
 
     /**
-     * Parses the arguments and runs the command. Blocking; signals end it.
+     * Parses the arguments and runs the command. Blocks until the run finishes or a signal stops it.
      *
      * @return the exit status
-     * @throws UsageException if the command line is wrong; nothing was run
+     * @throws UsageException if the command line is invalid, in which case no job has run
      */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         Optional<RunOptions> options = OptionParser.parse(args, console);
@@ -109,7 +109,7 @@ public final class RunCommand {
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
             return e.exitStatus();
-        } catch (OutputException e) { // the header of a printed job log
+        } catch (OutputException e) { // the job log's header could not be printed
             RunResult result = RunResult.of(e);
             if (!result.isQuiet()) {
                 console.printError("braid run: " + result.reason());
@@ -125,7 +125,7 @@ public final class RunCommand {
         return options.cluster().isEmpty() ? JobCommand.Location.LOCAL : JobCommand.Location.CLUSTER;
     }
 
-    /** Returns the command, after the checks that need no input. */
+    /** Creates the command, and runs the checks that do not depend on the input. */
     private JobCommand command() throws UsageException, SpawnException {
         var command = new JobCommand(options.command(), location(), programs, warning -> screen.printError("braid run: " + warning));
         Optional<String> refusal = command.refusal();
@@ -160,7 +160,7 @@ public final class RunCommand {
                     .filter(_ -> options.sources().grouping().size() == Grouping.AS_MANY_AS_FIT)
                     .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
             views.open(options.views(), canceller);
-            files.openJobLog(); // last, because this empties the file
+            files.openJobLog(); // opened last, because this truncates the file
             return runJobs(command, input, runner, report, files, canceller);
         }
     }
@@ -200,7 +200,8 @@ public final class RunCommand {
         }
         int available = Math.max(1, cluster.slots());
         int most = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(available, MAX_GROWN_JOBS));
-        slots = jobs(Math.min(most, available)); // warns only if the limit on open files already matters
+        // Warn about the open file limit only if it is too low for the slots that are available now.
+        slots = jobs(Math.min(most, available));
         int ceiling = Math.max(slots, Processes.allowConcurrent(most, filesPerJob()));
         return new SlotLimit(ceiling, cluster::slots, options.output().delivery(), System::nanoTime);
     }
@@ -209,7 +210,7 @@ public final class RunCommand {
         return options.records().results().isEmpty() ? 0 : FILES_PER_RESULT;
     }
 
-    /** Returns how many processes run at a time: the number asked for, or fewer if the limit of open files is lower. */
+    /** Returns the requested concurrency limit, reduced if necessary to stay within the open file limit. */
     private int jobs(int wanted) {
         int files = filesPerJob();
         if (wanted == 0) {
@@ -252,7 +253,7 @@ public final class RunCommand {
         return summary.toEndedRun(result.exitStatus(), result.end(), result.reason(), result.decisiveFailure());
     }
 
-    /** Returns how long a stopped run waits for a reader that takes nothing. */
+    /** Returns how long a stopped run waits on a blocked output stream before it gives up. */
     private Duration stallTimeout() {
         return options.limits().grace().compareTo(MIN_STALL_TIMEOUT) < 0 ? MIN_STALL_TIMEOUT : options.limits().grace();
     }
@@ -313,7 +314,7 @@ public final class RunCommand {
         }
     }
 
-    /** Returns whether the summary is printed even if all lines succeeded. */
+    /** Returns whether to print the summary even if all jobs succeeded. */
     private boolean isSummaryWanted() {
         return switch (options.output().progress()) {
             case AUTO -> console.terminals().err() || console.terminalVariables().isCi();

@@ -16,9 +16,9 @@ import java.util.Optional;
  * The result of a run.
  *
  * @param exitStatus the exit status of the command
- * @param end how the run ended; completed even if lines failed, as long as the run was not stopped
- * @param reason why the run was stopped; empty if it was not. Traces show it too, so it never quotes a line
- * @param detail text that the user reads after the reason
+ * @param end the outcome of the run, which is {@code COMPLETED} even if jobs failed, as long as the run was not stopped
+ * @param reason why the run was stopped, or empty if it was not. It also appears in traces, so it should not quote the input
+ * @param detail additional text that is printed after the reason
  * @param decisiveFailure the failure that stopped the run, if one did
  */
 record RunResult(int exitStatus, End end, String reason, String detail, Optional<TaskResult> decisiveFailure) {
@@ -28,19 +28,19 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
         return new RunResult(exitStatus, End.COMPLETED, "", "", Optional.empty());
     }
 
-    /** Returns the result after a limit that kept further lines from starting. */
+    /** Returns the result of a run whose halt policy prevented further jobs from starting. */
     static RunResult halted(int exitStatus, HaltLimit limit) {
         String reason = "no more jobs started after " + limit.describeCount();
         return new RunResult(exitStatus, End.COMPLETED, reason, limit.describeDecisiveJob(), Optional.empty());
     }
 
-    /** Returns the result after a limit that ended the running tasks. */
+    /** Returns the result of a run whose halt policy cancelled the running jobs. */
     static RunResult stopped(int exitStatus, HaltLimit limit, Optional<TaskResult> decisiveFailure) {
         End end = exitStatus == ExitStatus.OK ? End.SATISFIED : End.FAILED;
         return new RunResult(exitStatus, end, "stopped at " + limit.describeCount(), limit.describeDecisiveJob(), decisiveFailure);
     }
 
-    /** Returns the result for an output failure that a timed-out task threw; rethrows {@code timeout} if it has none. */
+    /** Returns the result for an output failure that is suppressed in {@code timeout}. Rethrows {@code timeout} if there is none. */
     static RunResult of(TaskTimeoutException timeout) {
         return ofSuppressedOutputFailure(timeout).orElseThrow(() -> timeout);
     }
@@ -86,7 +86,7 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
         return stopped(ExitStatus.FAILED, End.FAILED, String.valueOf(failure.getMessage()));
     }
 
-    /** Adds a failure to print the remaining results after the run. */
+    /** Returns this result, updated with an error that occurred while the remaining output was being printed. */
     RunResult withOutputFailure(OutputException failure) {
         if (reason.isEmpty()) {
             return of(failure);
@@ -108,7 +108,7 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
         return new RunResult(exitStatus, end, reason, "", Optional.empty());
     }
 
-    /** Returns whether nothing is reported, because the reader of the output is gone. */
+    /** Returns whether to exit silently because the output pipe was closed. */
     boolean isQuiet() {
         return exitStatus == ExitStatus.BROKEN_PIPE;
     }

@@ -1,6 +1,6 @@
 package dev.braid.cli.run;
 
-/** The cause with which {@link RunCanceller} cancels a run. No task throws it. */
+/** The cancellation cause that {@link RunCanceller} uses to stop a run. It is never thrown by a task. */
 final class RunStoppedException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -26,7 +26,7 @@ final class RunStoppedException extends Exception {
         return new RunStoppedException(ON_PAGE, "cancelled from the dashboard");
     }
 
-    /** Returns the number of the signal; 0 if the reader of the output is gone, {@link #ON_PAGE} if there was none either. */
+    /** Returns the signal number, 0 if the output pipe was closed, or {@link #ON_PAGE} if the run was cancelled from the dashboard. */
     int signal() {
         return signal;
     }

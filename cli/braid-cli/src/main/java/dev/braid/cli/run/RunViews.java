@@ -32,10 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What shows the run to people: progress in the terminal, the files of {@code --report} and {@code --trace}, and the live page. */
+/** Manages the views of a run: terminal progress, the {@code --report} and {@code --trace} files, and the live dashboard. */
 final class RunViews implements AutoCloseable {
 
-    /** Batching the jobs of this interval keeps the report small. */
+    /** The interval at which jobs are written to the HTML report. Writing them in batches keeps the file small. */
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
     private final Screen screen;
@@ -52,7 +52,7 @@ final class RunViews implements AutoCloseable {
         this.invocation = invocation;
     }
 
-    /** Shows progress in this form. */
+    /** Adds a terminal progress display of the given form. */
     TerminalProgress addProgress(ProgressForm form, Delivery delivery, Console console) {
         var terminal = new TerminalProgress(
                 new ScreenStatus(screen, console.columns()),
@@ -68,7 +68,7 @@ final class RunViews implements AutoCloseable {
         return terminal;
     }
 
-    /** Opens the files and the page, and prints the page's address. */
+    /** Opens the requested files. If the dashboard was requested, starts it and prints its address. */
     void open(ViewOptions options, RunCanceller canceller) throws UsageException {
         if (options.report().isPresent()) {
             openFile("--report ", options.report().get(), FileFormat.REPORT);
@@ -114,7 +114,7 @@ final class RunViews implements AutoCloseable {
         views.add(new CommandView(lines, invocation.commandLine()));
     }
 
-    /** Returns a trace that passes the run on to the views; the same trace if there is none. */
+    /** Wraps the trace so that it also sends events to the views. Returns {@code trace} itself if there are no views. */
     Trace record(Trace trace, Input input) {
         if (views.isEmpty()) {
             return trace;
@@ -124,12 +124,12 @@ final class RunViews implements AutoCloseable {
         return recording;
     }
 
-    /** Records which member of a cluster has run the process of the current task. */
+    /** Records which cluster member ran the current job. */
     void ranAt(String member) {
         recorded.ifPresent(trace -> trace.ranAt(member));
     }
 
-    /** Removes the progress from the terminal. */
+    /** Removes the progress display from the terminal. */
     void closeProgress() {
         progress.ifPresent(TerminalProgress::close);
     }

@@ -12,8 +12,8 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Runs as many jobs at a time as a cluster has slots now. It holds back the input instead of using {@link dev.braid.Permits}, with which
- * the run would read lines up to the ceiling and start them out of order.
+ * Limits concurrency to the number of slots that the cluster currently has. It throttles the input instead of using
+ * {@link dev.braid.Permits}, because with permits the run would take as many jobs as the ceiling allows and start them out of order.
  */
 final class SlotLimit implements JobLimit {
 
@@ -24,16 +24,16 @@ final class SlotLimit implements JobLimit {
     private final Delivery delivery;
     private final LongSupplier nanoTime;
 
-    /** Lines that were taken and whose last attempt has not finished. Raised by the input's reader, lowered by the tasks. */
+    /** The number of jobs taken whose last attempt has not finished. Incremented by the consumer thread, and decremented by tasks. */
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    /** Lines that were taken and not printed. Raised by the input's reader, lowered by the thread that prints. */
+    /** The number of jobs taken but not yet printed. Incremented by the consumer thread, and decremented by the printing thread. */
     private final AtomicInteger unprinted = new AtomicInteger();
 
-    /** Wakes the input's reader when one of the counts falls. */
+    /** Wakes the consumer thread when {@link #unfinished} or {@link #unprinted} decreases. */
     private final Semaphore changes = new Semaphore(0);
 
-    // Used only by the input's reader, which is one thread at a time.
+    // Accessed only by the thread that is currently consuming the input.
     private int slots = 1;
     private long nextCount;
 
@@ -84,7 +84,8 @@ final class SlotLimit implements JobLimit {
     boolean hasRoom() {
         if (nanoTime.getAsLong() - nextCount >= 0) {
             int count = clusterSlots.getAsInt();
-            slots = count == 0 ? slots : count; // without any member, jobs must still start so that they fail with the reason
+            // Keep the previous limit if the cluster has no members, so that jobs still start and fail with an explanation.
+            slots = count == 0 ? slots : count;
             nextCount = nanoTime.getAsLong() + RECOUNT_NANOS;
         }
         // The policy's window is sized for the ceiling, so it would let unordered jobs run far ahead of a slow reader.

@@ -20,8 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of a run with a job log. A resumed run skips blocks by number, which loses input unless the numbers still mean the same
- * bytes. So the options and the parts of a file are verified before any job starts, and the blocks of a stream as they arrive.
+ * A source that verifies blocks against the job log. A resumed run skips blocks by number, so it would lose input if a number now referred
+ * to different bytes. The block options and the parts of a file are verified before any job starts. The blocks of a stream are verified as
+ * they arrive.
  */
 final class VerifiedBlocks extends DerivedSource {
 
@@ -32,10 +33,10 @@ final class VerifiedBlocks extends DerivedSource {
     private final LoggedBlocks logged;
     private final Screen screen;
 
-    /** The blocks that were taken and are not logged yet, by number. */
+    /** The notes for blocks that have been taken but not yet logged, keyed by block number. */
     private final Map<Long, BlockNote> notes = new ConcurrentHashMap<>();
 
-    // Used by the thread that takes lines.
+    // Accessed only by the consumer thread.
     private boolean hasAllSizes = true;
     private boolean hasWarned;
 
@@ -50,7 +51,7 @@ final class VerifiedBlocks extends DerivedSource {
     /**
      * Wraps a source. A block size that depends on {@code -j} is replaced by the one in the log.
      *
-     * @throws UsageException if the earlier run had other blocks
+     * @throws UsageException if the blocks do not match the earlier run
      */
     static VerifiedBlocks of(JobSource source, BlockLayout layout, EarlierRun earlier, Screen screen) throws UsageException {
         OptionalLong loggedSize = BlockLayout.partSizeIn(earlier.blocks().options().orElse(""));
@@ -62,7 +63,7 @@ final class VerifiedBlocks extends DerivedSource {
         return blocks;
     }
 
-    /** @throws UsageException if the log has blocks that were split with other options */
+    /** @throws UsageException if the logged blocks were split with different options */
     static void requireOptions(LoggedBlocks logged, String options) throws UsageException {
         String before = logged.options().orElse(options);
         if (!before.equals(options)) {
@@ -98,7 +99,7 @@ final class VerifiedBlocks extends DerivedSource {
         }
     }
 
-    /** @throws InputException if the earlier run had other blocks */
+    /** @throws InputException if the blocks do not match the earlier run */
     @Override
     public @Nullable Job next() {
         Job block = source.next();
@@ -142,7 +143,7 @@ final class VerifiedBlocks extends DerivedSource {
         return "cannot resume: block " + block.number() + " (" + block.content() + ") or its input does not match the job log" + REMEDY;
     }
 
-    /** Returns the note for the log entry of a block, once. May be called by any thread. */
+    /** Removes and returns the note for a block's log entry. May be called by any thread. */
     Optional<BlockNote> takeNote(Job block) {
         return Optional.ofNullable(notes.remove(block.number()));
     }

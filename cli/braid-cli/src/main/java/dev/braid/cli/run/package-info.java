@@ -1,4 +1,4 @@
-/** The subcommand {@code run}: runs the jobs, and determines the exit status. */
+/** The {@code run} subcommand, which runs the jobs and determines the exit status. */
 @NullMarked
 package dev.braid.cli.run;
 

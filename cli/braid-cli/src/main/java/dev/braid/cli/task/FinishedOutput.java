@@ -2,19 +2,19 @@ package dev.braid.cli.task;
 
 import dev.braid.cli.output.Screen;
 
-/** The output of a task that has ended. */
+/** The output of a finished job. */
 public interface FinishedOutput extends AutoCloseable {
 
     /** Returns whether text is waiting to be printed on standard output. */
     boolean hasPendingOutput();
 
-    /** Prints the waiting text for standard output. */
+    /** Prints the job's pending standard output. */
     void printOutput(TaskResult result, Screen screen);
 
-    /** Prints the text for standard error and a message about a failure. Must be called after {@link #printOutput}. */
+    /** Prints the job's standard error, and an error message if the job failed. Must be called after {@link #printOutput}. */
     void printErrorOutput(TaskResult result, Screen screen);
 
-    /** Returns whether the output outlives this process. Its line is then logged before it is printed. */
+    /** Returns whether the output is stored in files that outlive this process. If so, the job is logged before it is printed. */
     default boolean isStored() {
         return false;
     }

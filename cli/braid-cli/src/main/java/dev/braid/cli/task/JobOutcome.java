@@ -2,17 +2,17 @@ package dev.braid.cli.task;
 
 import java.util.Locale;
 
-/** The outcome of a line. */
+/** The outcome of a job. */
 public enum JobOutcome {
-    /** Exit status 0. */
+    /** The process exited with status 0. */
     OK,
-    /** Another exit status, a signal, or a program that could not be started. */
+    /** The process exited with a nonzero status, was killed by a signal, or could not be started. */
     FAILED,
-    /** Ended by the time-out of the task. */
+    /** The job exceeded its timeout. */
     TIMEOUT,
-    /** Ended because the run was cancelled. */
+    /** The job was stopped because the run was cancelled or memory was low. */
     CANCELLED,
-    /** Not started. */
+    /** The job was never started. */
     SKIPPED;
 
     public boolean isFailure() {

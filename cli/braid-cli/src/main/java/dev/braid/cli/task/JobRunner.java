@@ -28,16 +28,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the command of a line as a process. Safe for use by many threads. */
+/** Runs a job's command as a process. Thread-safe. */
 public final class JobRunner {
 
-    /** Receives the events of a running task. */
+    /** Receives the events of a running job. */
     public interface Listener {
 
         /** Called before the process starts. */
         void onStart(CommandForm form, int slot);
 
-        /** Called once, by any thread, as soon as the line has failed. Processes of the task may still be running. */
+        /** Called once, on any thread, as soon as the attempt has failed. The job's processes may still be running. */
         void onFailure();
     }
 
@@ -47,14 +47,17 @@ public final class JobRunner {
     private final BiFunction<Job, Integer, TaskOutput> outputs;
     private final SlotAllocator slots = new SlotAllocator();
 
-    /** The numbers of poison jobs. That verdict stands even if they have left no member for a retry. */
+    /**
+     * The numbers of the jobs that appear to crash cluster members. Such a job is still considered at fault if its retry fails only because
+     * no members are left.
+     */
     private final Set<Long> poisonJobs = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a runner.
      *
-     * @param trace receives the process of each task
-     * @param outputs creates the destination of a task's output from its line and slot
+     * @param trace records the process of each job
+     * @param outputs creates the output destination for a given job and slot
      */
     public JobRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Job, Integer, TaskOutput> outputs) {
         this.command = command;
@@ -64,10 +67,10 @@ public final class JobRunner {
     }
 
     /**
-     * Runs the command until its process group has ended, by itself or because the current context was cancelled. Blocking; ignores
-     * interrupts.
+     * Runs a job's command, and blocks until its whole process group has exited. Cancelling the current context stops the processes, but an
+     * interrupt does not.
      *
-     * @param attempt from 1
+     * @param attempt the 1-based attempt number
      */
     public TaskResult run(Job job, int attempt, Listener listener) {
         int slot = slots.acquire();
@@ -82,7 +85,7 @@ public final class JobRunner {
         }
     }
 
-    /** One attempt at a line, with one process. */
+    /** One attempt of a job, which runs one process. */
     private final class Attempt implements ProcessRunner.Listener {
 
         private final Job job;
@@ -93,7 +96,7 @@ public final class JobRunner {
         private final TaskTrace taskTrace;
         private final JobCommand.Launch launch;
 
-        // Used by the task's thread only.
+        // Accessed only by the task's thread.
         private Instant start = Instant.now();
         private String member = "";
         private boolean hasTimedOutAtMember;
@@ -103,7 +106,7 @@ public final class JobRunner {
         /** Set by the thread that reports the failure first. */
         private final AtomicBoolean isFailureReported = new AtomicBoolean();
 
-        /** The length of the standard output so far. Used by the task's thread only. */
+        /** The length of the standard output so far. Accessed only by the task's thread. */
         private long outputBytes;
 
         Attempt(Job job, int number, int slot, TaskOutput output, Listener listener) {
@@ -118,7 +121,8 @@ public final class JobRunner {
         }
 
         TaskResult run() {
-            // The form is checked again, because files that have changed since the line was read may have selected another one.
+            // Validate the form again. Whether the command is a program or a script depends on files that may have changed since the job
+            // was read.
             String problem = job.withProblem(form.problem(job)).withProblem(output.problem()).problem();
             if (!problem.isEmpty()) {
                 return resultWithoutRun(JobOutcome.FAILED, null, problem);
@@ -132,7 +136,7 @@ public final class JobRunner {
                 return resultWithoutRun(JobOutcome.FAILED, new TerminationStatus(e.exitStatus(), 0), String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
                 hasVerdict = false;
-                return resultWithoutRun(outcomeOfStop(Context.current()), null, ""); // interrupted while waiting for room
+                return resultWithoutRun(outcomeOfStop(Context.current()), null, ""); // interrupted while waiting to start
             } catch (PoisonJobException e) {
                 poisonJobs.add(job.number());
                 return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
@@ -140,7 +144,7 @@ public final class JobRunner {
                 hasVerdict = false;
                 return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
-                // Stops the run, such as output that cannot be printed, and is no failure of this line.
+                // This exception (for example, a failure to print output) stops the whole run, and is not the job's fault.
                 result(JobOutcome.CANCELLED, null, "");
                 throw e;
             }
@@ -153,10 +157,12 @@ public final class JobRunner {
                 try {
                     Folder.createAll(processFolder.get());
                 } catch (IOException e) {
-                    hasVerdict = !(e instanceof ResourceShortageException); // the name may come from the input
+                    // Errors other than a resource shortage count against the job, because the directory name may come from its input.
+                    hasVerdict = !(e instanceof ResourceShortageException);
                     return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
                 }
-                variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
+                // If the real path is unavailable, an empty PWD is better than an incorrect one.
+                variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse(""));
             }
             List<Bytes> fallback = launch.fallback().map(other -> other.fill(job, slot)).orElse(List.of());
             var process = new ProcessSpec(launch.preferred().fill(job, slot), fallback, variables, processFolder, job.standardInput());
@@ -171,7 +177,7 @@ public final class JobRunner {
             taskTrace.onStart(file, pid);
         }
 
-        /** Reports the failure as soon as it is certain, while processes of the task may still be running. */
+        /** Reports the failure as soon as it is certain, even if the job's processes are still running. */
         @Override
         public void onFailure() {
             if (isFailureReported.compareAndSet(false, true)) {
@@ -211,7 +217,10 @@ public final class JobRunner {
             taskTrace.out().accept(bytes, length);
         }
 
-        /** Returns the variables of the trace, and the numbers of the line and the slot, also under their names in GNU parallel. */
+        /**
+         * Returns the job's additional environment variables: the trace context, the job number and the slot number. Both numbers are also
+         * set under GNU parallel's variable names.
+         */
         private Map<String, String> variables() {
             Map<String, String> variables = new HashMap<>(taskTrace.variables());
             variables.put("BRAID_SEQ", String.valueOf(job.number()));
@@ -247,7 +256,7 @@ public final class JobRunner {
             return result;
         }
 
-        /** Returns the command that runs the line again; empty if the line has none. */
+        /** Returns a shell command that reruns the job, or an empty string if the job is invalid. */
         private String commandForShell() {
             if (!job.problem().isEmpty()) {
                 return "";

@@ -23,8 +23,9 @@ public record LocalProcessRunner(Processes processes, Duration grace, Map<String
      * Runs the process, and waits in a shield until its whole process group has exited. On cancellation, the {@code onCancel} action stops
      * the process from a separate virtual thread: {@code SIGTERM}, a grace period, then {@code SIGKILL}.
      *
-     * <p>The task's own thread cannot do that. It forwards the output, which can block forever, as with {@code --line-buffer | less}, and
-     * interrupting it could tear a line. Timeouts, failures and Ctrl-C would then never reach the process.
+     * <p>The task's own thread cannot stop the process, because it is forwarding the output. Forwarding can block forever, as with
+     * {@code --line-buffer | less}, so timeouts, failures and Ctrl-C would never reach the process. Interrupting the thread instead could
+     * leave a line half-written.
      */
     @Override
     public ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException {

@@ -2,7 +2,7 @@ package dev.braid.cli.task;
 
 import java.io.IOException;
 
-/** A cluster has abandoned a job because the members that ran it were repeatedly lost. */
+/** Thrown when a cluster abandons a job because the members that ran it were repeatedly lost. */
 public final class PoisonJobException extends IOException {
 
     private static final long serialVersionUID = 1;

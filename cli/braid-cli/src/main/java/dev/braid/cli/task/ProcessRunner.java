@@ -8,41 +8,43 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Runs the processes of lines, here or on other machines. Safe for use by many threads. */
+/** Runs job processes, either locally or on a cluster. Thread-safe. */
 public interface ProcessRunner extends AutoCloseable {
 
     /** Receives the events of a process. */
     interface Listener {
 
-        /** Called when the process has started, or later. */
+        /** Called after the process has started, though not necessarily right away. */
         void onStart(Bytes file, int pid);
 
-        /** Called once or more, by any thread, if the line has certainly failed while processes of it may still run. */
+        /**
+         * Called when the job is known to have failed, even if its processes are still running. May be called repeatedly, on any thread.
+         */
         void onFailure();
 
-        /** Called when the process has waited in vain for a slot of a cluster, and is about to be sent again. */
+        /** Called when the job did not get a cluster slot in time, and is about to be resubmitted. */
         default void onRequeue() {}
 
-        /** Called when the rate limit allows the process to start. The wait for that does not count as running time. */
+        /** Called when the rate limit allows the process to start. The time spent waiting does not count as running time. */
         default void onTokenAcquired() {}
 
-        /** Called with the address of the member that has run the process, or has failed to. */
+        /** Called with the address of the member that ran the process or tried to run it. */
         default void onMember(String address) {}
 
-        /** Called if the member has stopped the process at its timeout. */
+        /** Called if the member stopped the process because it timed out. */
         default void onTimeout() {}
     }
 
     /**
-     * The end of a process and all its children.
+     * Describes how a process and its children terminated.
      *
-     * @param wasStopped whether it was running when it timed out or the current context was cancelled
-     * @param leftBackgroundProcesses whether others ran on after it for longer than the grace period
+     * @param wasStopped whether the process was stopped by a timeout or by cancellation of the current context
+     * @param leftBackgroundProcesses whether any of its children outlived it by more than the grace period
      */
     record ProcessEnd(TerminationStatus termination, boolean wasStopped, boolean leftBackgroundProcesses) {}
 
     /**
-     * Runs a process until it has ended, by itself or because the current context was cancelled. Blocking.
+     * Runs a process, and blocks until it has exited. Cancelling the current context stops the process.
      *
      * @throws InterruptedException if the current context was cancelled before the process started
      * @throws PoisonJobException if the process appears to crash the machines that run it
@@ -50,10 +52,10 @@ public interface ProcessRunner extends AutoCloseable {
      */
     ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException;
 
-    /** Returns the number of processes that have not ended. */
+    /** Returns the number of processes that are still running. */
     int runningCount();
 
-    /** Returns how long processes may take to end before they are killed. */
+    /** Returns how long a process is given to exit before it is killed. */
     Duration grace();
 
     @Override

@@ -2,7 +2,7 @@ package dev.braid.cli.task;
 
 import java.util.BitSet;
 
-/** Assigns each running task a number that no other running task has: the lowest free one, from 1. */
+/** Assigns each running job the lowest unused slot number, starting at 1. */
 final class SlotAllocator {
 
     private final BitSet taken = new BitSet();

@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a line that was run. Holds little data, because thousands of results may wait for an earlier line.
+ * The result of running a job. It is kept small, because thousands of results may be buffered behind a slow job.
  *
- * @param form creates the command from the line
- * @param attempt from 1
+ * @param form builds the job's command
+ * @param attempt the 1-based attempt number
  * @param member the address of the cluster member that ran the attempt; empty if none did
- * @param hasVerdict false if the failure says nothing about the job, because the cluster was unavailable or a machine lacked resources
- * @param termination null if the process was not started, or was ended because its output could not be stored
+ * @param hasVerdict false if the failure is not the job's fault, because the cluster was unavailable or a machine lacked resources
+ * @param termination null if the process was not started, or was killed because its output could not be stored
  * @param problem further details for the user; empty if there are none
  * @param outputBytes the length of the standard output
  */
@@ -38,18 +38,18 @@ public record TaskResult(
 
     private static final long OWN_BYTES = 1_000L;
 
-    /** Returns the result of a line that an earlier run has done, and whose output is printed now. */
+    /** Returns the result of a job that an earlier run completed but did not print. */
     public static TaskResult ofEarlierRun(Job job, CommandForm form, JobOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
         return new TaskResult(job, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
     }
 
-    /** Returns a copy with the same output in another place. */
+    /** Returns a copy that reads the job's output from a new location. */
     public TaskResult withOutput(FinishedOutput other) {
         return new TaskResult(job, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
     }
 
-    /** Returns a copy for a line that was to run again when the run was stopped. */
+    /** Returns a copy marked as cancelled, for a job that was awaiting a retry when the run stopped. */
     public TaskResult cancelled() {
         return new TaskResult(
                 job, form, attempt, slot, member, start, end,
@@ -70,7 +70,7 @@ public record TaskResult(
         return Duration.between(start, end);
     }
 
-    /** Returns how the process ended; like in a shell, exit status 127 or 126 if it could not be started. */
+    /** Returns how the process terminated. As in a shell, the exit status is 127 or 126 if the program could not be started. */
     public Optional<TerminationStatus> terminationIfAny() {
         return Optional.ofNullable(termination);
     }
@@ -78,7 +78,8 @@ public record TaskResult(
     /** Returns the approximate memory use, without the output. */
     public long memoryBytes() {
         long text = job.content().latin1().length();
-        long inputs = job.batch().isEmpty() ? text : 2 * (text + (long) Integer.BYTES * job.arguments().size()); // inputs and columns
+        // A batch may store its text twice, as inputs and as columns.
+        long inputs = job.batch().isEmpty() ? text : 2 * (text + (long) Integer.BYTES * job.arguments().size());
         return OWN_BYTES + inputs + problem.length();
     }
 }

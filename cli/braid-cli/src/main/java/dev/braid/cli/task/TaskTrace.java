@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** Reports one task to the trace of the run. Keeps an excerpt of its output if tracing is enabled. */
+/** Reports one job to the run's trace. Keeps an excerpt of the job's output if tracing is enabled. */
 public final class TaskTrace {
 
     private final Trace trace;
@@ -50,7 +50,7 @@ public final class TaskTrace {
         }
     }
 
-    /** @param command returns the command that runs the line again */
+    /** @param command supplies a shell command that reruns the job */
     void onEnd(TaskResult result, Supplier<String> command) {
         if (!(out instanceof ExcerptSink output && err instanceof ExcerptSink errors)) {
             return;
@@ -65,7 +65,7 @@ public final class TaskTrace {
         return lines.isEmpty() ? output.lastLines() : lines;
     }
 
-    /** Returns the data that is still known after the task: all but its output. */
+    /** Converts a result to trace data. The job's output is omitted, because it is no longer available. */
     public static EndedProcess toEndedProcess(TaskResult result) {
         return toEndedProcess(result, Optional.empty(), List.of(), Transcript.NONE);
     }

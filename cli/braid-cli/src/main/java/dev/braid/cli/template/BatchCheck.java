@@ -24,7 +24,7 @@ final class BatchCheck {
 
     private BatchCheck() {}
 
-    /** Returns why an input would become code; empty if none visibly does. */
+    /** Returns an error message if an input could be executed as code, or empty if no such risk is detected. */
     static Optional<String> codeRefusal(MarkedCommand command) {
         return command.outline().calls().stream()
                 .flatMap(call -> IntStream.range(1, call.words().size())
@@ -35,7 +35,10 @@ final class BatchCheck {
                 .findFirst();
     }
 
-    /** Returns why an input would be overwritten, as by <code>-n 2 rm {}.bak</code>, which runs {@code rm a b.bak}. */
+    /**
+     * Returns an error message if an input file could be deleted or overwritten by mistake. For example, <code>-n 2 rm {}.bak</code> runs
+     * {@code rm a b.bak}.
+     */
     static Optional<String> fileRefusal(MarkedCommand command, Expansion expansion) {
         return command.outline().overwrittenOperands()
                 .filter(target -> target.word().length() > 1 && hasList(command, target.word()))
@@ -46,7 +49,7 @@ final class BatchCheck {
                         + (expansion == Expansion.SPLIT ? "-N or -X, which repeat the word for each input" : "one input per job"));
     }
 
-    /** Returns a warning if the command only picks single values out of a job, although it cannot address all of them. */
+    /** Returns a warning if the command uses only single-value placeholders, and these cannot cover all inputs of the job. */
     static Optional<String> unusedInputWarning(MarkedCommand command, Job job) {
         String text = String.join(" ", command.words());
         return job.batch()
@@ -57,7 +60,7 @@ final class BatchCheck {
                         + "use {} for all of them, or one input per job");
     }
 
-    /** Returns a warning about {@code sh -c '… "$@"'} without a word for {@code $0}, which then takes the first input. */
+    /** Returns a warning if {@code sh -c '… "$@"'} lacks an argument for {@code $0}, so that the first input would become {@code $0}. */
     static Optional<String> scriptNameWarning(MarkedCommand command) {
         return command.outline().calls().stream()
                 .flatMap(ProgramCall::possibleCalls)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Caches a value that depends only on the names and the number of a line's columns, which rarely change within a run. */
+/** Caches a value that depends only on a job's column names and column count, which rarely change within a run. */
 final class ColumnCache<T> {
 
     private record Entry<T>(List<Bytes> names, int count, T value) {}

@@ -16,7 +16,7 @@ final class ColumnNames {
     private static final Pattern BRACES =
             Pattern.compile(PlaceholderParser.NOT_AFTER_OTHERS + "(?<!%)\\{([^{}]+?)(?:" + PlaceholderParser.FORM + ")?}");
 
-    /** Matches one word, in UTF-8. */
+    /** Matches an identifier, which may contain non-ASCII characters as UTF-8 bytes. */
     private static final Pattern WORD = Pattern.compile("[a-zA-Z_\\x80-\\xff][\\w\\x80-\\xff-]*");
 
     private final List<Bytes> names;
@@ -25,7 +25,7 @@ final class ColumnNames {
         this.names = names;
     }
 
-    /** Returns a pattern that matches the placeholders with these names too. */
+    /** Extends a placeholder pattern so that it also matches placeholders that use these column names. */
     Pattern addTo(Pattern others) {
         if (names.isEmpty()) {
             return others;
@@ -33,20 +33,20 @@ final class ColumnNames {
         String anyName = names.stream()
                 .map(Bytes::latin1)
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(name -> name.isEmpty() ? "(?!)" : Pattern.quote(name)) // {} is no column's name
+                .map(name -> name.isEmpty() ? "(?!)" : Pattern.quote(name)) // an unnamed column must not match {}
                 .collect(Collectors.joining("|"));
-        // Names count after an at sign too, except for numbers, which may belong to HEAD@{1}.
+        // Names are also recognized after an at sign, unless they are numeric and could be Git syntax such as HEAD@{1}.
         return Pattern.compile("(?:" + PlaceholderParser.START + "|(?<=@)(?!\\{\\d+}))"
                 + "\\{(?<name>" + anyName + ")(?<nameForm>" + PlaceholderParser.FORM + "|)}|" + others.pattern());
     }
 
-    /** Returns the placeholder for a match of that pattern; empty if it has matched no name. */
+    /** Returns the placeholder for a match of the {@link #addTo} pattern, or empty if the match is not a column name. */
     Optional<Placeholder> placeholder(MatchResult match) {
         return Optional.ofNullable(names.isEmpty() ? null : match.group("name"))
                 .map(name -> new Placeholder.One(names.indexOf(new Bytes(name)) + 1, PathForm.ofSymbol(match.group("nameForm"))));
     }
 
-    /** Returns a message about the first name in a command that no column has. */
+    /** Returns an error message for the first unknown column name in the command, if any. */
     Optional<String> problem(List<Word> command) {
         if (names.isEmpty()) {
             return Optional.empty();
@@ -65,7 +65,7 @@ final class ColumnNames {
                 + ". For literal braces, as in awk, put a space after the opening brace";
     }
 
-    /** Recognizes awk's <code>{print}</code>. */
+    /** Returns whether the word is a keyword of a program in the command, as in awk's <code>{print}</code>. */
     private static boolean isKeyword(String word, List<Word> command) {
         return ProgramTable.mentionedIn(String.join(" ", Word.join(command).texts())).anyMatch(program -> program.hasKeyword(word));
     }

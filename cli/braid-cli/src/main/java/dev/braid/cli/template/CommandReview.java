@@ -13,7 +13,7 @@ import java.util.Optional;
  * The result of checking a command for common mistakes. It depends on the typed words and the columns, but never on the input's values.
  *
  * @param refusal why the command must not run
- * @param globs the words for the {@link GlobWarning}
+ * @param globs the words that {@link GlobWarning} should check
  * @param sharedOutput the file that every job would replace
  */
 record CommandReview(Optional<String> refusal, List<String> warnings, List<Word> globs, Optional<Bytes> sharedOutput) {

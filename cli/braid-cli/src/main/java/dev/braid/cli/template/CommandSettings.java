@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rest of the command line, which the checks of a command need in order to judge and correct it.
+ * The parts of the command line other than the user's command. They are needed to check that command and to suggest corrections.
  *
  * @param options all options except {@code -I}
  * @param replaceText the value of {@code -I}
- * @param lists the arguments from the first {@code :::} on
+ * @param lists the first {@code :::} and all arguments after it
  * @param isLiteral whether {@code -q} has confirmed that shell syntax is meant literally
  * @param columns the maximum number of arguments of a job
  */

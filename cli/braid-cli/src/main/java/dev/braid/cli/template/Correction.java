@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Rewrites a command that {@link FileLossCheck} has refused into the one that the user probably meant. */
+/** Suggests the command that the user probably intended when {@link FileLossCheck} rejects a command. */
 final class Correction {
 
     private static final int MAX_LIST_WORDS = 20;
@@ -21,7 +21,7 @@ final class Correction {
     private final CommandSettings settings;
     private final List<Integer> leftovers;
 
-    /** Creates a correction in which the {@code leftovers} become placeholders. */
+    /** Creates a correction that turns the given {@linkplain MarkedCommand leftovers} into working placeholders. */
     Correction(MarkedCommand command, CommandSettings settings, List<Integer> leftovers) {
         this.command = command;
         this.settings = settings;
@@ -52,8 +52,9 @@ final class Correction {
     }
 
     /**
-     * Returns the indexes of the operators, and if there are any, of the globs and variables. Each word is judged by the program that it
-     * was meant for, so that a later {@code cut -d ';'} keeps its argument.
+     * Returns the indexes of the words that a shell should interpret: the operators and, if there is at least one operator, the globs and
+     * variables. Each word is classified according to the program that it belongs to, so the argument in {@code cut -d ';'} is not mistaken
+     * for an operator.
      */
     private Set<Integer> shellWords() {
         List<String> words = command.plainWords();
@@ -84,7 +85,7 @@ final class Correction {
         });
     }
 
-    /** Recognizes braces that {@code -I} has been protecting, such as those of <code>find -exec rm {}</code>. */
+    /** Returns whether these braces must stay literal when {@code -I} is removed, as in <code>find -exec rm {}</code>. */
     private boolean mustStayText(int index) {
         return dropsReplaceOption() && command.isLeftover(index) && command.symbol(index).equals("{}") && !leftovers.contains(index);
     }
@@ -101,7 +102,7 @@ final class Correction {
         return dropsReplaceOption() && !command.isLeftover(index) ? "{}" : typed;
     }
 
-    /** Returns whether the preceding character would still keep a leftover from being replaced. */
+    /** Returns whether the preceding character would still prevent these braces from being recognized as a placeholder. */
     private boolean isHidden(String marked, int index) {
         return leftovers.contains(index) && (before(marked, index) + symbol(index)).matches("(?s).*(?:[\\])]\\{\\d+|@\\{[\\d./]+)}");
     }

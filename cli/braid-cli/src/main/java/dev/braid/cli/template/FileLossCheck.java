@@ -23,7 +23,8 @@ final class FileLossCheck {
     /** Returns the file that every job would replace, as in {@code tar czf all.tgz}. */
     static Optional<Bytes> sharedOutput(MarkedCommand command, Job job) {
         ProgramCall call = command.outline().calls().getFirst();
-        Stream<String> wrappers = call.words().stream().takeWhile(word -> !word.endsWith(call.program())); // env -C {} changes the file
+        // Placeholders in a wrapper matter too. With env -C {}, the same name refers to a different file in each job.
+        Stream<String> wrappers = call.words().stream().takeWhile(word -> !word.endsWith(call.program()));
         return call.replacedFile()
                 .filter(file -> !STANDARD_STREAM.matcher(file).matches() && !varies(command, Stream.concat(wrappers, Stream.of(file))))
                 .filter(_ -> job.isBlock() || varies(command, call.words().stream()))
@@ -34,7 +35,10 @@ final class FileLossCheck {
         return words.flatMapToInt(Markers::indexesIn).anyMatch(index -> !command.isLeftover(index));
     }
 
-    /** Returns the reason and the corrected command if an operator or a leftover placeholder would name a file to delete or overwrite. */
+    /**
+     * Returns an error message with a corrected command if a shell operator or an unexpanded placeholder would be treated as a file to
+     * delete or overwrite.
+     */
     static Optional<String> refusal(MarkedCommand command, CommandSettings settings, Job job) {
         List<Outline.Target> targets =
                 command.outline().overwrittenFiles().filter(target -> leftovers(command, target).findAny().isPresent()).toList();

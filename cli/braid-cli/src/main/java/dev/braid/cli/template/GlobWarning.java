@@ -12,10 +12,13 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Warns if a literal glob next to a placeholder, as in <code>{}/*.txt</code>, would have matched. For use by one thread at a time. */
+/** Warns if an unexpanded glob next to a placeholder, as in <code>{}/*.txt</code>, would have matched files. Not thread-safe. */
 final class GlobWarning {
 
-    /** Listing one large directory for every line would take quadratic time, so later lines in a directory are only sampled. */
+    /**
+     * After this many checks of a directory, only occasional jobs are checked. Listing a large directory for every job would take quadratic
+     * time.
+     */
     private static final int CHECKS_PER_DIRECTORY = 16;
 
     private static final int MAX_DIRECTORIES = 10_000;
@@ -32,7 +35,7 @@ final class GlobWarning {
     }
 
     /**
-     * Returns the warning if this is the first word that matches.
+     * Returns a warning if the word would match files as a glob, unless a warning has already been returned.
      *
      * @param directory the job's directory with a trailing slash; empty for the working directory
      */

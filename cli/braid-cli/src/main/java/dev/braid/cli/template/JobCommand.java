@@ -17,16 +17,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides for each job whether the command is a program, an exported function or a shell script. Safe for use by many threads.
+ * Decides for each job whether the command is a program, an exported function or a shell script. Thread-safe.
  *
- * <p>A first word with shell syntax is ambiguous: <code>./my tools/{}.sh</code> may be a file. The file wins, so the answer depends on the
- * line, the job's directory and the machine. A cluster member therefore receives both forms, and makes the final choice.
+ * <p>A first word with shell syntax is ambiguous: <code>./my tools/{}.sh</code> may be a file. An existing file takes precedence, so the
+ * decision depends on the job's input, its directory and the machine. A cluster member therefore receives both forms, and makes the final
+ * choice.
  */
 public final class JobCommand {
 
     private static final Pattern LEADING_NAME = Pattern.compile("^\\s*(?:([^\\s|&;<>()=]+)[\\s|&;<>(]|\\w+=|[({$\"])");
 
-    /** Matches operators, options and relative paths, none of which people put into the name of a directory. */
+    /** Matches operators, options and relative paths, which are unlikely to appear in a directory name. */
     private static final Pattern UNLIKE_A_PATH = Pattern.compile("[|<>;\\n]|&&|\\s(?:--?\\w|\\.{0,2}/)");
 
     /** Where the jobs run. */
@@ -36,9 +37,9 @@ public final class JobCommand {
     }
 
     /**
-     * What to start for a job.
+     * The command to start for a job.
      *
-     * @param fallback runs if the machine does not have the program of {@code preferred}
+     * @param fallback the form to run if the preferred form's program does not exist on the machine
      */
     public record Launch(CommandForm preferred, Optional<CommandForm> fallback) {
 
@@ -75,7 +76,7 @@ public final class JobCommand {
         this.scriptReview = new ColumnCache<>(job -> CommandReview.of(typed, MarkedCommand.Kind.SCRIPT, job));
     }
 
-    /** Returns why no job can run, as far as that is known before any input is read. */
+    /** Returns an error message if the command can be rejected before any input is read. */
     public Optional<String> refusal() {
         Job sample = typed.sample().orElse(Template.SAMPLE);
         if (possibleScript(sample).isEmpty()) {
@@ -85,7 +86,7 @@ public final class JobCommand {
                 .flatMap(certain -> typed.sample().flatMap(certain::refusal).or(() -> scriptReview.get(sample).refusal()));
     }
 
-    /** Throws if the program or the shell is certainly missing. */
+    /** Throws if the program or the shell is known to be missing. */
     public void requireProgram() throws SpawnException {
         Optional<Bytes> name = possibleScript(Template.SAMPLE).isEmpty()
                 ? program.fixedProgram()
@@ -109,8 +110,8 @@ public final class JobCommand {
     }
 
     /**
-     * Returns the line, with a problem if the command cannot run for it. Prints each warning about the command once. Must be called by one
-     * thread at a time.
+     * Returns the job, marked with a problem if the command cannot run for it. Prints each warning about the command once. Must be called
+     * by one thread at a time.
      */
     public Job check(Job job) {
         if (!job.problem().isEmpty()) {
@@ -128,7 +129,7 @@ public final class JobCommand {
         return checkText(typed.folder(), job.withProblem(form.problem(job)).withProblem(review.refusal().orElse("")));
     }
 
-    /** Like {@link #check}, for the placeholders in the value of an option. */
+    /** Like {@link #check}, but checks the placeholders in an option value. */
     public Job checkText(Optional<Template> text, Job job) {
         if (text.isEmpty() || !job.problem().isEmpty()) {
             return job;
@@ -137,7 +138,7 @@ public final class JobCommand {
         return job.withProblem(text.get().problem(job));
     }
 
-    /** Returns the form that runs a line. For a cluster, this is a prediction from the files of this machine. */
+    /** Returns the command form to use for a job. For a cluster, this is a prediction based on the local file system. */
     public CommandForm formFor(Job job, int slot) {
         Optional<ScriptTemplate> possible = possibleScript(job);
         if (possible.isEmpty()) {
@@ -148,7 +149,7 @@ public final class JobCommand {
         return isProgram ? program : possible.get();
     }
 
-    /** Returns what to start for a line. */
+    /** Returns the command to start for a job. On a cluster, it may include a script as a fallback. */
     public Launch launch(CommandForm predicted, Job job, int slot) {
         if (location == Location.LOCAL || possibleScript(job).isEmpty() || programName(job, slot).isEmpty()) {
             return new Launch(predicted, Optional.empty());
@@ -156,12 +157,12 @@ public final class JobCommand {
         return new Launch(program, script.filter(form -> form.problem(job).isEmpty()).map(form -> form));
     }
 
-    /** Returns the job's directory; empty for the working directory. */
+    /** Returns the job's directory, or empty for the working directory. */
     public Optional<Bytes> folder(Job job, int slot) {
         return typed.folder().map(folder -> folder.fillText(job, slot));
     }
 
-    /** Returns the regular file that every job would replace, as far as the command shows it. */
+    /** Returns the regular file that every job would overwrite, if that can be inferred from the command. */
     public Optional<Bytes> sharedOutput(Job job) {
         return (possibleScript(job).isEmpty() ? programReview.get(job).sharedOutput() : Optional.<Bytes>empty())
                 .filter(_ -> location == Location.LOCAL && folderWords(job).allMatch(Word::isFixed))
@@ -180,7 +181,7 @@ public final class JobCommand {
         return typed.folder().stream().flatMap(folder -> folder.words(job).stream());
     }
 
-    /** Returns whether a line names a file, in the working directory or in the job's. */
+    /** Returns whether the job's input is the path of an existing file, relative to the current directory or the job's directory. */
     public boolean namesFile(Job job) {
         return FileStatus.exists(job.content())
                 || (typed.folder().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(job) + job.content().latin1())));
@@ -205,8 +206,8 @@ public final class JobCommand {
     }
 
     /**
-     * Returns the first word after substitution, unless it is unmistakably a script. Otherwise, <code>'wc {}'</code> with the input
-     * {@code ./x} would execute a file that an archive has planted in a directory named "wc .".
+     * Returns the first word after substitution, or empty if it is unmistakably a script. Without that exception, <code>'wc {}'</code> with
+     * the input {@code ./x} could execute a file that a malicious archive has planted in a directory named "wc .".
      */
     private Optional<Bytes> programName(Job job, int slot) {
         Word first = firstWord(job);
@@ -227,7 +228,7 @@ public final class JobCommand {
                 : directory.contains(" ") && programs.exists(new Bytes(directory), folder);
     }
 
-    /** Returns whether the first word starts as a working script does: with an assignment, a group, or the name of a command. */
+    /** Returns whether the first word starts like a valid script: with an assignment, a group, or the name of a command. */
     private boolean startsWithCommand(Job job) {
         Matcher leading = LEADING_NAME.matcher(firstWord(job).texts().getFirst());
         if (!leading.find()) {

@@ -34,7 +34,10 @@ final class LiteralWarning {
                 .findFirst();
     }
 
-    /** Returns a warning about the first placeholder that {@code -I} disables, except <code>{}</code>, which is why people use -I. */
+    /**
+     * Returns a warning about the first placeholder that {@code -I} disables. Ignores <code>{}</code>, because keeping it literal is the
+     * usual reason for using {@code -I}.
+     */
     static Optional<String> ofLeftover(MarkedCommand command, Job job) {
         List<Bytes> words = command.words().stream()
                 .map(word -> new Bytes(Markers.replace(word, index -> command.isLeftover(index) ? command.symbol(index) : "{}")))
@@ -47,7 +50,10 @@ final class LiteralWarning {
                         + "to have it replaced, omit -I and use {} for the line");
     }
 
-    /** Returns a warning about a leftover in an option that may name the output, as in <code>zstd --rm -o [new]{1}</code>. */
+    /**
+     * Returns a warning about an unexpanded placeholder in an option that may specify the output file, as in
+     * <code>zstd --rm -o [new]{1}</code>.
+     */
     static Optional<String> ofOptionValue(MarkedCommand command) {
         return command.outline().calls().stream()
                 .filter(ProgramCall::overwrites)
@@ -57,7 +63,7 @@ final class LiteralWarning {
                 .map(word -> "braces in " + command.typed(word) + " are left as text; to insert the input there, use {} without -I");
     }
 
-    /** Returns whether a word has a placeholder, and is not known to be in a syntax that the program interprets. */
+    /** Returns whether a word contains a placeholder and is not known to be code or text that the program interprets itself. */
     static boolean isOrdinaryArgument(MarkedCommand command, ProgramCall call, int at) {
         int fromEnd = call.words().size() - at;
         return Markers.indexesIn(command.words().get(at)).anyMatch(index -> !command.isLeftover(index))

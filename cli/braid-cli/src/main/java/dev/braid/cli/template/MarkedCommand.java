@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command in which {@link Markers} stand for the placeholders, and for <i>leftovers</i>: braces that look like a placeholder, but reach
- * the program as text.
+ * A command in which placeholders and <i>leftovers</i> have been replaced with {@link Markers}. A leftover is text in braces that looks
+ * like a placeholder but is passed to the program unexpanded.
  */
 final class MarkedCommand {
 
     private static final String FORM = "(?:" + PlaceholderParser.FORM + ")";
 
-    /** How the words are run. */
+    /** Whether the command runs as a program or as a shell script. */
     enum Kind {
         PROGRAM,
         SCRIPT
     }
 
-    /** A marker's text as it was typed. The placeholder is null for a leftover. */
+    /** The original text that a marker replaces. The placeholder is null if the text is a leftover. */
     private record Mark(String symbol, @Nullable Placeholder placeholder) {}
 
     private final List<Mark> marks = new ArrayList<>();
@@ -47,7 +47,7 @@ final class MarkedCommand {
         return kind == Kind.SCRIPT;
     }
 
-    /** Returns the typed words, without an appended input. */
+    /** Returns the words of the command, excluding any input that is appended implicitly. */
     List<String> words() {
         return words;
     }

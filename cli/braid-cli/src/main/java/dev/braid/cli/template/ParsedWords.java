@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 record ParsedWords(List<Word> words, String problem, List<String> warnings) {
 
-    /** Returns a copy that starts with further, fixed words. */
+    /** Returns a copy with the given literal words prepended. */
     ParsedWords after(List<Bytes> prefix) {
         Stream<Word> fixed = prefix.stream().map(word -> new Word(List.of(word.latin1()), List.of(), List.of()));
         return new ParsedWords(Stream.concat(fixed, words.stream()).toList(), problem, warnings);

@@ -2,7 +2,7 @@ package dev.braid.cli.template;
 
 import java.util.Arrays;
 
-/** The part of a file name for which a placeholder stands, like in GNU parallel. Names are byte strings with one character per byte. */
+/** The part of a path that a placeholder expands to, as in GNU parallel. Paths are strings with one character per byte. */
 enum PathForm {
     WHOLE("") {
         @Override
@@ -51,7 +51,7 @@ enum PathForm {
         this.symbol = symbol;
     }
 
-    /** Returns the form by its symbol within the braces. */
+    /** Returns the form for the symbol that appears between a placeholder's braces. */
     static PathForm ofSymbol(String symbol) {
         return Arrays.stream(values()).filter(form -> form.symbol.equals(symbol)).findFirst().orElseThrow();
     }

@@ -4,7 +4,7 @@ import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 
-/** A part of the command that depends on the line. */
+/** A part of the command that varies from job to job. */
 sealed interface Placeholder {
 
     /** Returns the values. They become separate arguments if the placeholder is a whole argument. */
@@ -15,7 +15,7 @@ sealed interface Placeholder {
         return !(this instanceof LineNumber || this instanceof Slot);
     }
 
-    /** All arguments of the line. */
+    /** Expands to all arguments of the job. */
     record All(PathForm form) implements Placeholder {
 
         @Override
@@ -27,9 +27,9 @@ sealed interface Placeholder {
     }
 
     /**
-     * One argument of the line; no value if the line has fewer.
+     * Expands to one argument of the job, or to nothing if the position is out of range.
      *
-     * @param position from 1, or from -1 for the last
+     * @param position the 1-based position of the argument; negative positions count from the end
      */
     record One(int position, PathForm form) implements Placeholder {
 
@@ -41,7 +41,7 @@ sealed interface Placeholder {
         }
     }
 
-    /** The call of a shell that runs the whole line, even if it consists of several inputs. */
+    /** Expands to a shell invocation that runs the job's entire content as a script, even if it combines several inputs. */
     record Script(ScriptShell shell) implements Placeholder {
 
         @Override

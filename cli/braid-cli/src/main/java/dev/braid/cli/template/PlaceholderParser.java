@@ -12,22 +12,26 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tells the placeholders in a command from braces that mean something else. */
+/** Finds the placeholders in a command, and distinguishes them from other uses of braces. */
 public final class PlaceholderParser {
 
     /**
-     * Matches where any braces may be a placeholder. After some characters, they can have another meaning, as in <code>${1}</code>,
-     * <code>HEAD@{1}</code> and <code>[0-9]{2}</code>. The exceptions are <code>$(date){1}</code> and <code>{{1}..9}</code>.
+     * Matches a position at which any kind of placeholder can start. Braces have a different meaning after certain characters, as in
+     * <code>${1}</code>, <code>HEAD@{1}</code> and <code>[0-9]{2}</code>, so those positions are excluded. However, the placeholders in
+     * <code>$(date){1}</code> and <code>{{1}..9}</code> are recognized.
      */
     static final String NOT_AFTER_OTHERS = "(?=\\{)(?:(?<![${@\\])])|(?<=\\$\\([^()]{1,200}\\))|(?<=\\{)(?=\\{\\w+}\\.\\.))";
 
-    /** Also matches after a closing bracket, where only a number can be a quantifier, as in <code>[2024]{.}</code>. */
+    /**
+     * Like {@link #NOT_AFTER_OTHERS}, but also matches after a closing bracket, as in <code>[2024]{.}</code>, unless the braces contain
+     * just a number and could be a regex quantifier.
+     */
     static final String START = "(?:" + NOT_AFTER_OTHERS + "|(?<=[\\])])(?!\\{\\d+}))";
 
     /** Matches the symbol of a {@link PathForm}. */
     static final String FORM = "\\.|/\\.?|//";
 
-    /** Matches the line, its number and slot (but not the shell's <code>${#}</code>), and parts of the line. */
+    /** Matches the placeholders for the input, its parts, the job number and the slot, but not the shell's <code>${#}</code>. */
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "\\{}|(?<!\\$)\\{[#%]}|" + START + "\\{(?<position>-?[1-9]\\d{0,8})?(?<form>" + FORM + ")?}");
 
@@ -35,10 +39,10 @@ public final class PlaceholderParser {
     private static final Pattern FOREIGN = Pattern.compile(
             NOT_AFTER_OTHERS + "\\{(?:=.*?=|\\+/|\\+\\.{1,3}|/?\\.{2,3}|0[#%]|##|%%?\\.[^}\\s]*)}", Pattern.DOTALL);
 
-    /** Matches placeholders, and what would be one if it did not follow an at sign. */
+    /** Like {@link #PLACEHOLDER}, but also matches after an at sign. */
     private static final Pattern CANDIDATE = Pattern.compile(PLACEHOLDER.pattern().replace("@", ""));
 
-    /** Matches the Git references whose reflog people commonly address. */
+    /** Matches the Git references that are commonly used with reflog syntax. */
     private static final Pattern GIT_REFERENCE = Pattern.compile("(?:HEAD|\\bstash|\\{})@\\z");
 
     private final int maxColumns;
@@ -47,7 +51,7 @@ public final class PlaceholderParser {
     private final List<Integer> earlierColumns = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /** Where the last placeholder for a column ends in the current word; negative if there is none. */
+    /** The end index of the last column placeholder in the current word, or a negative value if there is none. */
     private int lastColumnEnd;
 
     private PlaceholderParser(int maxColumns, Job job) {
@@ -57,9 +61,9 @@ public final class PlaceholderParser {
     }
 
     /**
-     * Parses a command for lines that have the same columns as this one.
+     * Parses a command for all jobs that have the same columns as {@code job}.
      *
-     * @param maxColumns braces with a higher number are text
+     * @param maxColumns the highest column number; braces that contain a higher number are literal text
      */
     static ParsedWords parse(List<Bytes> command, int maxColumns, Job job) {
         var parser = new PlaceholderParser(maxColumns, job);
@@ -82,7 +86,10 @@ public final class PlaceholderParser {
         return placeholder;
     }
 
-    /** Tells an address, <code>{1}@{2}</code>, from an entry in Git's reflog, <code>{1}@{1}</code>. Warns if it could be either. */
+    /**
+     * Returns whether the braces after an at sign are a placeholder, as in the address <code>{1}@{2}</code>, rather than Git reflog syntax,
+     * as in <code>{1}@{1}</code>. Warns if they could be either.
+     */
     private boolean isReplacedAfterAt(String word, MatchResult match) {
         String position = match.group("position");
         if (position == null && match.group("form") == null) {
@@ -122,25 +129,25 @@ public final class PlaceholderParser {
         };
     }
 
-    /** Returns whether a text contains a placeholder. */
+    /** Returns whether the text contains a placeholder. */
     public static boolean hasPlaceholder(Bytes text) {
         return PLACEHOLDER.matcher(text.latin1()).find();
     }
 
-    /** Returns the first placeholder that only GNU parallel supports; empty if there is none. */
+    /** Returns the first placeholder that only GNU parallel supports, or empty if there is none. */
     public static Optional<Bytes> foreignPlaceholder(List<Bytes> command) {
         return matches(FOREIGN, command).findFirst().map(PlaceholderParser::text).or(() -> perlExpression(command));
     }
 
-    /** Returns a Perl expression that consists of several words; empty if there is none. */
+    /** Returns the first word of a Perl expression that spans several words, or empty if there is none. */
     private static Optional<Bytes> perlExpression(List<Bytes> command) {
         boolean isEnded = command.stream().anyMatch(word -> word.latin1().endsWith("=}"));
         return command.stream().filter(word -> isEnded && word.latin1().startsWith("{=")).findFirst();
     }
 
     /**
-     * Returns a placeholder for a column that no line has, like {@code {2}} with a single input; empty if there is none. Within a longer
-     * argument it is taken for text, such as a regular expression, unless the command also has placeholders for existing columns.
+     * Returns the first placeholder that refers to a nonexistent column, such as {@code {2}} with a single input. Inside a longer argument,
+     * such braces are treated as literal text (for example, a regex quantifier), unless the command also refers to existing columns.
      */
     public static Optional<Bytes> missingColumn(List<Bytes> command, int columns) {
         List<MatchResult> numbered = matches(PLACEHOLDER, command).filter(match -> match.group("position") != null).toList();
@@ -151,7 +158,7 @@ public final class PlaceholderParser {
                 .map(PlaceholderParser::text);
     }
 
-    /** Returns whether every number in braces follows a character that it could repeat, as in <code>grep -E 'a{3}'</code>. */
+    /** Returns whether every number in braces looks like a regex quantifier, as in <code>grep -E 'a{3}'</code>. */
     public static boolean hasOnlyQuantifiers(List<Bytes> command) {
         String text = Bytes.join(command).latin1();
         return ProgramTable.mentionedIn(text).anyMatch(program -> program.has(Trait.USES_REGEX))
@@ -160,7 +167,7 @@ public final class PlaceholderParser {
                         .allMatch(match -> text.substring(Math.max(0, match.start() - 1), match.end()).matches("[\\w.]\\{(?!1})\\d+}"));
     }
 
-    /** Returns the number of the column, counted from its end of the line. */
+    /** Returns the column number without its sign, which is the number of columns that the placeholder requires. */
     private static int columnNumber(MatchResult match) {
         return Math.abs(Integer.parseInt(match.group("position")));
     }

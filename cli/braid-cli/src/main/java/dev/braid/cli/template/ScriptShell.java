@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The shell that runs a quoted command, or lines that are commands themselves. */
+/** The shell that runs a quoted command or, if no command is given, the input lines themselves. */
 public sealed interface ScriptShell {
 
     /** Returns the shell that must exist for the run to start. */
@@ -45,7 +45,7 @@ public sealed interface ScriptShell {
             return Stream.concat(command().stream(), Stream.of(script)).toList();
         }
 
-        /** Returns the words before the script. Unknown shells might take {@code --} for the script. */
+        /** Returns the words that precede the script. Omits {@code --} for unknown shells, which might mistake it for the script. */
         List<Bytes> command() {
             List<Bytes> usual = List.of(program, Bytes.of("-c"), Bytes.of("--"));
             return has(Trait.SHELL) ? usual : usual.subList(0, 2);
@@ -55,7 +55,7 @@ public sealed interface ScriptShell {
             return ("/" + program.latin1()).endsWith("/bash");
         }
 
-        /** Returns whether Braid parses a script as this shell does, which writing values into it requires. */
+        /** Returns whether Braid knows this shell's grammar well enough to insert literal values into a script. */
         boolean hasKnownGrammar() {
             return has(Trait.KNOWN_GRAMMAR);
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs a command as a shell script, which consists of its words joined with spaces. */
+/** Runs a command as a shell script, which is formed by joining the command's words with spaces. */
 final class ScriptTemplate implements CommandForm {
 
     /** Matches blanks, operators, quotes, expansions and a leading assignment. */
@@ -49,7 +49,7 @@ final class ScriptTemplate implements CommandForm {
         return shell.program();
     }
 
-    /** Returns why the script cannot run with any values in these columns. */
+    /** Returns an error message if the script cannot run with this job's columns, regardless of their values. */
     Optional<String> refusal(Job job) {
         return analyses.get(job) instanceof Refused refused ? Optional.of(refused.reason()) : Optional.empty();
     }
@@ -66,7 +66,8 @@ final class ScriptTemplate implements CommandForm {
     @Override
     public String commandLine(Job job, int slot) {
         if (!(analyses.get(job) instanceof Accepted accepted) || !problem(job).isEmpty()) {
-            return "# " + template.commandLine(job, slot); // pasting it must not run what Braid has refused to run
+            // Comment the command out, so that pasting it into a shell does not run something that Braid refused to run.
+            return "# " + template.commandLine(job, slot);
         }
         Optional<Bytes> readable = accepted.script().withLiterals(accepted.values(job, slot));
         if (readable.isEmpty() || !shell.hasKnownGrammar()) {

@@ -11,21 +11,24 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds operators among the words of a command. GNU parallel joins the words and lets a shell run them, so its users type them there. */
+/**
+ * Finds shell operators among the words of a command. GNU parallel users often pass operators as separate arguments, because that tool
+ * joins the words and runs them in a shell.
+ */
 public final class ShellOperators {
 
     private static final Set<String> OPERATORS = Set.of(
             "<", "<<<", ">", ">>", ">|", ">&", "|", "|&", "||", "&&", "&", ";", "&>", "&>>", "1>", "1>>", "2>", "2>>", "2>&1", ">&2");
 
-    /** Matches a word to which the end of a command is attached, as in <code>sleep {}\; echo done</code>. */
+    /** Matches a word that ends with a command separator, as in <code>sleep {}\; echo done</code>. */
     private static final Pattern COMMAND_END = Pattern.compile("\\S+(?:;|&&)");
 
-    /** Matches the start of <code>> {}.out</code>, <code>>{}.out</code> or {@code |wc}, but no HTML tag or FASTA header. */
+    /** Matches the start of <code>> {}.out</code>, <code>>{}.out</code> or {@code |wc}, but not an HTML tag or a FASTA header. */
     private static final Pattern WITH_OPERAND = Pattern.compile("\\s*(?:\\{[^{}\\s]*}\\S*\\s+)?"
             + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]"
             + "|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&|;)[a-z./][\\w./-]*(?:\\s|$))");
 
-    /** Matches a word that ends with an operator or goes on to the next program, as in <code>{.}.out;./convert</code>. */
+    /** Matches a word that ends with an operator, or with an operator and another command, as in <code>{.}.out;./convert</code>. */
     private static final Pattern ATTACHED = Pattern.compile(
             "(?:.*\\{}[^\\s<]*|[\\w/-]+\\.\\w+)\\s*(?:[<>&|]|(?:;|&&|\\|)\\s*(?:[a-z][\\w-]+|\\.{0,2}/\\S+)(?: [-{].*)?)");
 
@@ -44,8 +47,8 @@ public final class ShellOperators {
     }
 
     /**
-     * Returns whether a file operand is shell syntax. A last word that starts with a placeholder, such as <code>'{1} | {2}.mp3'</code>, is
-     * a plausible name and endangers no other file.
+     * Returns whether a file operand looks like shell syntax. The last word is exempt if it starts with a placeholder, as in
+     * <code>'{1} | {2}.mp3'</code>, because it is a plausible file name and puts no other file at risk.
      */
     static boolean isOperatorAsFile(ProgramCall call, int at) {
         String word = call.words().get(at);
@@ -58,7 +61,7 @@ public final class ShellOperators {
         return !word.startsWith("{}") && (looksLikeOperator(call.words(), at) || word.matches(">[\\w-]+|[\\w./-]+;"));
     }
 
-    /** Returns a pattern for grep, such as FASTA's {@code >}, that would overwrite the searched file if a shell parsed it. */
+    /** Finds a grep pattern, such as FASTA's {@code >}, that a shell would parse as a redirection and so overwrite the searched file. */
     public static Optional<Bytes> destructivePattern(List<Bytes> command) {
         List<String> words = command.stream().map(Bytes::latin1).toList();
         return IntStream.range(1, words.size())

@@ -12,15 +12,15 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The command with placeholders for the line, its parts, its number and its slot. Without placeholders, the line becomes the last argument.
- * Without a command, each line is itself a command for the shell.
+ * A command with placeholders for a job's input, parts of that input, the job number and the slot. If there are no placeholders, the input
+ * is appended to the arguments. If there is no command, each input line is itself run as a shell command.
  */
 public final class Template implements CommandForm {
 
     /** Stands in for the input before any has been read. */
     public static final Job SAMPLE = new Job(1, Bytes.of("1"), Instant.EPOCH);
 
-    /** What happens to the line if the command has no placeholder. */
+    /** How to handle the input if the command has no placeholder. */
     private enum UnusedLine {
         APPENDED,
         DROPPED
@@ -37,24 +37,24 @@ public final class Template implements CommandForm {
     /**
      * Creates a template for a command with or without placeholders.
      *
-     * @param columns the maximum number of arguments of a line; braces with a higher number are text
+     * @param columns the maximum number of arguments of a job; braces that contain a higher number are literal text
      */
     public static Template of(List<Bytes> command, int columns) {
         return new Template(job -> PlaceholderParser.parse(command, columns, job), UnusedLine.APPENDED);
     }
 
-    /** Creates a template for words with placeholders, to which the line is not appended. */
+    /** Creates a template that expands placeholders, but never appends the input. */
     public static Template ofText(List<Bytes> words, int columns) {
         return new Template(job -> PlaceholderParser.parse(words, columns, job), UnusedLine.DROPPED);
     }
 
-    /** Creates a template for lines that are commands themselves. */
+    /** Creates a template that runs each input line as a shell command. */
     public static Template ofScripts(ScriptShell shell) {
         var call = new Word(List.of("", ""), List.of(new Placeholder.Script(shell)), List.of(""));
         return new Template(_ -> new ParsedWords(List.of(call), "", List.of()), UnusedLine.DROPPED);
     }
 
-    /** Creates a template in which only {@code text} stands for the line. */
+    /** Creates a template whose only placeholder is {@code text}, which expands to the input. */
     public static Template withPlaceholder(Bytes text, List<Bytes> command) {
         Pattern pattern = Pattern.compile(text.latin1(), Pattern.LITERAL);
         Optional<Placeholder> line = Optional.of(new Placeholder.All(PathForm.WHOLE));
@@ -72,7 +72,7 @@ public final class Template implements CommandForm {
         return PackedList.concat(filled);
     }
 
-    /** Returns the text for a line, if this is a template of a text. */
+    /** Expands the template for a job, and joins the words into a single value, such as a tag or a directory name. */
     public Bytes fillText(Job job, int slot) {
         return Bytes.join(fill(job, slot));
     }
@@ -92,7 +92,10 @@ public final class Template implements CommandForm {
         return parsed.get(job).warnings();
     }
 
-    /** Returns the program if it is certainly the same for all lines. Any braces may turn out to be the name of a column. */
+    /**
+     * Returns the program name if it is known to be the same for all jobs. A name with braces never qualifies, because they may turn out to
+     * refer to a column.
+     */
     public Optional<Bytes> fixedProgram() {
         Word first = words(SAMPLE).getFirst();
         if (!first.isFixed() && first.placeholders().getFirst() instanceof Placeholder.Script script) {
@@ -106,7 +109,7 @@ public final class Template implements CommandForm {
         return ScriptTemplate.hasShellSyntax(words(SAMPLE).getFirst());
     }
 
-    /** Returns a template in which bash runs the program, which is a function that it has exported. */
+    /** Returns a template that calls the command as an exported bash function. */
     Template callingFunction() {
         List<Bytes> call = List.of(Bytes.of("bash"), Bytes.of("-c"), new Bytes(fixedProgram().orElseThrow().latin1() + " \"$@\""));
         return new Template(job -> parsed.get(job).after(call), unusedLine);

@@ -5,11 +5,11 @@ import dev.braid.cli.text.Bytes;
 import java.util.Optional;
 
 /**
- * The command as the user has typed it.
+ * The command as the user typed it.
  *
- * @param folder where the jobs run; empty for the working directory
- * @param shell runs the command if it turns out to be a script; empty if it never is one
- * @param sample a line like the ones that will be read, for checks before any input is available; empty if a header names the columns
+ * @param folder the directory in which jobs run, or empty for the current directory
+ * @param shell the shell to use if the command turns out to be a script, or empty if it cannot be a script
+ * @param sample a representative job for checks that run before any input is read, or empty if the checks need the column names
  */
 public record TypedCommand(
         Template template, Optional<Template> folder, Optional<Bytes> shell, CommandSettings settings, Optional<Job> sample) {}

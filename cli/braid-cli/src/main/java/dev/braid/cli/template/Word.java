@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One word of a command: texts with a placeholder between each two.
+ * One word of a command, which consists of literal text segments separated by placeholders.
  *
  * @param symbols the placeholders as they were typed
  */
@@ -56,7 +56,9 @@ record Word(List<String> texts, List<Placeholder> placeholders, List<String> sym
         return placeholders.isEmpty();
     }
 
-    /** Returns the arguments that this word becomes: one, unless it is only a placeholder or the job has several inputs. */
+    /**
+     * Expands this word for a job. The result is a single argument, unless the word is a lone placeholder or the job has several inputs.
+     */
     List<Bytes> fill(Job job, int slot) {
         if (isFixed()) {
             return List.of(new Bytes(texts.getFirst()));

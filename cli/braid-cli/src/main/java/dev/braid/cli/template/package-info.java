@@ -1,4 +1,4 @@
-/** Turns the command and a line of input into a program call or a shell script. */
+/** Turns the user's command and a job's input into a program call or a shell script. */
 @NullMarked
 package dev.braid.cli.template;
 

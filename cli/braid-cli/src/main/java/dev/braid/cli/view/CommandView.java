@@ -7,7 +7,10 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
 import java.util.List;
 
-/** Adds the command line of a run to the data of a page. Must follow the view that writes the run itself to {@code lines}. */
+/**
+ * Adds a run's command line to the data for an HTML report or the live dashboard. Must be registered after the view that writes the run
+ * itself to {@code lines}.
+ */
 public record CommandView(LineSink lines, String command) implements RunView {
 
     @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Chooses the line of a failed process's output that says what went wrong. */
+/** Picks the line of a failed job's output that best explains the failure. */
 final class FailureLine {
 
     private static final int MAX_LENGTH = 1_000;
@@ -14,27 +14,27 @@ final class FailureLine {
 
     private static final Pattern BEFORE_EXCEPTION = Pattern.compile("^(Exception in thread \".*?\" |Uncaught |Unhandled exception\\. )");
 
-    /** The first line of an exception in Java, JavaScript and .NET, the last one in Python, and Go's panic. */
+    /** Matches the message line of a Java, JavaScript, .NET or Python exception, or of a Go panic. */
     private static final Pattern EXCEPTION = Pattern.compile("([\\w.$]*(Exception|Error)( \\[\\w+])?|panic)(: .*)?");
 
-    /** Rust says what it was in the next line. */
+    /** Matches the first line of a Rust panic, whose message is on the next line. */
     private static final Pattern PANIC = Pattern.compile("thread .* panicked at .*:");
 
-    /** How compilers, build tools and logs mark an error. */
+    /** Matches the error markers that compilers, build tools and loggers use. */
     private static final Pattern MARKED = Pattern.compile("(?i:\\b(error|fatal)(\\[\\w+])?:)|\\b(ERROR|FATAL|SEVERE)\\b|^E: |\\bERR!");
 
     private static final Pattern COMPLAINT = Pattern.compile(
             "(?i)\\b(fail(s|ed|ure)?|error|denied|refused|cannot|can't|could not|couldn't|unable|not found|no such|no space|invalid|timed out)\\b");
 
-    /** A frame of a stack, or another part of the line before it. */
+    /** Matches a stack frame, or any other line that merely continues the previous line. */
     private static final Pattern CONTINUATION = Pattern.compile("\\s+at |\\s+File \"|\\s+\\.\\.\\. \\d|[\\s^~|{}]*$");
 
-    /** What tools like tar and make say after the line that tells why. */
+    /** Matches the generic closing messages that tools such as tar and make print after the actual error. */
     private static final Pattern FAREWELL = Pattern.compile("previous errors|not recoverable|^g?make(\\[\\d+])?: \\*\\*\\* .*Error \\d+$");
 
     private FailureLine() {}
 
-    /** Returns the line, and the root cause after an exception that has one; empty if nothing was printed. */
+    /** Returns the most informative line, or an empty string if there was no output. An exception is followed by its root cause. */
     static String of(String errors, String output) {
         List<String> ofErrors = lines(errors);
         List<String> ofOutput = lines(output);
@@ -59,7 +59,7 @@ final class FailureLine {
         return telling.isEmpty() ? lines : telling;
     }
 
-    /** Returns the last exception: a program may have survived earlier ones. */
+    /** Returns the last exception, because the program may have recovered from earlier exceptions. */
     private static Optional<String> exception(List<String> lines) {
         String cause = "";
         for (int i = lines.size() - 1; i >= 0; i--) {
@@ -75,7 +75,7 @@ final class FailureLine {
         return Optional.of(cause).filter(found -> !found.isEmpty());
     }
 
-    /** Returns the first error: the others may follow from it. */
+    /** Returns the first line that is marked as an error, because later errors are often caused by the first. */
     private static Optional<String> marked(List<String> lines) {
         return lines.stream().filter(MARKED.asPredicate()).findFirst();
     }

@@ -18,12 +18,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the events of the run to a recorder as the command reports them: a line has its own text as a name, has failed if its process has,
- * and did not run if nothing was started for it.
+ * Translates the library's task events into job events for a recorder. A job is named after its input, and counts as failed if its process
+ * failed. If no process was started, the job counts as not run.
  */
 final class JobObserver implements Observer {
 
-    /** The line whose task the thread runs. */
+    /** The job that the current thread is running. */
     private static final ThreadLocal<@Nullable LineTask> CURRENT = new ThreadLocal<>();
 
     private final Recorder recorder;
@@ -46,7 +46,7 @@ final class JobObserver implements Observer {
         return lines;
     }
 
-    /** Records that a process of the current line is about to start. */
+    /** Records that the current job's process is about to start. */
     void processStarting() {
         LineTask line = CURRENT.get();
         if (line != null) {
@@ -54,7 +54,7 @@ final class JobObserver implements Observer {
         }
     }
 
-    /** Records which member of a cluster has run the process of the current line. */
+    /** Records which cluster member ran the current job. */
     void ranAt(String member) {
         LineTask line = CURRENT.get();
         if (line != null) {
@@ -62,7 +62,7 @@ final class JobObserver implements Observer {
         }
     }
 
-    /** Records the end of the process of the current line, the last one if there are several attempts. */
+    /** Records that the current job's process has exited. If the job is retried, the last attempt determines its outcome. */
     void processEnded(EndedProcess process) {
         LineTask line = CURRENT.get();
         if (line != null) {
@@ -70,7 +70,7 @@ final class JobObserver implements Observer {
         }
     }
 
-    /** Records the end of the command. */
+    /** Records the final outcome of the run. */
     void runEnded(EndedRun ended) {
         LineRun lines = run;
         if (lines != null && lines.summary != null) {
@@ -84,7 +84,7 @@ final class JobObserver implements Observer {
 
         private final RecordedRun recorded;
 
-        /** What the library reports. Written and read by the thread that runs the command. */
+        /** The library's summary of the run. Accessed only by the thread that runs the command. */
         private @Nullable Summary summary;
 
         LineRun(RecordedRun recorded) {
@@ -109,10 +109,10 @@ final class JobObserver implements Observer {
         private final RecordedTask recorded;
         private final String text;
 
-        /** Null until a process has ended. Used by the task's thread alone. */
+        /** Null until a process has exited. Accessed only by the task's thread. */
         private @Nullable EndedProcess process;
 
-        /** The current attempt, if lines are retried. Used by the task's thread alone. */
+        /** The current attempt, or null if retries are disabled. Accessed only by the task's thread. */
         private @Nullable RecordedAttempt attempt;
 
         LineTask(RecordedTask recorded, String text) {
@@ -156,7 +156,7 @@ final class JobObserver implements Observer {
 
                 @Override
                 public void ended(Outcome<?> outcome) {
-                    if (process != null) { // otherwise the run was stopped before anything was started
+                    if (process != null) { // null means that the run stopped before a process was started
                         recordedAttempt.ended(toReportedOutcome(process, outcome));
                     }
                 }

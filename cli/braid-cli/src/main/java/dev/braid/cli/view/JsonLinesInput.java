@@ -5,13 +5,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Gives a parser lines of JSON that may be damaged, or longer than the memory. No read goes beyond the end of a line, so a parser that cannot use
- * one has taken nothing of the next. A long string, such as an output, is divided into several fields: {@code "stdout":"…","":"…","":"…"}. For use
- * by one thread at a time.
+ * Feeds a parser with JSON lines that may be corrupt or too large for memory. Not thread-safe.
+ *
+ * <p>A read never crosses the end of a line, so a parser that fails on one line has not consumed any of the next line. A long string, such
+ * as a job's output, is split into several fields: {@code "stdout":"…","":"…","":"…"}.
  */
 final class JsonLinesInput extends InputStream {
 
-    /** The name of a field that continues the one before it. */
+    /** The name of a field that continues the previous field's value. */
     static final String CONTINUATION = "";
 
     private static final byte[] DIVISION = ("\",\"" + CONTINUATION + "\":\"").getBytes(StandardCharsets.US_ASCII);
@@ -20,7 +21,7 @@ final class JsonLinesInput extends InputStream {
     private final InputStream text;
     private final byte[] buffer = new byte[65_536];
 
-    /** The unread part of the buffer. */
+    /** The index of the next unread byte in the buffer. */
     private int position;
 
     private int end;
@@ -43,7 +44,7 @@ final class JsonLinesInput extends InputStream {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
-    /** @param length at least as much as a division needs */
+    /** @param length must be at least the length of {@link #DIVISION} */
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
         if (position == end) {
@@ -69,7 +70,10 @@ final class JsonLinesInput extends InputStream {
         return position - begin;
     }
 
-    /** Returns whether a long string is to be divided before a byte: only where an escape begins, as that is no part of a character. */
+    /**
+     * Returns whether to split a long string before this byte. Strings are split only at the start of an escape sequence, which is never in
+     * the middle of a character.
+     */
     private boolean isDivision(byte next) {
         return stringBytes > MAX_STRING_BYTES && next == '\\' && !isEscaped;
     }
@@ -80,7 +84,7 @@ final class JsonLinesInput extends InputStream {
         isEscaped = next == '\\' && !isEscaped;
     }
 
-    /** Goes to the beginning of the next line, if this is none. Returns false if the text ends before. */
+    /** Skips the rest of the current line, unless already at the start of a line. Returns false if the input ends first. */
     boolean skipLine() throws IOException {
         byte[] skipped = new byte[8192];
         while (!isAtLineStart) {

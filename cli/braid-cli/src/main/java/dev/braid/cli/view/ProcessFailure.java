@@ -6,14 +6,14 @@ import dev.braid.view.internal.model.FailureDetails;
 import java.util.Optional;
 
 /**
- * The end of a process that has failed or was cancelled, as views show it. Its message is the line that says what went wrong;
- * a process that was ended from outside has not said that.
+ * Describes a failed or cancelled process for the views. The message is normally the output line that best explains the failure. No line is
+ * chosen for a process that was killed, because its output would not give the reason.
  */
 final class ProcessFailure extends Exception implements FailureDetails {
 
     private static final long serialVersionUID = 1;
 
-    /** Nobody copies a longer one, and each failure has its own. */
+    /** Longer commands are omitted, because they are impractical to copy and each failure stores its own command. */
     private static final int MAX_COMMAND_LENGTH = 16_000;
 
     private final String kind;
@@ -23,8 +23,8 @@ final class ProcessFailure extends Exception implements FailureDetails {
     /**
      * Creates a failure.
      *
-     * @param kind such as the exit status
-     * @param problem what the command itself knows about it; empty if nothing
+     * @param kind the kind of failure, such as {@code exit status 1}
+     * @param problem Braid's own explanation of the failure, or an empty string if there is none
      */
     ProcessFailure(String kind, String problem, Transcript transcript) {
         super(problem.isEmpty() && kind.startsWith("exit status") ? FailureLine.of(transcript.errors(), transcript.output()) : problem, null, false, false);
@@ -34,7 +34,7 @@ final class ProcessFailure extends Exception implements FailureDetails {
         this.command = transcript.command().length() > MAX_COMMAND_LENGTH ? "" : transcript.command();
     }
 
-    /** Returns the outcome of a process that was ended with its run. */
+    /** Returns the outcome of a process that was cancelled because its run stopped. */
     static Outcome<?> cancelled(Transcript transcript, int attempts) {
         return new Outcome.Cancelled<>(new StopReason("the run was stopped"), Optional.of(new ProcessFailure("cancelled", "", transcript)), attempts);
     }

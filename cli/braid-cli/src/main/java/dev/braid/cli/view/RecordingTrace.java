@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Shows the run by views, and passes everything on to another trace. */
+/** Records a run for its views, and forwards all events to another trace. */
 public final class RecordingTrace implements Trace {
 
     /** The name of the run. */
@@ -27,7 +27,7 @@ public final class RecordingTrace implements Trace {
     /**
      * Creates a trace.
      *
-     * @param total returns how many lines are known
+     * @param total supplies the number of jobs known so far
      */
     public RecordingTrace(Trace next, List<RunView> views, Supplier<TaskTotal> total) {
         this.next = next;
@@ -50,7 +50,7 @@ public final class RecordingTrace implements Trace {
         return next.childVariables();
     }
 
-    /** Records which member of a cluster has run the process of the current task. */
+    /** Records which cluster member ran the current job. */
     public void ranAt(String member) {
         observer.ranAt(member);
     }

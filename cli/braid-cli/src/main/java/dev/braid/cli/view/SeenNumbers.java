@@ -3,16 +3,16 @@ package dev.braid.cli.view;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Numbers that have come, kept as ranges. The lines of a run are few ranges at any time, because they come about in their order. */
+/** The set of job numbers seen so far, stored as ranges. Jobs appear roughly in order, so few ranges are needed. */
 final class SeenNumbers {
 
-    /** Only if lines were picked from a file, there may be more. Then numbers between the lowest ranges count as seen. */
+    /** Only a filtered file should exceed this limit. The two lowest ranges are then merged, so the numbers between them count as seen. */
     private static final int MAX_RANGES = 10_000;
 
-    /** The last number of each range, by its first. */
+    /** Maps the first number of each range to its last number. */
     private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
-    /** Returns false if the number has come before. */
+    /** Adds a number. Returns false if it has been seen before. */
     boolean add(long number) {
         Map.Entry<Long, Long> before = ranges.floorEntry(number);
         if (before != null && before.getValue() >= number) {

@@ -1,6 +1,6 @@
 package dev.braid.cli.view;
 
-/** Why a run was stopped, in the words of the command. */
+/** Carries the command's explanation of why a run was stopped. */
 final class StopReason extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -20,24 +20,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A line of a run, as {@code --jsonl} has printed it. Times are nanoseconds since 1970.
+ * A job parsed from {@code --jsonl} output. Times are in nanoseconds since the epoch.
  *
- * @param number from 1
- * @param outcome in the words of {@code --jsonl}
- * @param queued when the line was read
- * @param process empty if none was started
- * @param runCommand the command line of the whole run; empty in most lines
+ * @param number the 1-based job number
+ * @param outcome the value of the JSON field {@code outcome}
+ * @param queued when the job's input was read
+ * @param process the job's process, or empty if the job was not started
+ * @param runCommand the command line of the whole run; usually empty, because only one job of a run records it
  */
 record StoredJob(long number, String text, String outcome, long queued, Optional<StoredProcess> process, String runCommand) {
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
     /**
-     * The process of a line.
+     * The process that ran a job.
      *
-     * @param member empty if it did not run on a cluster
-     * @param result how it ended
-     * @param command returns its command line, which is rarely needed
+     * @param member the cluster member that ran the process, or empty if it ran locally
+     * @param result the outcome of the process
+     * @param command supplies the command line lazily, because it is rarely needed
      */
     record StoredProcess(long start, long end, int slot, String member, Outcome<?> result, Supplier<String> command) {
 
@@ -47,12 +47,12 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
     }
 
     /**
-     * Reads an object.
+     * Reads a job from a JSON object.
      *
-     * @param json at the beginning of the object; afterwards at its end
-     * @throws IOException if it is none, or a field has another type
-     * @throws IllegalArgumentException if it lacks a field
-     * @throws java.time.DateTimeException if a time is none
+     * @param json a parser positioned at the start of the object; it is left at the end of the object
+     * @throws IOException if the JSON is malformed, or a numeric field contains no valid number
+     * @throws IllegalArgumentException if the value is not an object, a required field is missing, or a field has the wrong structure
+     * @throws java.time.DateTimeException if a timestamp is invalid
      * @throws ArithmeticException if a number or a time is too large
      */
     static StoredJob read(JsonParser json) throws IOException {
@@ -121,12 +121,12 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         return new StoredJob(number, Bytes.of(text).toString(), outcome, nanos(queued), process, runCommand);
     }
 
-    /** Lines of earlier versions have only {@code argv}. */
+    /** Falls back to {@code argv}, because earlier versions did not write the {@code command} field. */
     private static Supplier<String> command(String commandLine, List<Bytes> argv) {
         return () -> commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine;
     }
 
-    /** Adds a text, or the next part of it. Outputs of successes are not needed, and not even decoded. */
+    /** Appends the current string to the excerpt. The output of a successful job is not needed, so it is not even decoded. */
     private static void addOutput(JsonParser json, String outcome, ExcerptSink excerpt) throws IOException {
         if (!outcome.equals("ok")) {
             byte[] bytes = json.getText().getBytes(StandardCharsets.UTF_8);
@@ -158,7 +158,10 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
         return words;
     }
 
-    /** Parses what {@link Instant#toString} prints. {@link Instant#parse} alone would take half of the time for a file. */
+    /**
+     * Parses a timestamp in the format of {@link Instant#toString}. The usual form has a fast path, because {@link Instant#parse} would
+     * account for half of the time spent reading a file.
+     */
     private static long nanos(String time) {
         if (time.length() != USUAL_TIME.length() || !time.endsWith("Z")) {
             return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(time));

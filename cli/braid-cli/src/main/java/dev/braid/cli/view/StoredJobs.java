@@ -10,31 +10,32 @@ import java.time.DateTimeException;
 import java.util.Optional;
 
 /**
- * Reads the lines that {@code --jsonl} has printed, one at a time. Leaves out what is none: the last line if it was cut off, because the command
- * was killed or the disk was full, and whatever else has got into the file. For use by one thread at a time.
+ * Reads jobs from {@code --jsonl} output, one at a time. Skips lines that are not valid jobs, including a last line that was truncated
+ * because the command was killed or the disk was full. Not thread-safe.
  */
 final class StoredJobs {
 
-    /** A file that has nothing else so far is something else. */
+    /** A file that starts with this many invalid lines is assumed not to be {@code --jsonl} output. */
     private static final int MAX_LEFT_OUT_FIRST = 100;
 
-    private final JsonFactory factory = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build(); // UTF-8, without reading ahead
+    // The input is always UTF-8, and charset detection would read ahead.
+    private final JsonFactory factory = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
     private final JsonLinesInput text;
     private JsonParser json;
     private boolean hasLines;
     private long leftOut;
     private boolean isCutOff;
 
-    /** @param text in UTF-8 */
+    /** @param text the JSON lines, encoded in UTF-8 */
     StoredJobs(InputStream text) throws IOException {
         this.text = new JsonLinesInput(text);
         this.json = factory.createParser(this.text);
     }
 
     /**
-     * Returns the next line; empty at the end.
+     * Returns the next job, or empty at the end of the input.
      *
-     * @throws IOException if the text cannot be read, or is something else; the message says what
+     * @throws IOException if the input cannot be read or is not {@code --jsonl} output
      */
     Optional<StoredJob> next() throws IOException {
         while (hasLines || leftOut < MAX_LEFT_OUT_FIRST) {
@@ -58,7 +59,7 @@ final class StoredJobs {
         return Optional.empty();
     }
 
-    /** @param mayContinue whether the line was right as far as it was read */
+    /** @param mayContinue whether the line was valid as far as it was read, so that it may just be truncated */
     private void leaveOut(boolean mayContinue) throws IOException {
         boolean hasNext = text.skipLine();
         if (!hasNext && mayContinue) {
@@ -69,12 +70,12 @@ final class StoredJobs {
         json = factory.createParser(text);
     }
 
-    /** Returns how many lines of the text were left out, except for one that was cut off at the end. */
+    /** Returns the number of invalid lines that were skipped, not counting a truncated last line. */
     long leftOut() {
         return leftOut;
     }
 
-    /** Returns whether the last line was incomplete, and is left out. */
+    /** Returns whether the last line was skipped because it was truncated. */
     boolean isCutOff() {
         return isCutOff;
     }

@@ -18,52 +18,52 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs that {@code --jsonl} has printed, to be shown as if they happened again. Each line is passed on as soon as it is read, because there may be
- * more of them than fit into the memory. A line whose number has been there before begins another run, because a file may have been appended to.
+ * Replays runs from {@code --jsonl} output. Each job is forwarded as soon as it is read, because the jobs may not all fit in memory.
+ * Several runs may have been appended to the same file, so a repeated job number starts a new run.
  */
 public final class StoredRuns {
 
-    /** The command may have been killed, and then has not printed all lines. */
+    /** Tells the user that the run's outcome is only inferred, because the command may have been killed before it printed all jobs. */
     private static final String SOURCE = "inferred from its --jsonl output";
 
     private final StoredJobs jobs;
 
-    /** The line to be shown next; empty at the end. */
+    /** The next job to replay, or empty at the end of the input. */
     private Optional<StoredJob> next;
 
-    /** The time of the log: the latest end so far in the current run. */
+    /** The replay clock, which is the latest finish time seen so far in the current run. */
     private long now;
 
     /**
-     * Begins to read.
+     * Starts reading.
      *
-     * @param text in UTF-8
-     * @throws IOException if it cannot be read, or is something else; the message says what
+     * @param text the JSON lines, encoded in UTF-8
+     * @throws IOException if the input cannot be read or is not {@code --jsonl} output
      */
     public StoredRuns(InputStream text) throws IOException {
         this.jobs = new StoredJobs(text);
         this.next = jobs.next();
     }
 
-    /** Returns whether there is no further line. */
+    /** Returns true if there are no more jobs. */
     public boolean isEmpty() {
         return next.isEmpty();
     }
 
-    /** Returns whether the last line was incomplete, and is left out. Known at the end. */
+    /** Returns whether the last line was skipped because it was truncated. Valid once the whole input has been read. */
     public boolean isCutOff() {
         return jobs.isCutOff();
     }
 
-    /** Returns how many other lines are none of a run, and are left out. Known at the end. */
+    /** Returns the number of invalid lines skipped, not counting a truncated last line. Valid once the whole input has been read. */
     public long leftOut() {
         return jobs.leftOut();
     }
 
     /**
-     * Reads the rest, and writes the log of the runs; without any line, that of an empty run.
+     * Reads the remaining jobs, and writes the event log of their runs. If there are no jobs, writes one empty run.
      *
-     * @throws IOException if the rest cannot be read
+     * @throws IOException if the input cannot be read
      */
     public void writeTo(LineSink sink) throws IOException {
         now = next.map(StoredJob::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));

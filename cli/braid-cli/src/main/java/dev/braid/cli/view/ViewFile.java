@@ -5,7 +5,7 @@ import dev.braid.cli.text.Bytes;
 import dev.braid.view.internal.file.OutputFile;
 import java.io.IOException;
 
-/** A file of a view, which the processes of the run do not inherit. */
+/** An output file for a report or a trace. Job processes do not inherit its file descriptor. */
 public final class ViewFile implements OutputFile {
 
     private final FdFile file;

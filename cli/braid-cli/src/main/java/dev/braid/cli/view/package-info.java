@@ -1,4 +1,4 @@
-/** Passes a run to the views of the library, as the command reports it: lines are its tasks, and processes their attempts. */
+/** Adapts a run of the command to the library's views, which show each job as a task and each process as an attempt. */
 @NullMarked
 package dev.braid.cli.view;
 
