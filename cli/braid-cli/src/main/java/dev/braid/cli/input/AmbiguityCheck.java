@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class AmbiguityCheck {
 
-    /** Checking every line would slow down {@code -X} severalfold, and a line that lists files is usually the only line. */
+    /** Checking every line would make {@code -X} several times slower, and a space-separated file list is usually a single line. */
     private static final int MAX_FILE_LIST_CHECKS = 100;
 
     private final Ambiguity ambiguity;

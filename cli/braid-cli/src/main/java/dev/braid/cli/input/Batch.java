@@ -16,23 +16,23 @@ import java.util.Optional;
 public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long lastLine, Grouping grouping) {
 
     /** Combines inputs into one job. If any inputs are invalid, the job inherits the first {@linkplain Job#problem problem}. */
-    public static Job toJob(long number, List<Job> lines, long firstInput, Grouping grouping) {
-        List<Bytes> contents = new ArrayList<>(lines.size());
+    public static Job toJob(long number, List<Job> inputs, long firstInput, Grouping grouping) {
+        List<Bytes> contents = new ArrayList<>(inputs.size());
         boolean hasColumns = false;
         String problem = "";
-        for (Job line : lines) {
-            contents.add(line.content());
-            hasColumns |= line.arguments().size() != 1 || !line.arguments().get(0).equals(line.content());
-            if (problem.isEmpty() && !line.problem().isEmpty()) {
-                problem = (lines.size() == 1 ? "" : "line " + line.number() + ": ") + line.problem();
+        for (Job input : inputs) {
+            contents.add(input.content());
+            hasColumns |= input.arguments().size() != 1 || !input.arguments().get(0).equals(input.content());
+            if (problem.isEmpty() && !input.problem().isEmpty()) {
+                problem = (inputs.size() == 1 ? "" : "line " + input.number() + ": ") + input.problem();
             }
         }
-        Job first = lines.getFirst();
-        var inputs = PackedList.of(contents);
-        var arguments = hasColumns ? PackedList.of(lines.stream().flatMap(line -> line.arguments().stream()).toList()) : inputs;
-        var batch = new Batch(inputs, firstInput, first.number(), lines.getLast().number(), grouping);
+        Job first = inputs.getFirst();
+        var packed = PackedList.of(contents);
+        var arguments = hasColumns ? PackedList.of(inputs.stream().flatMap(input -> input.arguments().stream()).toList()) : packed;
+        var batch = new Batch(packed, firstInput, first.number(), inputs.getLast().number(), grouping);
         return new Job(
-                number, inputs.joined(), arguments, first.columnNames(),
+                number, packed.joined(), arguments, first.columnNames(),
                 first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch));
     }
 

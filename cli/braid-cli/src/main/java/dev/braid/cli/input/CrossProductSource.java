@@ -13,8 +13,8 @@ public final class CrossProductSource extends DerivedSource {
     private final JobSource inner;
 
     // Accessed only by the consumer thread.
-    private @Nullable List<Job> innerLines;
-    private @Nullable Job outerLine;
+    private @Nullable List<Job> innerJobs;
+    private @Nullable Job outerJob;
     private int innerIndex;
 
     public CrossProductSource(JobSource outer, JobSource inner) {
@@ -24,34 +24,34 @@ public final class CrossProductSource extends DerivedSource {
 
     @Override
     public @Nullable Job next() {
-        List<Job> lines = innerLines == null ? readInner() : innerLines;
-        innerLines = lines;
-        if (lines.isEmpty()) {
+        List<Job> jobs = innerJobs == null ? readInner() : innerJobs;
+        innerJobs = jobs;
+        if (jobs.isEmpty()) {
             return null;
         }
-        if (outerLine == null || innerIndex == lines.size()) {
-            outerLine = source.next();
+        if (outerJob == null || innerIndex == jobs.size()) {
+            outerJob = source.next();
             innerIndex = 0;
         }
-        return outerLine == null ? null : outerLine.with(lines.get(innerIndex++), (outerLine.number() - 1) * lines.size() + innerIndex);
+        return outerJob == null ? null : outerJob.with(jobs.get(innerIndex++), (outerJob.number() - 1) * jobs.size() + innerIndex);
     }
 
     @Override
     public long lastGap() {
-        return innerLines == null || innerIndex < 2
+        return innerJobs == null || innerIndex < 2
                 ? source.lastGap()
-                : innerLines.get(innerIndex - 1).number() - innerLines.get(innerIndex - 2).number() - 1;
+                : innerJobs.get(innerIndex - 1).number() - innerJobs.get(innerIndex - 2).number() - 1;
     }
 
     private List<Job> readInner() {
-        List<Job> lines = new ArrayList<>();
+        List<Job> jobs = new ArrayList<>();
         try {
-            for (Job line = inner.next(); line != null; line = inner.next()) {
-                lines.add(line);
+            for (Job job = inner.next(); job != null; job = inner.next()) {
+                jobs.add(job);
             }
-            return lines;
+            return jobs;
         } catch (OutOfMemoryError e) {
-            lines.clear();
+            jobs.clear();
             throw new InputException(
                     "out of memory: when inputs are combined, all but the first must fit in memory; put the longest input first");
         }

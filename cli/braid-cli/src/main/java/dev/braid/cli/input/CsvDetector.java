@@ -27,7 +27,7 @@ final class CsvDetector {
         this.header = header;
     }
 
-    /** Returns the syntax of a complete text, or empty if it is ambiguous. */
+    /** Returns the syntax of a complete table, or empty if the separator is ambiguous. */
     static Optional<CsvSyntax> detect(String text, Header header) {
         var detector = new CsvDetector(header);
         int at = 0;
@@ -53,7 +53,7 @@ final class CsvDetector {
         return candidates.stream().allMatch(candidate -> candidate.rows > 0) && choose().isPresent();
     }
 
-    /** Ends the sample and returns its syntax; empty if it is ambiguous. */
+    /** Finishes sampling and returns the detected syntax, or empty if it is ambiguous. */
     Optional<CsvSyntax> finish() {
         if (hasSeparatorLine()) {
             return Optional.of(new CsvSyntax(sample.charAt(SEPARATOR_LINE.length())));

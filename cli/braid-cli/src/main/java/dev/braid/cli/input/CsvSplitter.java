@@ -16,18 +16,18 @@ final class CsvSplitter {
         this.mayWarn = given.isEmpty() && !header.isPresent(); // a header leaves no doubt about the number of columns
     }
 
-    Job split(Job line, CsvSyntax syntax) {
-        String row = line.content().latin1();
-        List<Bytes> fields = syntax.fields(row);
+    Job split(Job row, CsvSyntax syntax) {
+        String text = row.content().latin1();
+        List<Bytes> fields = syntax.fields(text);
         mayWarn &= fields.size() == 1;
         if (mayWarn) {
-            CsvSyntax.USUAL.stream().filter(other -> other.fields(row).size() > 1).findFirst().ifPresent(other -> {
+            CsvSyntax.USUAL.stream().filter(other -> other.fields(text).size() > 1).findFirst().ifPresent(other -> {
                 mayWarn = false;
                 String shown = other.separator() == '\t' ? "'\\t'" : "'" + other.separator() + "'";
-                warn.accept(line + " is read as one column, because not every row contains " + shown
+                warn.accept(row + " is read as one column, because not every row contains " + shown
                         + "; to split it, use --colsep " + shown);
             });
         }
-        return line.withArguments(fields);
+        return row.withArguments(fields);
     }
 }

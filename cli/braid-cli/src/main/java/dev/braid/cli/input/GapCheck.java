@@ -26,13 +26,13 @@ public final class GapCheck {
      *
      * @param gap the number of empty lines that were skipped just before the input
      */
-    public void check(Job line, long gap) {
+    public void check(Job input, long gap) {
         boolean isInsideGroup = places % size != 0 || (emptyRows % size != 0 && places > logged);
-        if (!line.isEmptyRow() && gap + emptyRows > 0 && isInsideGroup && usesPositions.test(line)) {
-            throw new InputException(line.toShortString() + " follows an empty line inside a group of " + size + " inputs, so it "
+        if (!input.isEmptyRow() && gap + emptyRows > 0 && isInsideGroup && usesPositions.test(input)) {
+            throw new InputException(input.toShortString() + " follows an empty line inside a group of " + size + " inputs, so it "
                     + "would go to the wrong placeholder; fill in the empty line, delete it, or delete the whole group");
         }
-        emptyRows = line.isEmptyRow() ? emptyRows + 1 : 0;
+        emptyRows = input.isEmptyRow() ? emptyRows + 1 : 0;
         places++;
     }
 }

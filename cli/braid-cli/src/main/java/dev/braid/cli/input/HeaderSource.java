@@ -16,12 +16,12 @@ public final class HeaderSource extends DerivedSource {
 
     @Override
     public @Nullable Job next() {
-        Job line = source.next();
-        while (names == null && line != null) {
-            names = line.isEmptyRow() ? null : line.arguments().stream().map(name -> new Bytes(name.latin1().trim())).toList();
-            line = source.next();
+        Job row = source.next();
+        while (names == null && row != null) {
+            names = row.isEmptyRow() ? null : row.arguments().stream().map(name -> new Bytes(name.latin1().trim())).toList();
+            row = source.next();
         }
-        return line == null || names == null ? null : line.withNames(names, line.number() - 1);
+        return row == null || names == null ? null : row.withNames(names, row.number() - 1);
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param number the 1-based job number, which starts out as the line number
  * @param content the text as it was read; combined or grouped inputs are joined with spaces
  * @param arguments one argument per input or column
- * @param columnNames the names of the arguments, of which there may be fewer than arguments; empty if there is no header
+ * @param columnNames the argument names from the header, if any; trailing arguments may have no name
  * @param readAt when the job's input was read
  * @param problem the reason why the job cannot run, or an empty string if it can
  * @param standardInput the standard input of the job's process

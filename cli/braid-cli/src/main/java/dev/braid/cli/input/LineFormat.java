@@ -55,10 +55,10 @@ public sealed interface LineFormat {
         }
 
         /** Marks a row that contains only tabs as an {@linkplain Job#isEmptyRow empty row}, provided that the columns are tab-separated. */
-        public Job markIfEmpty(Job line) {
-            String row = line.content().latin1();
-            boolean isEmpty = row.isBlank() && row.contains("\t") && separator.isText() && column.matcher("\t").matches();
-            return isEmpty ? line.withArguments(List.of()) : line;
+        public Job markIfEmpty(Job row) {
+            String text = row.content().latin1();
+            boolean isEmpty = text.isBlank() && text.contains("\t") && separator.isText() && column.matcher("\t").matches();
+            return isEmpty ? row.withArguments(List.of()) : row;
         }
     }
 
@@ -78,7 +78,7 @@ public sealed interface LineFormat {
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             var records = new CsvStream(new TextStream(in), this, header);
             var splitter = new CsvSplitter(syntax, header, warn);
-            return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> splitter.split(line, records.syntax()));
+            return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), row -> splitter.split(row, records.syntax()));
         }
 
         @Override
@@ -86,7 +86,7 @@ public sealed interface LineFormat {
             String text = lines.stream().map(Bytes::latin1).collect(Collectors.joining("\n"));
             CsvSyntax found = syntax.or(() -> CsvDetector.detect(text, header)).orElse(CsvSyntax.COMMA);
             var splitter = new CsvSplitter(syntax, header, warn);
-            return new MappedSource(ListSource.of(lines), line -> splitter.split(line, found));
+            return new MappedSource(ListSource.of(lines), row -> splitter.split(row, found));
         }
     }
 
@@ -102,13 +102,13 @@ public sealed interface LineFormat {
             this.warn = warn;
         }
 
-        private Job split(Job line) {
-            List<Bytes> columns = Stream.of(column.split(line.content().latin1(), -1)).map(String::strip).map(Bytes::new).toList();
+        private Job split(Job row) {
+            List<Bytes> columns = Stream.of(column.split(row.content().latin1(), -1)).map(String::strip).map(Bytes::new).toList();
             if (!hasWarned && columns.size() > 1 && columns.stream().anyMatch(text -> text.latin1().startsWith("\""))) {
                 hasWarned = true;
-                warn.accept(line + " has quoted columns, but --colsep ignores quotes; to parse them as CSV, add --csv");
+                warn.accept(row + " has quoted columns, but --colsep ignores quotes; to parse them as CSV, add --csv");
             }
-            return line.withArguments(columns);
+            return row.withArguments(columns);
         }
     }
 }

@@ -46,12 +46,12 @@ public final class LinkedSource extends DerivedSource {
         for (int i = 0; i < sources.size(); i++) {
             JobSource list = sources.get(i);
             List<Job> earlier = kept.get(i);
-            Job line = list.next();
-            if (line != null) {
+            Job input = list.next();
+            if (input != null) {
                 gap = Math.max(gap, list.lastGap());
-                row.add(line);
+                row.add(input);
                 if (!isCountFinal() || list.jobCount() < jobCount()) {
-                    earlier.add(line);
+                    earlier.add(input);
                 }
             } else if (!earlier.isEmpty()) {
                 lastEmptyPosition = Math.max(lastEmptyPosition, position + list.lastGap());
@@ -71,7 +71,7 @@ public final class LinkedSource extends DerivedSource {
         }
         count++;
         position += gap + 1;
-        return row.stream().reduce((all, line) -> all.with(line, count)).orElse(null);
+        return row.stream().reduce((all, input) -> all.with(input, count)).orElse(null);
     }
 
     @Override

@@ -37,17 +37,17 @@ public final class MappedSource extends DerivedSource {
 
     @Override
     public @Nullable Job next() {
-        boolean needsLine = ready.isEmpty();
-        for (Job line; needsLine && !hasRejected && (line = source.next()) != null; ) {
+        boolean needsJob = ready.isEmpty();
+        for (Job job; needsJob && !hasRejected && (job = source.next()) != null; ) {
             hasRejected = true; // stays set if change.apply throws
-            Job changed = change.apply(line);
+            Job changed = change.apply(job);
             hasRejected = false;
             if (changed == null) {
                 skippedCount.incrementAndGet();
             } else {
                 ready.add(changed);
             }
-            needsLine = ready.isEmpty() || looksAhead.getAsBoolean();
+            needsJob = ready.isEmpty() || looksAhead.getAsBoolean();
         }
         return ready.poll();
     }

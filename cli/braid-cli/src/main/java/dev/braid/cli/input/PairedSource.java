@@ -34,19 +34,19 @@ public final class PairedSource extends DerivedSource {
         }
         JobSource first = sources.getFirst();
         JobSource second = sources.getLast();
-        Job line = first.next();
-        Job partner = line != null || (isTable && first.lastGap() > 0) ? second.next() : null;
-        Job earlier = first.lastGap() < second.lastGap() ? line : partner;
+        Job input = first.next();
+        Job partner = input != null || (isTable && first.lastGap() > 0) ? second.next() : null;
+        Job earlier = first.lastGap() < second.lastGap() ? input : partner;
         if (first.lastGap() != second.lastGap() && (isTable ? earlier : partner) != null) {
             throw mispaired(position + Math.min(first.lastGap(), second.lastGap()) + 1, "from both");
         }
-        if (line == null || partner == null) {
+        if (input == null || partner == null) {
             return null;
         }
         pairCount++;
         lastGap = first.lastGap();
         position += lastGap + 1;
-        return line.with(partner, line.number());
+        return input.with(partner, input.number());
     }
 
     @Override

@@ -13,7 +13,7 @@ public record Separator(byte character, Mode mode) {
         BINARY,
         /** Like {@link #BINARY}, but empty lines are dropped and get no number. */
         RECORDS,
-        /** Byte order marks, carriage returns before newlines and empty lines are dropped. */
+        /** Byte order marks and empty lines are dropped, and CRLF is converted to LF. */
         TEXT,
         /** Like {@link #TEXT}, but carriage returns end the lines if the input has no newline. */
         TEXT_WITH_CR_FALLBACK

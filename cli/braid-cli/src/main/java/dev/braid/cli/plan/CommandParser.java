@@ -46,7 +46,7 @@ final class CommandParser {
                 .filter(name -> !name.latin1().isEmpty());
         Template template = parser.template(shell, expansion);
         return new TypedCommand(
-                template, parser.folder(), parser.scriptShell(template, shell), parser.settings(lists, expansion), parser.sample());
+                template, parser.directory(), parser.scriptShell(template, shell), parser.settings(lists, expansion), parser.sample());
     }
 
     private CommandSettings settings(List<Bytes> lists, Expansion expansion) {
@@ -96,9 +96,9 @@ final class CommandParser {
                     shell.isEmpty() ? new ScriptShell.Standard(Environment.functions()) : new ScriptShell.Chosen(shell.get()));
         }
         checkPlaceholders();
-        boolean isWithoutLine = expansion == Expansion.JOINED && args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
+        boolean omitsInput = expansion == Expansion.JOINED && args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
                 .filter(given -> given.value().equals("0")).isPresent();
-        return isWithoutLine ? Template.ofText(command, columns) : Template.of(command, columns);
+        return omitsInput ? Template.ofText(command, columns) : Template.of(command, columns);
     }
 
     private void checkPlaceholders() throws UsageException {
@@ -116,18 +116,19 @@ final class CommandParser {
         }
     }
 
-    private Optional<Template> folder() throws UsageException {
-        Optional<GivenOption> folder = args.last(RunOption.FOLDER);
-        if (folder.isPresent() && args.has(RunOption.CLUSTER)) {
-            throw folder.get().invalid("with --cluster, jobs run in the member's working directory; use a script, as in 'cd … && …'");
+    private Optional<Template> directory() throws UsageException {
+        Optional<GivenOption> directory = args.last(RunOption.FOLDER);
+        if (directory.isPresent() && args.has(RunOption.CLUSTER)) {
+            throw directory.get().invalid(
+                    "with --cluster, jobs run in the member's working directory; use a script, as in 'cd … && …'");
         }
-        if (folder.isPresent() && folder.get().value().isEmpty()) {
-            throw folder.get().invalid("must be a directory name");
+        if (directory.isPresent() && directory.get().value().isEmpty()) {
+            throw directory.get().invalid("must be a directory name");
         }
-        if (folder.isPresent() && folder.get().value().equals("...")) { // in GNU parallel, "..." means a temporary directory
-            throw folder.get().invalid(
-                    "temporary working directories are not supported; specify a directory, as in " + folder.get().name() + " work/{#}");
+        if (directory.isPresent() && directory.get().value().equals("...")) { // in GNU parallel, "..." means a temporary directory
+            throw directory.get().invalid(
+                    "temporary working directories are not supported; specify a directory, as in " + directory.get().name() + " work/{#}");
         }
-        return folder.map(given -> Template.ofText(List.of(new Bytes(given.value())), columns));
+        return directory.map(given -> Template.ofText(List.of(new Bytes(given.value())), columns));
     }
 }

@@ -55,9 +55,9 @@ final class GroupingParser {
     static int columns(CommandArguments args, Sources sources) {
         Grouping grouping = sources.grouping();
         if (grouping.expansion() == Expansion.JOINED || PlaceholderParser.hasOnlyQuantifiers(args.operands())) {
-            return sources.columnsAtMost();
+            return sources.maxColumns();
         }
-        long perInput = grouping.splitting() == Splitting.LINES_OF_WORDS ? Integer.MAX_VALUE : sources.columnsAtMost();
+        long perInput = grouping.splitting() == Splitting.LINES_OF_WORDS ? Integer.MAX_VALUE : sources.maxColumns();
         return (int) Math.min(Integer.MAX_VALUE, perInput * grouping.size());
     }
 

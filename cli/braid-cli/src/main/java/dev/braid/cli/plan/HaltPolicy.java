@@ -55,7 +55,7 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
         }
     }
 
-    /** Parses the option's value; empty if it is invalid. */
+    /** Parses the value of {@code --halt}. Returns empty if it is invalid. */
     static Optional<HaltPolicy> parse(String text) {
         Matcher match = SYNTAX.matcher(switch (text) { // the numeric values are GNU parallel's legacy syntax
             case "0" -> "never";

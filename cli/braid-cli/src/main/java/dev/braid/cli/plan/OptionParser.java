@@ -293,11 +293,11 @@ public final class OptionParser {
     }
 
     private Optional<Bytes> results() throws UsageException {
-        Optional<GivenOption> folder = args.last(RunOption.RESULTS);
-        if (folder.isPresent() && PlaceholderParser.hasPlaceholder(new Bytes(folder.get().value()))) {
-            throw folder.get().invalid(
+        Optional<GivenOption> directory = args.last(RunOption.RESULTS);
+        if (directory.isPresent() && PlaceholderParser.hasPlaceholder(new Bytes(directory.get().value()))) {
+            throw directory.get().invalid(
                     "must be a single directory without placeholders; the output of job 57 is stored there as 57/stdout and 57/stderr");
         }
-        return folder.map(GivenOption::value).map(Bytes::new);
+        return directory.map(GivenOption::value).map(Bytes::new);
     }
 }

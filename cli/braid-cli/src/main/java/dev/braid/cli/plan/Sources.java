@@ -81,7 +81,7 @@ public record Sources(
     record Part(Origin origin, boolean isPaired) {}
 
     /** Returns the maximum number of columns that an input can have. */
-    int columnsAtMost() {
+    int maxColumns() {
         return format instanceof LineFormat.Whole && blocks.isEmpty() ? parts.size() : Integer.MAX_VALUE;
     }
 

@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
  * Identifies the inputs of a batch. The job log stores the note as a shell comment after the job's command.
  *
  * @param first the 1-based position of the first input
- * @param options the {@linkplain Grouping#describe grouping}
+ * @param options the grouping options, such as {@code -n 2}
  */
 record BatchNote(long first, long last, long checksum, String options) {
 

@@ -55,23 +55,23 @@ public final class EarlierRun {
         if (!FdFile.exists(log)) {
             return run;
         }
-        JobSource lines = new StreamSource(FdInput.open(log), Separator.NEWLINE);
+        JobSource entries = new StreamSource(FdInput.open(log), Separator.NEWLINE);
         try {
-            Job first = lines.next();
+            Job first = entries.next();
             if (first != null && !isBeginning(first.content().latin1())) {
                 throw new IOException("not a job log; expected a header with nine columns (Seq, Host, …)");
             }
-            for (Job line = first; line != null; line = lines.next()) {
-                Matcher entry = ENTRY.matcher(line.content().latin1());
-                if (entry.matches()) {
-                    run.add(entry);
+            for (Job entry = first; entry != null; entry = entries.next()) {
+                Matcher fields = ENTRY.matcher(entry.content().latin1());
+                if (fields.matches()) {
+                    run.add(fields);
                 }
             }
             return run;
         } catch (InputException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
-            lines.close();
+            entries.close();
         }
     }
 
@@ -80,12 +80,12 @@ public final class EarlierRun {
         return line.equals(JobLog.HEADER) || ENTRY.matcher(line).matches();
     }
 
-    private void add(Matcher entry) {
-        int number = Integer.parseInt(entry.group(1));
-        long size = entry.group(2) == null ? 0 : Long.parseLong(entry.group(2));
-        Bytes command = new Bytes(entry.group(5));
+    private void add(Matcher fields) {
+        int number = Integer.parseInt(fields.group(1));
+        long size = fields.group(2) == null ? 0 : Long.parseLong(fields.group(2));
+        Bytes command = new Bytes(fields.group(5));
         logged.setBit(number);
-        if (entry.group(3).equals("0") && entry.group(4).equals("0")) {
+        if (fields.group(3).equals("0") && fields.group(4).equals("0")) {
             failed.clearBit(number);
         } else {
             failed.setBit(number);

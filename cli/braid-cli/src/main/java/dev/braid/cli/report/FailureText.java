@@ -1,7 +1,7 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.DurationText;
 import dev.braid.view.internal.terminal.Style;
 import java.util.List;
@@ -18,12 +18,12 @@ final class FailureText {
     }
 
     /** Returns whether the result has a failure or a problem to report. */
-    static boolean isWanted(TaskResult result) {
+    static boolean isWanted(JobResult result) {
         return result.outcome().isFailure() || !result.problem().isEmpty();
     }
 
     /** @param lastLines the end of the process's standard error, shown below the message */
-    String format(TaskResult result, List<String> lastLines) {
+    String format(JobResult result, List<String> lastLines) {
         if (!result.outcome().isFailure()) {
             return "braid run: " + result.job() + ": " + result.problem();
         }
@@ -33,7 +33,7 @@ final class FailureText {
         return text.toString();
     }
 
-    private static String describe(TaskResult result) {
+    private static String describe(JobResult result) {
         String member = result.member().isEmpty() ? "" : " at " + result.member();
         String details =
                 result.problem().isEmpty() ? " after " + DurationText.format(result.duration()) + member + attempts(result) : member;
@@ -46,7 +46,7 @@ final class FailureText {
         return result.terminationIfAny().get().describe() + details;
     }
 
-    private static String attempts(TaskResult result) {
+    private static String attempts(JobResult result) {
         return result.attempt() == 1 ? "" : ", the last of " + result.attempt() + " attempts";
     }
 

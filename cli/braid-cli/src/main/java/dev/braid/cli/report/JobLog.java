@@ -4,7 +4,7 @@ import dev.braid.cli.os.FdFile;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,7 +59,7 @@ public final class JobLog implements AutoCloseable {
     }
 
     /** Appends an entry for a finished job. Cancelled jobs are omitted, so that a resumed run repeats them. */
-    public void append(TaskResult result, Optional<BlockNote> block) {
+    public void append(JobResult result, Optional<BlockNote> block) {
         if (result.outcome() != JobOutcome.CANCELLED) {
             write(entry(result, block));
         }
@@ -81,7 +81,7 @@ public final class JobLog implements AutoCloseable {
         return isComplete;
     }
 
-    private static String entry(TaskResult result, Optional<BlockNote> block) {
+    private static String entry(JobResult result, Optional<BlockNote> block) {
         TerminationStatus exit = result.terminationIfAny().orElse(new TerminationStatus(NO_STATUS, 0));
         String comment = block.map(BlockNote::comment)
                 .or(() -> result.job().batch().map(BatchNote::of).map(BatchNote::comment))

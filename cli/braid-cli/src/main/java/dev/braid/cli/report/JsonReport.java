@@ -11,8 +11,8 @@ import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskOutput;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobOutput;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.Invocation;
 import dev.braid.view.internal.terminal.Style;
@@ -53,7 +53,7 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Job job, int slot) {
+    public JobOutput open(Job job, int slot) {
         return new JsonOutput();
     }
 
@@ -91,7 +91,7 @@ public final class JsonReport implements Report {
     }
 
     private void end(JsonGenerator json, Screen target) throws IOException {
-        // Any other target stores the object for later, so that object will not be the first to be printed.
+        // An object written to a target other than the screen is stored for later, so it cannot be the first object printed.
         if (target == screen && !hasPrinted.getAndSet(true)) {
             json.writeStringField("run_command", invocation.commandLine());
         } else {
@@ -124,7 +124,7 @@ public final class JsonReport implements Report {
         }
 
         @Override
-        public void printOutput(TaskResult result, Screen target) {
+        public void printOutput(JobResult result, Screen target) {
             target.write((toOut, toErr) -> {
                 try (JsonGenerator json = start(result.job(), toOut)) {
                     writeTexts(json, "argv", result.command());
@@ -151,7 +151,7 @@ public final class JsonReport implements Report {
         }
 
         @Override
-        public void printErrorOutput(TaskResult result, Screen target) {
+        public void printErrorOutput(JobResult result, Screen target) {
             if (FailureText.isWanted(result)) {
                 target.write((toOut, toErr) -> target.printError(failures.format(result, ExcerptSink.lastLines(err))));
             }

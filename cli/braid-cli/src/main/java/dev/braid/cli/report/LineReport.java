@@ -9,8 +9,8 @@ import dev.braid.cli.output.PieceSink;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.Sink;
-import dev.braid.cli.task.TaskOutput;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobOutput;
+import dev.braid.cli.task.JobResult;
 import dev.braid.view.internal.terminal.Style;
 
 /** Prints job output while the jobs are running, either line by line or unbuffered. */
@@ -42,14 +42,14 @@ public final class LineReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Job job, int slot) {
+    public JobOutput open(Job job, int slot) {
         return new LineOutput(sinks.create(job, slot, (toOut, toErr) -> toOut), sinks.create(job, slot, (toOut, toErr) -> toErr));
     }
 
     @Override
     public void skipped(Job job) {}
 
-    private final class LineOutput implements TaskOutput {
+    private final class LineOutput implements JobOutput {
 
         private final LiveSink out;
         private final LiveSink err;
@@ -84,10 +84,10 @@ public final class LineReport implements Report {
 
         /** Does nothing, because the output has already been printed. */
         @Override
-        public void printOutput(TaskResult result, Screen target) {}
+        public void printOutput(JobResult result, Screen target) {}
 
         @Override
-        public void printErrorOutput(TaskResult result, Screen target) {
+        public void printErrorOutput(JobResult result, Screen target) {
             if (FailureText.isWanted(result)) {
                 target.printError(failures.format(result, tail.lastLines()));
             }

@@ -17,7 +17,7 @@ public final class LoggedBatches {
 
     private static final String REMEDY = "; use the input and grouping options of the earlier run, or start a new job log";
 
-    /** A range of {@code inputs} inputs that must be divided among exactly {@code jobs} jobs. */
+    /** A number of consecutive inputs that must be divided among exactly {@code jobs} jobs. */
     public record Span(long inputs, long jobs) {}
 
     // These arrays are indexed by job number. Checksums are offset by 1, so that 0 means absent. They are stored only for jobs that will be

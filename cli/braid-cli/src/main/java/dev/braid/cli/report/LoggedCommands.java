@@ -42,8 +42,8 @@ final class LoggedCommands {
     /**
      * Returns whether the command that was logged under this job's number had the same input.
      *
-     * <p>If the constant words of the command are unchanged, the remaining words must match too, except for the slot number. If they have
-     * changed, the user has edited the command or GNU parallel wrote the log. It is then enough that the logged command contains some form
+     * <p>If the constant words of the command are unchanged, the remaining words must match too, except for the slot number. Otherwise,
+     * either the user has edited the command or GNU parallel wrote the log. It is then enough that the logged command contains some form
      * of the input.
      */
     boolean isFor(Job job, CommandForm form) {
@@ -58,9 +58,9 @@ final class LoggedCommands {
             return true;
         }
         Job other = job.replacing(IMPOSSIBLE);
-        List<Bytes> ofOtherLine = words(form, form.problem(other).isEmpty() ? other : job.replacing(IMPOSSIBLE_NUMBER), 1);
-        boolean isOtherCommand = differing.stream().anyMatch(i -> isSameAt(i, command, ofOtherLine));
-        Stream<Bytes> ownWords = command.stream().filter(word -> !ofOtherLine.contains(word));
+        List<Bytes> withOtherInput = words(form, form.problem(other).isEmpty() ? other : job.replacing(IMPOSSIBLE_NUMBER), 1);
+        boolean isOtherCommand = differing.stream().anyMatch(i -> isSameAt(i, command, withOtherInput));
+        Stream<Bytes> ownWords = command.stream().filter(word -> !withOtherInput.contains(word));
         Stream<Bytes> forms = Stream.concat(FORMS.fill(job, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(job.content()))));
         return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
     }
@@ -73,7 +73,7 @@ final class LoggedCommands {
         return unwrap(ShellQuoter.unquote(commandLine));
     }
 
-    /** Returns the words of the script in {@code bash -c SCRIPT}, because a script is logged with or without its shell. */
+    /** Unwraps {@code bash -c SCRIPT} into the words of the script, because a script may be logged with or without its shell. */
     private static List<Bytes> unwrap(List<Bytes> command) {
         boolean isScript = command.size() == 3 && command.get(0).latin1().endsWith("sh") && command.get(1).latin1().equals("-c");
         boolean isLineInBash = command.size() == 4 && Bytes.join(command.subList(0, 3)).latin1().equals("bash -c --");

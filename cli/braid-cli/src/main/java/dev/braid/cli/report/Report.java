@@ -1,13 +1,13 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Job;
-import dev.braid.cli.task.TaskOutput;
+import dev.braid.cli.task.JobOutput;
 
 /** Prints job output in a particular format. Thread-safe. */
 public interface Report {
 
     /** Returns the destination for a job's output. */
-    TaskOutput open(Job job, int slot);
+    JobOutput open(Job job, int slot);
 
     /** Reports a job that will not be run. */
     void skipped(Job job);

@@ -4,10 +4,10 @@ import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
 import dev.braid.cli.process.Sink;
-import dev.braid.cli.task.TaskOutput;
+import dev.braid.cli.task.JobOutput;
 
 /** Buffers a job's entire stdout and stderr for a subclass to print. */
-abstract class SpooledOutput implements TaskOutput {
+abstract class SpooledOutput implements JobOutput {
 
     final Spool out;
     final Spool err;

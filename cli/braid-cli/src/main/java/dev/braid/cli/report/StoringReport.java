@@ -6,8 +6,8 @@ import dev.braid.cli.os.Folder;
 import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.Sink;
-import dev.braid.cli.task.TaskOutput;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobOutput;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class StoringReport implements Report {
 
-    private final Bytes folder;
+    private final Bytes directory;
     private final JobFiles results;
     private final Report report;
 
@@ -27,22 +27,22 @@ public final class StoringReport implements Report {
      *
      * @throws IOException if it cannot be created; the message says why
      */
-    public StoringReport(Bytes folder, Report report) throws IOException {
-        this.folder = folder;
-        this.results = JobFiles.results(folder);
+    public StoringReport(Bytes directory, Report report) throws IOException {
+        this.directory = directory;
+        this.results = JobFiles.results(directory);
         this.report = report;
-        Folder.createAll(folder);
+        Folder.createAll(directory);
     }
 
     @Override
-    public TaskOutput open(Job job, int slot) {
-        TaskOutput output = report.open(job, slot);
+    public JobOutput open(Job job, int slot) {
+        JobOutput output = report.open(job, slot);
         if (job.arguments().stream().anyMatch(results::isNamedBy)) {
             String problem = "--results would replace this input; use another path for --results";
             return new StoredOutput(output, Optional.empty(), problem, "");
         }
         try {
-            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + job.number()))), "", "");
+            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(directory.latin1() + "/" + job.number()))), "", "");
         } catch (IOException e) {
             return new StoredOutput(output, Optional.empty(), "", "its output could not be stored: " + e.getMessage());
         }
@@ -51,11 +51,11 @@ public final class StoringReport implements Report {
     /** The output files of one job. */
     private record StoredFiles(StoredFile out, StoredFile err) {
 
-        static StoredFiles create(Bytes folder) throws IOException {
-            Folder.createAll(folder);
-            StoredFile out = StoredFile.replace(new Bytes(folder.latin1() + "/stdout"));
+        static StoredFiles create(Bytes directory) throws IOException {
+            Folder.createAll(directory);
+            StoredFile out = StoredFile.replace(new Bytes(directory.latin1() + "/stdout"));
             try {
-                return new StoredFiles(out, StoredFile.replace(new Bytes(folder.latin1() + "/stderr")));
+                return new StoredFiles(out, StoredFile.replace(new Bytes(directory.latin1() + "/stderr")));
             } catch (IOException e) {
                 out.file().close();
                 throw e;
@@ -97,7 +97,7 @@ public final class StoringReport implements Report {
     }
 
     /** Forwards a job's stdout and stderr, and also copies them to the job's files if those could be created. */
-    private record StoredOutput(TaskOutput output, Optional<StoredFiles> files, String problem, String storageError) implements TaskOutput {
+    private record StoredOutput(JobOutput output, Optional<StoredFiles> files, String problem, String storageError) implements JobOutput {
 
         @Override
         public void requireStorage() throws IOException {
@@ -128,12 +128,12 @@ public final class StoringReport implements Report {
         }
 
         @Override
-        public void printOutput(TaskResult result, Screen target) {
+        public void printOutput(JobResult result, Screen target) {
             output.printOutput(result, target);
         }
 
         @Override
-        public void printErrorOutput(TaskResult result, Screen target) {
+        public void printErrorOutput(JobResult result, Screen target) {
             output.printErrorOutput(result, target);
         }
 

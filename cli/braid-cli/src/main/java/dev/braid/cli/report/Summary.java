@@ -4,8 +4,8 @@ import dev.braid.Observer;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
-import dev.braid.cli.task.TaskTrace;
+import dev.braid.cli.task.JobResult;
+import dev.braid.cli.task.JobTrace;
 import dev.braid.cli.text.DurationText;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.view.internal.terminal.Style;
@@ -30,9 +30,9 @@ public final class Summary {
     public String complete(Duration duration) {
         Tally.Counts counts = tally.counts();
         if (counts.ended() == 0) {
-            return style.faint("braid run: no jobs to run" + skippedLines());
+            return style.faint("braid run: no jobs to run" + skippedInput());
         }
-        String text = "braid run: " + counts(counts) + notStarted(counts) + skippedLines() + " in " + DurationText.format(duration);
+        String text = "braid run: " + counts(counts) + notStarted(counts) + skippedInput() + " in " + DurationText.format(duration);
         String inputs = tally.endedInputs() > counts.ended() ? " (" + tally.endedInputs() + " inputs)" : "";
         return tally.hasFailures() ? style.failure(text + ": " + tally.failedJobs() + failuresByMember()) : style.success(text + inputs);
     }
@@ -59,16 +59,17 @@ public final class Summary {
 
     private String describeStop(String reason, Duration duration, String advice) {
         Tally.Counts counts = tally.counts();
-        return "braid run: " + reason + ": " + counts(counts) + notStarted(counts) + skippedLines()
+        return "braid run: " + reason + ": " + counts(counts) + notStarted(counts) + skippedInput()
                 + " (" + DurationText.format(duration) + advice + ")";
     }
 
     /** Returns the summary as data for a trace. */
-    public EndedRun toEndedRun(int status, Observer.End end, String reason, Optional<TaskResult> decisiveFailure) {
+    public EndedRun toEndedRun(int status, Observer.End end, String reason, Optional<JobResult> decisiveFailure) {
         Tally.Counts counts = tally.counts();
         OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.jobCount() - counts.started()) : OptionalLong.empty();
         return new EndedRun(
-                status, end, reason, counts.of(JobOutcome.OK), counts.failed(), counts.of(JobOutcome.CANCELLED), notStarted, decisiveFailure.map(TaskTrace::toEndedProcess));
+                status, end, reason, counts.of(JobOutcome.OK), counts.failed(), counts.of(JobOutcome.CANCELLED), notStarted,
+                decisiveFailure.map(JobTrace::toEndedProcess));
     }
 
     private String failuresByMember() {
@@ -88,7 +89,7 @@ public final class Summary {
     }
 
     /** Describes the skipped input: jobs that an earlier run completed, and empty lines. */
-    private String skippedLines() {
+    private String skippedInput() {
         long empty = input.emptyLineCount();
         return countIfAny(input.doneJobCount(), "done by an earlier run")
                 + countIfAny(empty, empty == 1 ? "empty line skipped" : "empty lines skipped");

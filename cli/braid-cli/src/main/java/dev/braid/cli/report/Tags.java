@@ -21,7 +21,7 @@ public sealed interface Tags {
     }
 
     /** Uses the job's input as the tag. */
-    record WholeLine() implements Tags {
+    record WholeInput() implements Tags {
 
         @Override
         public byte[] of(Job job, int slot) {

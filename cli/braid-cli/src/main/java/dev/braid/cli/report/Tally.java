@@ -119,7 +119,7 @@ public final class Tally {
         if (counts().failed() == 1) {
             return failedJobs.firstEntry().getValue();
         }
-        List<String> named = failedJobs.values().stream().limit(MAX_NAMED).map(line -> line.replaceFirst("lines? ", "")).toList();
+        List<String> named = failedJobs.values().stream().limit(MAX_NAMED).map(job -> job.replaceFirst("lines? ", "")).toList();
         List<String> all = others > 0 ? Stream.concat(named.stream(), Stream.of(others + " more")).toList() : named;
         return "lines " + all.stream().limit(all.size() - 1L).collect(Collectors.joining(", ")) + " and " + all.getLast();
     }

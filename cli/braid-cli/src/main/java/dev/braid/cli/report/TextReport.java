@@ -6,8 +6,8 @@ import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
 import dev.braid.cli.output.TaggedOutput;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskOutput;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobOutput;
+import dev.braid.cli.task.JobResult;
 import dev.braid.view.internal.terminal.Style;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -22,10 +22,10 @@ public final class TextReport implements Report {
     private final ScratchSpace scratch;
     private final Tags tags;
     private final FailureText failures;
-    private final Predicate<TaskResult> isLeftForResume;
+    private final Predicate<JobResult> isLeftForResume;
 
     /** @param isLeftForResume selects the jobs whose partial standard output is dropped, because a resumed run prints all of it */
-    public TextReport(Screen screen, ScratchSpace scratch, Tags tags, Style style, Predicate<TaskResult> isLeftForResume) {
+    public TextReport(Screen screen, ScratchSpace scratch, Tags tags, Style style, Predicate<JobResult> isLeftForResume) {
         this.screen = screen;
         this.scratch = scratch;
         this.tags = tags;
@@ -34,7 +34,7 @@ public final class TextReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Job job, int slot) {
+    public JobOutput open(Job job, int slot) {
         return new TextOutput();
     }
 
@@ -53,14 +53,14 @@ public final class TextReport implements Report {
         }
 
         @Override
-        public void printOutput(TaskResult result, Screen target) {
+        public void printOutput(JobResult result, Screen target) {
             if (out.size() > 0 && result.outcome() != JobOutcome.CANCELLED && !isLeftForResume.test(result)) {
                 target.write((toOut, toErr) -> copy(result, out, toOut));
             }
         }
 
         @Override
-        public void printErrorOutput(TaskResult result, Screen target) {
+        public void printErrorOutput(JobResult result, Screen target) {
             if (result.outcome() == JobOutcome.CANCELLED) {
                 return;
             }
@@ -72,7 +72,7 @@ public final class TextReport implements Report {
             });
         }
 
-        private void copy(TaskResult result, Spool from, OutputStream to) throws IOException {
+        private void copy(JobResult result, Spool from, OutputStream to) throws IOException {
             byte[] tag = tags.of(result.job(), result.slot());
             if (tag.length == 0) {
                 from.writeTo(to);

@@ -7,7 +7,7 @@ import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.task.FinishedOutput;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,20 +28,20 @@ public final class WaitingOutputs implements AutoCloseable {
 
     private static final Pattern FILE = Pattern.compile("(\\d{1,9})\\.(?:out|err)");
 
-    private final Bytes folder;
+    private final Bytes directory;
     private final Screen screen;
 
     /** Set by the thread that creates the directory. */
-    private volatile boolean hasFolder;
+    private volatile boolean hasDirectory;
 
     /** The numbers of the jobs whose output an earlier run left unprinted. */
     private final BitSet left = new BitSet();
 
     /** @param log the name of the job log */
     public WaitingOutputs(Bytes log, Screen screen) {
-        this.folder = JobFiles.waiting(log).directory();
+        this.directory = JobFiles.waiting(log).directory();
         this.screen = screen;
-        for (String file : Folder.files(folder)) {
+        for (String file : Folder.files(directory)) {
             Matcher name = FILE.matcher(file);
             if (name.matches()) {
                 left.set(Integer.parseInt(name.group(1)));
@@ -55,8 +55,8 @@ public final class WaitingOutputs implements AutoCloseable {
     }
 
     /** Deletes the output left by an earlier run, except for the selected jobs. Must be called before anything is stored. */
-    public void retain(IntPredicate lines) {
-        for (int number : left.stream().filter(lines.negate()).toArray()) {
+    public void retain(IntPredicate jobs) {
+        for (int number : left.stream().filter(jobs.negate()).toArray()) {
             FdFile.delete(file(number, "out"));
             FdFile.delete(file(number, "err"));
             left.clear(number);
@@ -72,7 +72,7 @@ public final class WaitingOutputs implements AutoCloseable {
     }
 
     /** Moves a job's output into files, and returns the updated result. On failure, returns empty and leaves the original intact. */
-    public Optional<TaskResult> store(TaskResult result) {
+    public Optional<JobResult> store(JobResult result) {
         long number = result.job().number();
         var out = new StoredStream(file(number, "out"));
         var err = new StoredStream(file(number, "err"));
@@ -92,21 +92,21 @@ public final class WaitingOutputs implements AutoCloseable {
         return Optional.of(result.withOutput(new StoredOutput(number, out.file != null, err.file != null)));
     }
 
-    private void createFolder() throws IOException {
-        if (!hasFolder) {
-            Folder.createPrivate(folder);
-            hasFolder = true;
+    private void createDirectory() throws IOException {
+        if (!hasDirectory) {
+            Folder.createPrivate(directory);
+            hasDirectory = true;
         }
     }
 
     private Bytes file(long number, String suffix) {
-        return new Bytes(folder.latin1() + "/" + number + "." + suffix);
+        return new Bytes(directory.latin1() + "/" + number + "." + suffix);
     }
 
     /** Deletes the directory if all output has been printed. */
     @Override
     public void close() {
-        Folder.delete(folder);
+        Folder.delete(directory);
     }
 
     /** An output stream that creates its file on the first write. */
@@ -129,7 +129,7 @@ public final class WaitingOutputs implements AutoCloseable {
         public void write(byte[] bytes, int from, int length) throws IOException {
             try {
                 if (file == null) {
-                    createFolder();
+                    createDirectory();
                     file = FdFile.replace(name);
                 }
                 file.write(bytes, from, length);
@@ -166,14 +166,14 @@ public final class WaitingOutputs implements AutoCloseable {
         }
 
         @Override
-        public void printOutput(TaskResult result, Screen target) {
+        public void printOutput(JobResult result, Screen target) {
             if (hasOut) {
                 target.write((out, err) -> copy(file(number, "out"), out));
             }
         }
 
         @Override
-        public void printErrorOutput(TaskResult result, Screen target) {
+        public void printErrorOutput(JobResult result, Screen target) {
             if (hasErr) {
                 target.write((out, err) -> copy(file(number, "err"), err));
                 FdFile.delete(file(number, "err"));

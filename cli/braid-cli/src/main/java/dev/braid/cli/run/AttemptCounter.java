@@ -5,7 +5,7 @@ import dev.braid.cli.input.Job;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions.Retries;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -39,12 +39,12 @@ final class AttemptCounter {
     }
 
     /** Returns whether a job is due for a retry, because it was cancelled or because it failed and has attempts left. */
-    boolean isToRetry(TaskResult result) {
+    boolean isToRetry(JobResult result) {
         return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.job().number()));
     }
 
     /** Returns the delay before the job's next attempt. */
-    Duration backoff(TaskResult result) {
+    Duration backoff(JobResult result) {
         return result.outcome().isFailure() ? retries.backoffAfter(attemptNumber(result.job()) - 1) : Duration.ZERO;
     }
 
@@ -59,7 +59,7 @@ final class AttemptCounter {
     }
 
     /** Decides whether to start another attempt now that this attempt has finished. */
-    boolean shouldRetry(TaskResult result) {
+    boolean shouldRetry(JobResult result) {
         Job job = result.job();
         if (!isToRetry(result)) {
             failures.remove(job.number());

@@ -17,8 +17,8 @@ import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.run.MachineGate.GatedResult;
 import dev.braid.cli.task.JobOutcome;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.task.JobRunner;
-import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.trace.Trace;
 import java.time.Duration;
@@ -108,7 +108,7 @@ final class FanOutRun {
                 if (isOrdered()) {
                     policy.collect(jobs(), this::runAttempt, Collector.of(() -> this, FanOutRun::print, (a, b) -> a));
                 } else {
-                    try (Stream<Optional<TaskResult>> attempts = policy.stream(jobs(), this::runAttempt)) {
+                    try (Stream<Optional<JobResult>> attempts = policy.stream(jobs(), this::runAttempt)) {
                         attempts.forEach(this::print);
                     }
                 }
@@ -140,15 +140,15 @@ final class FanOutRun {
                 .delayFrom(Object.class, attempt -> resultOf(attempt).map(attemptCounter::backoff));
     }
 
-    private static Optional<TaskResult> resultOf(@Nullable Object attempt) {
-        return attempt instanceof Optional<?> result ? result.map(TaskResult.class::cast) : Optional.empty();
+    private static Optional<JobResult> resultOf(@Nullable Object attempt) {
+        return attempt instanceof Optional<?> result ? result.map(JobResult.class::cast) : Optional.empty();
     }
 
     /**
      * Returns whether to retry a job. Waits for machine resources here, between attempts, so that the wait does not count toward the job's
      * timeout.
      */
-    private boolean awaitRetry(TaskResult result) {
+    private boolean awaitRetry(JobResult result) {
         boolean isStopped = attemptCounter.isToRetry(result) && !gate.awaitRoom();
         boolean isRetried = !isStopped && attemptCounter.shouldRetry(result);
         if (!isRetried) {
@@ -182,7 +182,7 @@ final class FanOutRun {
     }
 
     /** Returns the job's result if the job has finished but has not been printed. */
-    Optional<TaskResult> unprintedResult(Job job) {
+    Optional<JobResult> unprintedResult(Job job) {
         return unprinted.get(job);
     }
 
@@ -224,10 +224,10 @@ final class FanOutRun {
     }
 
     /** Runs one attempt of a job. If the run has halted, starts nothing and returns the result of the previous attempt, if any. */
-    private Optional<TaskResult> runAttempt(Job jobWithInput) throws InterruptedException {
+    private Optional<JobResult> runAttempt(Job jobWithInput) throws InterruptedException {
         // Drop the standard input, because thousands of results may be buffered behind a slow job.
         Job job = jobWithInput.withoutInput();
-        Optional<TaskResult> done = files.unprintedResult(job);
+        Optional<JobResult> done = files.unprintedResult(job);
         if (done.isPresent()) {
             releaseInput(job);
             claimed.remove(job.number());
@@ -237,7 +237,7 @@ final class FanOutRun {
             tally.countEnded(job, done.get().outcome(), "");
             return done;
         }
-        Optional<TaskResult> earlier = unprinted.get(job);
+        Optional<JobResult> earlier = unprinted.get(job);
         // Count the job as running before checking the limit. That way, a thread that reaches the limit and then sees no running jobs knows
         // that no more will start.
         earlier.ifPresentOrElse(last -> tally.uncountEnded(job, last.outcome(), last.member()), tally::countStarted);
@@ -248,8 +248,8 @@ final class FanOutRun {
         }
         claimed.remove(job.number());
         unprinted.remove(job).ifPresent(last -> last.output().close());
-        GatedResult ended = runTask(job, jobWithInput);
-        TaskResult result = ended.result();
+        GatedResult ended = runJob(job, jobWithInput);
+        JobResult result = ended.result();
         if (!attemptCounter.isToRetry(result)) {
             releaseInput(job);
             result = enqueue(result);
@@ -285,14 +285,14 @@ final class FanOutRun {
      * Queues a finished job for printing. If the job has to wait and there is a job log, logs the job now and returns a result whose output
      * is stored in files.
      */
-    private TaskResult enqueue(TaskResult result) {
+    private JobResult enqueue(JobResult result) {
         long number = result.job().number();
         queue.add(number);
         boolean isNext = queue.first() == number && (isOrdered() || queue.last() == number);
         return isNext ? result : files.logWaiting(result);
     }
 
-    private GatedResult runTask(Job job, Job jobWithInput) throws InterruptedException {
+    private GatedResult runJob(Job job, Job jobWithInput) throws InterruptedException {
         JobOutcome outcome = JobOutcome.CANCELLED;
         String member = "";
         try {
@@ -327,7 +327,7 @@ final class FanOutRun {
         }
     }
 
-    private void print(Optional<TaskResult> result) {
+    private void print(Optional<JobResult> result) {
         // If the halt policy has cancelled the run, flush prints the results instead, so that the failure that caused it comes last.
         if (!limit.hasEndedRun()) {
             result.ifPresent(this::printResult);
@@ -335,8 +335,8 @@ final class FanOutRun {
         jobs.onPrinted();
     }
 
-    private void printResult(TaskResult ended) {
-        TaskResult result = attemptCounter.isToRetry(ended) ? cancel(ended) : ended;
+    private void printResult(JobResult ended) {
+        JobResult result = attemptCounter.isToRetry(ended) ? cancel(ended) : ended;
         unprinted.remove(result.job());
         try (var output = result.output()) {
             output.printOutput(result, screen);
@@ -347,7 +347,7 @@ final class FanOutRun {
     }
 
     /** Marks a job as cancelled because the run stopped before the job could be retried. */
-    private TaskResult cancel(TaskResult last) {
+    private JobResult cancel(JobResult last) {
         tally.uncountEnded(last.job(), last.outcome(), last.member());
         tally.countEnded(last.job(), JobOutcome.CANCELLED, last.member());
         return last.cancelled();
@@ -358,7 +358,7 @@ final class FanOutRun {
      *
      * @param decisiveFailure the failure that stopped the run, which is printed last
      */
-    void flush(Optional<TaskResult> decisiveFailure) {
+    void flush(Optional<JobResult> decisiveFailure) {
         try {
             flushExcept(decisiveFailure);
         } finally {
@@ -370,8 +370,8 @@ final class FanOutRun {
         decisiveFailure.ifPresent(files::logPrinted);
     }
 
-    private void flushExcept(Optional<TaskResult> decisiveFailure) {
-        for (TaskResult result : unprinted.all()) {
+    private void flushExcept(Optional<JobResult> decisiveFailure) {
+        for (JobResult result : unprinted.all()) {
             if (decisiveFailure.filter(last -> last == result).isPresent()) {
                 result.output().printOutput(result, screen);
             } else {

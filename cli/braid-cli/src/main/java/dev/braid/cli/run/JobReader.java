@@ -43,22 +43,22 @@ final class JobReader {
         this.grouping = options.sources().grouping();
         this.command = command;
         this.files = files;
-        JobSource lines = options.sources().open(console, warn);
-        this.inputs = options.sources().blocks().isPresent() ? lines : readInputs(lines, warn);
+        JobSource source = options.sources().open(console, warn);
+        this.inputs = options.sources().blocks().isPresent() ? source : readInputs(source, warn);
     }
 
-    private JobSource readInputs(JobSource lines, Consumer<String> warn) {
+    private JobSource readInputs(JobSource source, Consumer<String> warn) {
         if (grouping.splitting() != Grouping.Splitting.NONE) {
-            return new WordSource(lines, grouping.splitting());
+            return new WordSource(source, grouping.splitting());
         }
         boolean hasGroups = grouping.size() > 1 && grouping.size() != Grouping.AS_MANY_AS_FIT;
         var gaps = new GapCheck(hasGroups ? grouping.size() : 1, files.loggedBatches().lastInput(), command::usesPositions);
         var ambiguity = new AmbiguityCheck(grouping.ambiguity(), files.loggedBatches().lastInput(), command::namesFile, warn);
-        return new MappedSource(lines, line -> {
-            gaps.check(line, lines.lastGap());
-            ambiguity.check(line);
-            return line;
-        }, () -> (hasGroups || options.sources().parts().size() > 1) && lines.isReady());
+        return new MappedSource(source, input -> {
+            gaps.check(input, source.lastGap());
+            ambiguity.check(input);
+            return input;
+        }, () -> (hasGroups || options.sources().parts().size() > 1) && source.isReady());
     }
 
     /** Returns the jobs to run, excluding any that an earlier run completed. Must be called only once. */

@@ -5,7 +5,7 @@ import dev.braid.Context;
 import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.plan.MachineRoom;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -30,7 +30,7 @@ final class MachineGate {
     private static final double SHORTAGE = 0.5;
 
     /** The lowest effective load limit. It is above zero so that {@code --load 0} still lets a job start on an idle machine. */
-    private static final double LEAST_LOAD = 0.01;
+    private static final double MIN_LOAD = 0.01;
 
     /** The cancellation cause for a job that is stopped to free memory. */
     private static final class ShortageException extends Exception {
@@ -39,7 +39,7 @@ final class MachineGate {
     }
 
     /** @param isPostponed whether the job was cancelled to free memory, and must therefore be rerun */
-    record GatedResult(TaskResult result, boolean isPostponed) {}
+    record GatedResult(JobResult result, boolean isPostponed) {}
 
     private final MachineRoom room;
     private final MachineStatus machine;
@@ -77,18 +77,18 @@ final class MachineGate {
 
     boolean hasRoom() {
         boolean hasMemory = room.memory() == 0 || machine.freeMemory() >= room.memory();
-        return hasMemory && (!room.limitsLoad() || machine.load() < Math.max(LEAST_LOAD, room.load()));
+        return hasMemory && (!room.limitsLoad() || machine.load() < Math.max(MIN_LOAD, room.load()));
     }
 
     /** Runs a process and waits for it to exit. The process may be cancelled if memory runs low. */
-    GatedResult run(Supplier<TaskResult> process) throws InterruptedException {
+    GatedResult run(Supplier<JobResult> process) throws InterruptedException {
         if (room.memory() == 0) {
             return new GatedResult(process.get(), false);
         }
         CancellableContext context = Context.current().withCancel();
         running.addLast(context);
         try {
-            TaskResult result = context.call(process::get);
+            JobResult result = context.call(process::get);
             boolean isPostponed = result.outcome() == JobOutcome.CANCELLED && context.cause().orElse(null) instanceof ShortageException;
             if (isPostponed) {
                 messages.accept(result.job() + " was terminated because memory is low, and will be rerun later");

@@ -24,7 +24,7 @@ import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
 import dev.braid.cli.task.JobOutcome;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
@@ -183,13 +183,13 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /** Returns the job's result if an earlier run completed the job but did not print its output. */
-    Optional<TaskResult> unprintedResult(Job job) {
+    Optional<JobResult> unprintedResult(Job job) {
         if (!earlier.isDone(job.number())) {
             return Optional.empty();
         }
         JobOutcome outcome = earlier.hasFailed(job.number()) ? JobOutcome.FAILED : JobOutcome.OK;
         return waiting.flatMap(outputs -> outputs.leftBy(job.number()))
-                .map(output -> TaskResult.ofEarlierRun(job, command.formFor(job, 1), outcome, output));
+                .map(output -> JobResult.ofEarlierRun(job, command.formFor(job, 1), outcome, output));
     }
 
     /** Opens the job log. Unless this run resumes or appends, truncates the log and deletes any unprinted output stored with it. */
@@ -215,7 +215,7 @@ final class RecordFiles implements AutoCloseable {
     }
 
     private FdFile openLogFile(LogTarget named) throws IOException {
-        if (lock.isEmpty()) { // a device or a pipe
+        if (lock.isEmpty()) { // the log is a device or a pipe
             return isResumed() ? FdFile.append(named.name()) : FdFile.replace(named.name());
         }
         FdFile file = lock.get().use();
@@ -233,20 +233,20 @@ final class RecordFiles implements AutoCloseable {
      * Logs a finished job that cannot be printed yet, and moves its output into files. Returns a result that refers to those files. If
      * there is no log or the output cannot be stored, returns the original result without logging it.
      */
-    TaskResult logWaiting(TaskResult result) {
-        Optional<TaskResult> stored = waiting.flatMap(outputs -> outputs.store(result));
+    JobResult logWaiting(JobResult result) {
+        Optional<JobResult> stored = waiting.flatMap(outputs -> outputs.store(result));
         stored.ifPresent(this::append);
         return stored.orElse(result);
     }
 
     /** Logs a job whose output has been printed, unless the job is already logged. */
-    void logPrinted(TaskResult result) {
+    void logPrinted(JobResult result) {
         if (!result.output().isStored()) {
             append(result);
         }
     }
 
-    private void append(TaskResult result) {
+    private void append(JobResult result) {
         Optional<BlockNote> note = blocks.flatMap(source -> source.takeNote(result.job()));
         if (!isLeftForResume(result)) {
             log.ifPresent(entries -> entries.append(result, note));
@@ -256,12 +256,12 @@ final class RecordFiles implements AutoCloseable {
     /**
      * Returns whether to omit a job from the log so that {@code --resume} reruns it. This applies to failures that are not the job's fault.
      */
-    boolean isLeftForResume(TaskResult result) {
+    boolean isLeftForResume(JobResult result) {
         return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.job());
     }
 
     /** Returns whether running a job again would duplicate output. */
-    private boolean hasPrintedLive(TaskResult result) {
+    private boolean hasPrintedLive(JobResult result) {
         return switch (options.output().delivery()) {
             case LINES, PIECES -> result.outputBytes() > 0;
             case ORDERED, UNORDERED -> false;
@@ -295,9 +295,9 @@ final class RecordFiles implements AutoCloseable {
 
     /** Returns a report that also stores outputs in files, if {@code --results} was given. */
     Report withResultFiles(Report report) throws UsageException {
-        Optional<Bytes> folder = records.results();
+        Optional<Bytes> directory = records.results();
         try {
-            return folder.isEmpty() ? report : new StoringReport(folder.get(), report);
+            return directory.isEmpty() ? report : new StoringReport(directory.get(), report);
         } catch (IOException e) {
             throw new UsageException("--results: cannot create the directory: " + e.getMessage());
         }

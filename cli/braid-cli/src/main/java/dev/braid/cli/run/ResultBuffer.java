@@ -1,7 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.input.Job;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -17,7 +17,7 @@ final class ResultBuffer {
 
     private static final long MAX_BYTES = 24L << 20;
 
-    private final ConcurrentNavigableMap<Long, TaskResult> results = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, JobResult> results = new ConcurrentSkipListMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasRoom = lock.newCondition();
@@ -25,19 +25,19 @@ final class ResultBuffer {
     /** Guarded by lock. */
     private long bytes;
 
-    void add(TaskResult result) {
+    void add(JobResult result) {
         results.put(result.job().number(), result);
         addBytes(result.memoryBytes());
     }
 
     /** Removes and returns the job's result, if any. */
-    Optional<TaskResult> remove(Job job) {
-        Optional<TaskResult> removed = Optional.ofNullable(results.remove(job.number()));
+    Optional<JobResult> remove(Job job) {
+        Optional<JobResult> removed = Optional.ofNullable(results.remove(job.number()));
         removed.ifPresent(result -> addBytes(-result.memoryBytes()));
         return removed;
     }
 
-    Optional<TaskResult> get(Job job) {
+    Optional<JobResult> get(Job job) {
         return Optional.ofNullable(results.get(job.number()));
     }
 
@@ -69,7 +69,7 @@ final class ResultBuffer {
     }
 
     /** Returns the results, ordered by job number. */
-    Collection<TaskResult> all() {
+    Collection<JobResult> all() {
         return results.values();
     }
 }

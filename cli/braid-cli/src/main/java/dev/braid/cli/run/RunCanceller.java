@@ -37,7 +37,7 @@ final class RunCanceller {
     private final CancellableContext cleanupContext = Context.current().withCancel();
 
     /** Set by the run's thread when the run has finished. No job is running after that. */
-    private volatile boolean isRunOver;
+    private volatile boolean isRunFinished;
 
     RunCanceller(Console console, Screen screen, Processes processes, ProcessRunner runner, ScratchSpace scratch) {
         this.console = console;
@@ -70,16 +70,16 @@ final class RunCanceller {
 
     /** Cancels the run at the request of a dashboard user. Returns whether the run was still in progress. */
     boolean cancelFromPage() {
-        return !isRunOver && context.cancel(RunStoppedException.onPage());
+        return !isRunFinished && context.cancel(RunStoppedException.onPage());
     }
 
     /** Marks the run as finished. Returns a context for the cleanup, which the next signal cancels. */
     Context finishRun() {
-        isRunOver = true;
+        isRunFinished = true;
         return cleanupContext;
     }
 
-    /** Returns the command's exit status. A signal during cleanup overrides the run's status, unless that already indicates a signal. */
+    /** Returns the command's exit status. A signal during cleanup determines the status, unless a signal already stopped the run. */
     int exitStatus(int exitStatus) {
         return exitStatus < ExitStatus.SIGNAL_BASE && cleanupContext.cause().orElse(null) instanceof RunStoppedException stop
                 ? ExitStatus.SIGNAL_BASE + stop.signal()
@@ -88,7 +88,7 @@ final class RunCanceller {
 
     private void handleSignal(int signal) {
         int number = signalCounter.next();
-        if (number == 0 || (isRunOver && cleanupContext.cancel(RunStoppedException.bySignal(signal)))) {
+        if (number == 0 || (isRunFinished && cleanupContext.cancel(RunStoppedException.bySignal(signal)))) {
             return;
         }
         if (number == 1) {
@@ -108,7 +108,7 @@ final class RunCanceller {
     }
 
     private void kill(int signal) {
-        boolean endsRun = !isRunOver; // read this first, because killing the processes lets the run finish
+        boolean endsRun = !isRunFinished; // read this first, because killing the processes lets the run finish
         processes.killAll();
         scratch.close();
         if (endsRun) {

@@ -199,10 +199,10 @@ public final class RunCommand {
             return new JobLimit.Fixed(slots);
         }
         int available = Math.max(1, cluster.slots());
-        int most = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(available, MAX_GROWN_JOBS));
+        int maxJobs = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(available, MAX_GROWN_JOBS));
         // Warn about the open file limit only if it is too low for the slots that are available now.
-        slots = jobs(Math.min(most, available));
-        int ceiling = Math.max(slots, Processes.allowConcurrent(most, filesPerJob()));
+        slots = jobs(Math.min(maxJobs, available));
+        int ceiling = Math.max(slots, Processes.allowConcurrent(maxJobs, filesPerJob()));
         return new SlotLimit(ceiling, cluster::slots, options.output().delivery(), System::nanoTime);
     }
 
@@ -226,7 +226,7 @@ public final class RunCommand {
 
     private Report report(ScratchSpace scratch, RecordFiles files) {
         Tags tags = options.output().format() == Format.TAGGED
-                ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeLine::new)
+                ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeInput::new)
                 : new Tags.None();
         if (options.output().format() == Format.JSON) {
             return new JsonReport(screen, scratch, style, new Invocation(arguments));

@@ -7,7 +7,7 @@ import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.OutputException;
-import dev.braid.cli.task.TaskResult;
+import dev.braid.cli.task.JobResult;
 import dev.braid.cli.text.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param detail additional text that is printed after the reason
  * @param decisiveFailure the failure that stopped the run, if one did
  */
-record RunResult(int exitStatus, End end, String reason, String detail, Optional<TaskResult> decisiveFailure) {
+record RunResult(int exitStatus, End end, String reason, String detail, Optional<JobResult> decisiveFailure) {
 
     /** Returns the result of a run that was not stopped. */
     static RunResult complete(int exitStatus) {
@@ -35,7 +35,7 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
     }
 
     /** Returns the result of a run whose halt policy cancelled the running jobs. */
-    static RunResult stopped(int exitStatus, HaltLimit limit, Optional<TaskResult> decisiveFailure) {
+    static RunResult stopped(int exitStatus, HaltLimit limit, Optional<JobResult> decisiveFailure) {
         End end = exitStatus == ExitStatus.OK ? End.SATISFIED : End.FAILED;
         return new RunResult(exitStatus, end, "stopped at " + limit.describeCount(), limit.describeDecisiveJob(), decisiveFailure);
     }

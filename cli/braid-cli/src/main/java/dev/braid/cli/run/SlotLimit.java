@@ -88,7 +88,7 @@ final class SlotLimit implements JobLimit {
             slots = count == 0 ? slots : count;
             nextCount = nanoTime.getAsLong() + RECOUNT_NANOS;
         }
-        // The policy's window is sized for the ceiling, so it would let unordered jobs run far ahead of a slow reader.
+        // The policy's window is sized for the ceiling, so it alone would let unordered results pile up if output is read slowly.
         return unfinished.get() < slots && (delivery == Delivery.ORDERED || unprinted.get() < 2L * slots);
     }
 }

@@ -9,10 +9,10 @@ public interface FinishedOutput extends AutoCloseable {
     boolean hasPendingOutput();
 
     /** Prints the job's pending standard output. */
-    void printOutput(TaskResult result, Screen screen);
+    void printOutput(JobResult result, Screen screen);
 
     /** Prints the job's standard error, and an error message if the job failed. Must be called after {@link #printOutput}. */
-    void printErrorOutput(TaskResult result, Screen screen);
+    void printErrorOutput(JobResult result, Screen screen);
 
     /** Returns whether the output is stored in files that outlive this process. If so, the job is logged before it is printed. */
     default boolean isStored() {

@@ -44,7 +44,7 @@ public final class JobRunner {
     private final JobCommand command;
     private final ProcessRunner processes;
     private final Trace trace;
-    private final BiFunction<Job, Integer, TaskOutput> outputs;
+    private final BiFunction<Job, Integer, JobOutput> outputs;
     private final SlotAllocator slots = new SlotAllocator();
 
     /**
@@ -59,7 +59,7 @@ public final class JobRunner {
      * @param trace records the process of each job
      * @param outputs creates the output destination for a given job and slot
      */
-    public JobRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Job, Integer, TaskOutput> outputs) {
+    public JobRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Job, Integer, JobOutput> outputs) {
         this.command = command;
         this.processes = processes;
         this.trace = trace;
@@ -72,9 +72,9 @@ public final class JobRunner {
      *
      * @param attempt the 1-based attempt number
      */
-    public TaskResult run(Job job, int attempt, Listener listener) {
+    public JobResult run(Job job, int attempt, Listener listener) {
         int slot = slots.acquire();
-        TaskOutput output = outputs.apply(job, slot);
+        JobOutput output = outputs.apply(job, slot);
         try {
             return new Attempt(job, attempt, slot, output, listener).run();
         } catch (RuntimeException e) {
@@ -91,9 +91,9 @@ public final class JobRunner {
         private final Job job;
         private final int number;
         private final int slot;
-        private final TaskOutput output;
+        private final JobOutput output;
         private final Listener listener;
-        private final TaskTrace taskTrace;
+        private final JobTrace jobTrace;
         private final JobCommand.Launch launch;
 
         // Accessed only by the task's thread.
@@ -109,18 +109,18 @@ public final class JobRunner {
         /** The length of the standard output so far. Accessed only by the task's thread. */
         private long outputBytes;
 
-        Attempt(Job job, int number, int slot, TaskOutput output, Listener listener) {
+        Attempt(Job job, int number, int slot, JobOutput output, Listener listener) {
             this.job = job;
             this.number = number;
             this.slot = slot;
             this.output = output;
             this.listener = listener;
-            this.taskTrace = new TaskTrace(trace, output);
+            this.jobTrace = new JobTrace(trace, output);
             this.form = command.formFor(job, slot);
             this.launch = command.launch(form, job, slot);
         }
 
-        TaskResult run() {
+        JobResult run() {
             // Validate the form again. Whether the command is a program or a script depends on files that may have changed since the job
             // was read.
             String problem = job.withProblem(form.problem(job)).withProblem(output.problem()).problem();
@@ -150,23 +150,23 @@ public final class JobRunner {
             }
         }
 
-        private TaskResult runProcess() throws SpawnException, InterruptedException, IOException {
-            Optional<Bytes> processFolder = command.folder(job, slot);
+        private JobResult runProcess() throws SpawnException, InterruptedException, IOException {
+            Optional<Bytes> directory = command.directory(job, slot);
             Map<String, String> variables = variables();
-            if (processFolder.isPresent()) {
+            if (directory.isPresent()) {
                 try {
-                    Folder.createAll(processFolder.get());
+                    Folder.createAll(directory.get());
                 } catch (IOException e) {
                     // Errors other than a resource shortage count against the job, because the directory name may come from its input.
                     hasVerdict = !(e instanceof ResourceShortageException);
                     return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
                 }
                 // If the real path is unavailable, an empty PWD is better than an incorrect one.
-                variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse(""));
+                variables.put("PWD", Folder.realName(directory.get()).filter(Bytes::isText).map(Bytes::text).orElse(""));
             }
             List<Bytes> fallback = launch.fallback().map(other -> other.fill(job, slot)).orElse(List.of());
-            var process = new ProcessSpec(launch.preferred().fill(job, slot), fallback, variables, processFolder, job.standardInput());
-            ProcessEnd end = processes.run(process, this::takeOutput, taskTrace.err(), this);
+            var process = new ProcessSpec(launch.preferred().fill(job, slot), fallback, variables, directory, job.standardInput());
+            ProcessEnd end = processes.run(process, this::takeOutput, jobTrace.err(), this);
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
         }
@@ -174,7 +174,7 @@ public final class JobRunner {
         @Override
         public void onStart(Bytes file, int pid) {
             form = launch.formOf(file, job, slot);
-            taskTrace.onStart(file, pid);
+            jobTrace.onStart(file, pid);
         }
 
         /** Reports the failure as soon as it is certain, even if the job's processes are still running. */
@@ -214,7 +214,7 @@ public final class JobRunner {
 
         private void takeOutput(byte[] bytes, int length) throws IOException {
             outputBytes += length;
-            taskTrace.out().accept(bytes, length);
+            jobTrace.out().accept(bytes, length);
         }
 
         /**
@@ -222,7 +222,7 @@ public final class JobRunner {
          * set under GNU parallel's variable names.
          */
         private Map<String, String> variables() {
-            Map<String, String> variables = new HashMap<>(taskTrace.variables());
+            Map<String, String> variables = new HashMap<>(jobTrace.variables());
             variables.put("BRAID_SEQ", String.valueOf(job.number()));
             variables.put("PARALLEL_SEQ", String.valueOf(job.number()));
             variables.put("BRAID_SLOT", String.valueOf(slot));
@@ -240,16 +240,16 @@ public final class JobRunner {
         }
 
         /** Returns the result of a process that was not started or whose output could not be stored. */
-        private TaskResult resultWithoutRun(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
+        private JobResult resultWithoutRun(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             output.finish();
             return result(outcome, termination, problem);
         }
 
-        private TaskResult result(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
-            TaskResult result = new TaskResult(
+        private JobResult result(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
+            JobResult result = new JobResult(
                     job.withoutInput(), form, number, slot, member, start, Instant.now(),
                     outcome, hasVerdict || poisonJobs.contains(job.number()), termination, problem, outputBytes, output);
-            taskTrace.onEnd(result, this::commandForShell);
+            jobTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
                 onFailure();
             }
@@ -263,7 +263,7 @@ public final class JobRunner {
             }
             String text = form.commandLine(job, slot);
             String separator = form instanceof Template ? " && " : " || exit; "; // && would guard only a script's first command
-            return command.folder(job, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
+            return command.directory(job, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
                     + (job.standardInput().size() == 0 ? "" : " # with block " + job.number() + " as standard input");
         }
     }

@@ -61,7 +61,8 @@ final class Correction {
         Set<Integer> operators = new HashSet<>();
         Set<Integer> expansions = new HashSet<>();
         for (int start = 0, i = 1; i < words.size(); i++) {
-            var call = new ProgramCall(words.subList(start, Math.min(i + 2, words.size()))); // later options may be another program's
+            // Look only one word ahead, because later options may belong to another program.
+            var call = new ProgramCall(words.subList(start, Math.min(i + 2, words.size())));
             if (i > start && (ShellOperators.isOperator(call, i - start) || ShellOperators.isOperatorAsFile(call, i - start))) {
                 operators.add(i);
                 start = words.get(i).matches(".*[;&|]") ? i + 1 : start;

@@ -126,7 +126,7 @@ public final class JobCommand {
         CommandReview review = (form instanceof Template ? programReview : scriptReview).get(job);
         review.warnings().forEach(this::warn);
         review.globs().forEach(word -> globWarning.check(word, job, directoryPrefix(job)).ifPresent(this::warn));
-        return checkText(typed.folder(), job.withProblem(form.problem(job)).withProblem(review.refusal().orElse("")));
+        return checkText(typed.directory(), job.withProblem(form.problem(job)).withProblem(review.refusal().orElse("")));
     }
 
     /** Like {@link #check}, but checks the placeholders in an option value. */
@@ -158,37 +158,37 @@ public final class JobCommand {
     }
 
     /** Returns the job's directory, or empty for the working directory. */
-    public Optional<Bytes> folder(Job job, int slot) {
-        return typed.folder().map(folder -> folder.fillText(job, slot));
+    public Optional<Bytes> directory(Job job, int slot) {
+        return typed.directory().map(directory -> directory.fillText(job, slot));
     }
 
     /** Returns the regular file that every job would overwrite, if that can be inferred from the command. */
     public Optional<Bytes> sharedOutput(Job job) {
         return (possibleScript(job).isEmpty() ? programReview.get(job).sharedOutput() : Optional.<Bytes>empty())
-                .filter(_ -> location == Location.LOCAL && folderWords(job).allMatch(Word::isFixed))
+                .filter(_ -> location == Location.LOCAL && directoryWords(job).allMatch(Word::isFixed))
                 .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(job)) + file.latin1()))
                         .isPresent());
     }
 
     /** Returns whether the command or its directory has a placeholder for a single value, such as <code>{1}</code>. */
     public boolean usesPositions(Job job) {
-        return Stream.concat(typed.template().words(job).stream(), folderWords(job))
+        return Stream.concat(typed.template().words(job).stream(), directoryWords(job))
                 .flatMap(word -> word.placeholders().stream())
                 .anyMatch(Placeholder.One.class::isInstance);
     }
 
-    private Stream<Word> folderWords(Job job) {
-        return typed.folder().stream().flatMap(folder -> folder.words(job).stream());
+    private Stream<Word> directoryWords(Job job) {
+        return typed.directory().stream().flatMap(directory -> directory.words(job).stream());
     }
 
     /** Returns whether the job's input is the path of an existing file, relative to the current directory or the job's directory. */
     public boolean namesFile(Job job) {
         return FileStatus.exists(job.content())
-                || (typed.folder().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(job) + job.content().latin1())));
+                || (typed.directory().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(job) + job.content().latin1())));
     }
 
     private String directoryPrefix(Job job) {
-        return folder(job, 1).map(directory -> directory.latin1() + "/").orElse("");
+        return directory(job, 1).map(directory -> directory.latin1() + "/").orElse("");
     }
 
     private Optional<ScriptTemplate> possibleScript(Job job) {
@@ -202,7 +202,7 @@ public final class JobCommand {
     }
 
     private boolean canLookUpNow(Bytes name) {
-        return location == Location.LOCAL && (typed.folder().isEmpty() || name.latin1().indexOf('/') <= 0);
+        return location == Location.LOCAL && (typed.directory().isEmpty() || name.latin1().indexOf('/') <= 0);
     }
 
     /**
@@ -220,12 +220,12 @@ public final class JobCommand {
 
     /** A program that is missing from its directory, or is not executable, has to fail as a program instead of running as a script. */
     private boolean isProgram(Bytes name, Job job, int slot) {
-        Optional<Bytes> folder = folder(job, slot);
+        Optional<Bytes> directory = directory(job, slot);
         String start = firstWord(job).texts().getFirst();
-        String directory = start.substring(0, start.lastIndexOf('/') + 1);
-        return programs.exists(name, folder)
-                ? programs.has(name, folder) || !startsWithCommand(job)
-                : directory.contains(" ") && programs.exists(new Bytes(directory), folder);
+        String parent = start.substring(0, start.lastIndexOf('/') + 1);
+        return programs.exists(name, directory)
+                ? programs.has(name, directory) || !startsWithCommand(job)
+                : parent.contains(" ") && programs.exists(new Bytes(parent), directory);
     }
 
     /** Returns whether the first word starts like a valid script: with an assignment, a group, or the name of a command. */
@@ -238,7 +238,7 @@ public final class JobCommand {
         return name == null
                 || "{$\"".indexOf(name.charAt(0)) >= 0
                 || ShellBuiltins.contains(name)
-                || programs.has(new Bytes(name), folder(job, 1))
+                || programs.has(new Bytes(name), directory(job, 1))
                 || Environment.hasFunction(new Bytes(name));
     }
 

@@ -23,11 +23,11 @@ enum PathForm {
             return name.substring(name.lastIndexOf('/') + 1);
         }
     },
-    FOLDER("//") {
+    DIRECTORY("//") {
         @Override
         String of(String name) {
-            String folder = parent(name);
-            return name.endsWith("/") ? parent(folder) : folder;
+            String directory = parent(name);
+            return name.endsWith("/") ? parent(directory) : directory;
         }
 
         private static String parent(String name) {

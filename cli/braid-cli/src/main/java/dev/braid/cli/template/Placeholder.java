@@ -12,7 +12,7 @@ sealed interface Placeholder {
 
     /** Returns whether the values come from the input, and can therefore be any text. */
     default boolean isInput() {
-        return !(this instanceof LineNumber || this instanceof Slot);
+        return !(this instanceof JobNumber || this instanceof Slot);
     }
 
     /** Expands to all arguments of the job. */
@@ -50,7 +50,7 @@ sealed interface Placeholder {
         }
     }
 
-    record LineNumber() implements Placeholder {
+    record JobNumber() implements Placeholder {
 
         @Override
         public List<Bytes> values(Job job, int slot) {

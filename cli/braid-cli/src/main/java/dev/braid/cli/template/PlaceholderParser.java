@@ -114,7 +114,7 @@ public final class PlaceholderParser {
 
     private Optional<Placeholder> unnamed(MatchResult match) {
         return switch (match.group()) {
-            case "{#}" -> Optional.of(new Placeholder.LineNumber());
+            case "{#}" -> Optional.of(new Placeholder.JobNumber());
             case "{%}" -> Optional.of(new Placeholder.Slot());
             default -> {
                 PathForm form = PathForm.ofSymbol(Objects.requireNonNullElse(match.group("form"), ""));

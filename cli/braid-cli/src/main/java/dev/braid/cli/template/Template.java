@@ -21,17 +21,17 @@ public final class Template implements CommandForm {
     public static final Job SAMPLE = new Job(1, Bytes.of("1"), Instant.EPOCH);
 
     /** How to handle the input if the command has no placeholder. */
-    private enum UnusedLine {
+    private enum UnusedInput {
         APPENDED,
         DROPPED
     }
 
     private final ColumnCache<ParsedWords> parsed;
-    private final UnusedLine unusedLine;
+    private final UnusedInput unusedInput;
 
-    private Template(Function<Job, ParsedWords> parser, UnusedLine unusedLine) {
+    private Template(Function<Job, ParsedWords> parser, UnusedInput unusedInput) {
         this.parsed = new ColumnCache<>(parser);
-        this.unusedLine = unusedLine;
+        this.unusedInput = unusedInput;
     }
 
     /**
@@ -40,26 +40,26 @@ public final class Template implements CommandForm {
      * @param columns the maximum number of arguments of a job; braces that contain a higher number are literal text
      */
     public static Template of(List<Bytes> command, int columns) {
-        return new Template(job -> PlaceholderParser.parse(command, columns, job), UnusedLine.APPENDED);
+        return new Template(job -> PlaceholderParser.parse(command, columns, job), UnusedInput.APPENDED);
     }
 
     /** Creates a template that expands placeholders, but never appends the input. */
     public static Template ofText(List<Bytes> words, int columns) {
-        return new Template(job -> PlaceholderParser.parse(words, columns, job), UnusedLine.DROPPED);
+        return new Template(job -> PlaceholderParser.parse(words, columns, job), UnusedInput.DROPPED);
     }
 
     /** Creates a template that runs each input line as a shell command. */
     public static Template ofScripts(ScriptShell shell) {
         var call = new Word(List.of("", ""), List.of(new Placeholder.Script(shell)), List.of(""));
-        return new Template(_ -> new ParsedWords(List.of(call), "", List.of()), UnusedLine.DROPPED);
+        return new Template(_ -> new ParsedWords(List.of(call), "", List.of()), UnusedInput.DROPPED);
     }
 
     /** Creates a template whose only placeholder is {@code text}, which expands to the input. */
     public static Template withPlaceholder(Bytes text, List<Bytes> command) {
         Pattern pattern = Pattern.compile(text.latin1(), Pattern.LITERAL);
-        Optional<Placeholder> line = Optional.of(new Placeholder.All(PathForm.WHOLE));
-        List<Word> words = command.stream().map(word -> Word.parse(word, pattern, _ -> line)).toList();
-        return new Template(_ -> new ParsedWords(words, "", List.of()), UnusedLine.DROPPED);
+        Optional<Placeholder> input = Optional.of(new Placeholder.All(PathForm.WHOLE));
+        List<Word> words = command.stream().map(word -> Word.parse(word, pattern, _ -> input)).toList();
+        return new Template(_ -> new ParsedWords(words, "", List.of()), UnusedInput.DROPPED);
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class Template implements CommandForm {
     /** Returns a template that calls the command as an exported bash function. */
     Template callingFunction() {
         List<Bytes> call = List.of(Bytes.of("bash"), Bytes.of("-c"), new Bytes(fixedProgram().orElseThrow().latin1() + " \"$@\""));
-        return new Template(job -> parsed.get(job).after(call), unusedLine);
+        return new Template(job -> parsed.get(job).after(call), unusedInput);
     }
 
     List<Word> words(Job job) {
@@ -120,6 +120,6 @@ public final class Template implements CommandForm {
     }
 
     boolean appends(Job job) {
-        return unusedLine == UnusedLine.APPENDED && !parsed.get(job).hasPlaceholder();
+        return unusedInput == UnusedInput.APPENDED && !parsed.get(job).hasPlaceholder();
     }
 }

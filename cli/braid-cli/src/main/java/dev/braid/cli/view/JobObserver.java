@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class JobObserver implements Observer {
 
     /** The job that the current thread is running. */
-    private static final ThreadLocal<@Nullable LineTask> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable ObservedJob> CURRENT = new ThreadLocal<>();
 
     private final Recorder recorder;
     private final Supplier<TaskTotal> total;
 
     /** Set before the first task begins. */
-    private volatile @Nullable LineRun run;
+    private volatile @Nullable ObservedRun run;
 
     JobObserver(Recorder recorder, Supplier<TaskTotal> total) {
         this.recorder = recorder;
@@ -41,53 +41,54 @@ final class JobObserver implements Observer {
     public OfRun observe(Run begun) {
         RecordedRun recorded = recorder.observe(begun);
         recorded.setTotal(total);
-        var lines = new LineRun(recorded);
-        run = lines;
-        return lines;
+        var observed = new ObservedRun(recorded);
+        run = observed;
+        return observed;
     }
 
     /** Records that the current job's process is about to start. */
     void processStarting() {
-        LineTask line = CURRENT.get();
-        if (line != null) {
-            line.begin();
+        ObservedJob job = CURRENT.get();
+        if (job != null) {
+            job.begin();
         }
     }
 
     /** Records which cluster member ran the current job. */
     void ranAt(String member) {
-        LineTask line = CURRENT.get();
-        if (line != null) {
-            line.recorded.ranAt(member);
+        ObservedJob job = CURRENT.get();
+        if (job != null) {
+            job.recorded.ranAt(member);
         }
     }
 
     /** Records that the current job's process has exited. If the job is retried, the last attempt determines its outcome. */
     void processEnded(EndedProcess process) {
-        LineTask line = CURRENT.get();
-        if (line != null) {
-            line.finish(process);
+        ObservedJob job = CURRENT.get();
+        if (job != null) {
+            job.finish(process);
         }
     }
 
     /** Records the final outcome of the run. */
     void runEnded(EndedRun ended) {
-        LineRun lines = run;
-        if (lines != null && lines.summary != null) {
+        ObservedRun observed = run;
+        if (observed != null && observed.summary != null) {
             Optional<Throwable> cause = ended.reason().isEmpty() ? Optional.empty() : Optional.of(new StopReason(ended.reason()));
-            lines.recorded.ended(new Summary(
-                    ended.succeeded(), ended.failed(), ended.cancelled(), ended.notStarted(), lines.summary.elapsed(), ended.end(), cause));
+            observed.recorded.ended(new Summary(
+                    ended.succeeded(), ended.failed(), ended.cancelled(), ended.notStarted(),
+                    observed.summary.elapsed(), ended.end(), cause));
         }
     }
 
-    private final class LineRun implements OfRun {
+    private final class ObservedRun implements OfRun {
 
         private final RecordedRun recorded;
 
         /** The library's summary of the run. Accessed only by the thread that runs the command. */
         private @Nullable Summary summary;
 
-        LineRun(RecordedRun recorded) {
+        ObservedRun(RecordedRun recorded) {
             this.recorded = recorded;
         }
 
@@ -95,7 +96,7 @@ final class JobObserver implements Observer {
         public OfTask taskStarted(Task task, Object element) {
             Job job = (Job) element;
             String text = job.content().toString();
-            return new LineTask(recorded.taskStarted(new Task(task.run(), job.number(), task.waited()), text, () -> text), text);
+            return new ObservedJob(recorded.taskStarted(new Task(task.run(), job.number(), task.waited()), text, () -> text), text);
         }
 
         @Override
@@ -104,7 +105,7 @@ final class JobObserver implements Observer {
         }
     }
 
-    private final class LineTask implements OfTask {
+    private final class ObservedJob implements OfTask {
 
         private final RecordedTask recorded;
         private final String text;
@@ -115,7 +116,7 @@ final class JobObserver implements Observer {
         /** The current attempt, or null if retries are disabled. Accessed only by the task's thread. */
         private @Nullable RecordedAttempt attempt;
 
-        LineTask(RecordedTask recorded, String text) {
+        ObservedJob(RecordedTask recorded, String text) {
             this.recorded = recorded;
             this.text = text;
         }
@@ -151,7 +152,7 @@ final class JobObserver implements Observer {
             return new OfAttempt() {
                 @Override
                 public Propagator.Restore enter() {
-                    return LineTask.this.enter();
+                    return ObservedJob.this.enter();
                 }
 
                 @Override
@@ -169,8 +170,8 @@ final class JobObserver implements Observer {
         }
 
         @Override
-        public void retried(Outcome<?> attempt, Duration backOff) {
-            recorded.retried(attempt, backOff);
+        public void retried(Outcome<?> attempt, Duration backoff) {
+            recorded.retried(attempt, backoff);
         }
 
         @Override

@@ -6,7 +6,8 @@ import java.util.TreeMap;
 /** The set of job numbers seen so far, stored as ranges. Jobs appear roughly in order, so few ranges are needed. */
 final class SeenNumbers {
 
-    /** Only a filtered file should exceed this limit. The two lowest ranges are then merged, so the numbers between them count as seen. */
+    /** If there are more ranges than this, the lowest two are merged, and the numbers between them count as seen. That should happen only
+     * if the user has filtered the file. */
     private static final int MAX_RANGES = 10_000;
 
     /** Maps the first number of each range to its last number. */

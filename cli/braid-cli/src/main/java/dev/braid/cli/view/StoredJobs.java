@@ -22,7 +22,7 @@ final class StoredJobs {
     private final JsonFactory factory = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
     private final JsonLinesInput text;
     private JsonParser json;
-    private boolean hasLines;
+    private boolean hasJobs;
     private long leftOut;
     private boolean isCutOff;
 
@@ -38,13 +38,13 @@ final class StoredJobs {
      * @throws IOException if the input cannot be read or is not {@code --jsonl} output
      */
     Optional<StoredJob> next() throws IOException {
-        while (hasLines || leftOut < MAX_LEFT_OUT_FIRST) {
+        while (hasJobs || leftOut < MAX_LEFT_OUT_FIRST) {
             try {
                 if (json.nextToken() == null) {
                     break;
                 }
                 StoredJob job = StoredJob.read(json);
-                hasLines = true;
+                hasJobs = true;
                 return Optional.of(job);
             } catch (JsonProcessingException e) {
                 boolean isRead = json.releaseBuffered(OutputStream.nullOutputStream()) == 0;
@@ -53,7 +53,7 @@ final class StoredJobs {
                 leaveOut(false);
             }
         }
-        if (!hasLines && leftOut > 0) {
+        if (!hasJobs && leftOut > 0) {
             throw new IOException("not the output of braid run --jsonl");
         }
         return Optional.empty();

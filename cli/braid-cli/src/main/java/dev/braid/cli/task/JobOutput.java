@@ -4,7 +4,7 @@ import dev.braid.cli.process.Sink;
 import java.io.IOException;
 
 /** Receives the output of one job for printing. */
-public interface TaskOutput extends FinishedOutput {
+public interface JobOutput extends FinishedOutput {
 
     Sink out();
 

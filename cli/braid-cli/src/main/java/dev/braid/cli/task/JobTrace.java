@@ -19,14 +19,14 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** Reports one job to the run's trace. Keeps an excerpt of the job's output if tracing is enabled. */
-public final class TaskTrace {
+public final class JobTrace {
 
     private final Trace trace;
     private final Sink out;
     private final Sink err;
     private Optional<StartedProcess> startedProcess = Optional.empty();
 
-    TaskTrace(Trace trace, TaskOutput output) {
+    JobTrace(Trace trace, JobOutput output) {
         this.trace = trace;
         this.out = trace.isEnabled() ? new ExcerptSink(output.out()) : output.out();
         this.err = trace.isEnabled() ? new ExcerptSink(output.err()) : output.err();
@@ -51,7 +51,7 @@ public final class TaskTrace {
     }
 
     /** @param command supplies a shell command that reruns the job */
-    void onEnd(TaskResult result, Supplier<String> command) {
+    void onEnd(JobResult result, Supplier<String> command) {
         if (!(out instanceof ExcerptSink output && err instanceof ExcerptSink errors)) {
             return;
         }
@@ -66,12 +66,12 @@ public final class TaskTrace {
     }
 
     /** Converts a result to trace data. The job's output is omitted, because it is no longer available. */
-    public static EndedProcess toEndedProcess(TaskResult result) {
+    public static EndedProcess toEndedProcess(JobResult result) {
         return toEndedProcess(result, Optional.empty(), List.of(), Transcript.NONE);
     }
 
     private static EndedProcess toEndedProcess(
-            TaskResult result, Optional<StartedProcess> startedProcess, List<String> lastLines, Transcript transcript) {
+            JobResult result, Optional<StartedProcess> startedProcess, List<String> lastLines, Transcript transcript) {
         Optional<TerminationStatus> termination = result.terminationIfAny();
         return new EndedProcess(
                 result.job().number(),
@@ -92,7 +92,7 @@ public final class TaskTrace {
         };
     }
 
-    private static Failure failure(TaskResult result, List<String> lastLines) {
+    private static Failure failure(JobResult result, List<String> lastLines) {
         Optional<TerminationStatus> termination = result.terminationIfAny();
         String type = termination.map(e -> e.isBySignal() ? Signal.name(e.signal()) : String.valueOf(e.exitStatus())).orElse("_OTHER");
         String message = termination.map(TerminationStatus::describe).orElse("failed");

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem further details for the user; empty if there are none
  * @param outputBytes the length of the standard output
  */
-public record TaskResult(
+public record JobResult(
         Job job,
         CommandForm form,
         int attempt,
@@ -39,19 +39,19 @@ public record TaskResult(
     private static final long OWN_BYTES = 1_000L;
 
     /** Returns the result of a job that an earlier run completed but did not print. */
-    public static TaskResult ofEarlierRun(Job job, CommandForm form, JobOutcome outcome, FinishedOutput output) {
+    public static JobResult ofEarlierRun(Job job, CommandForm form, JobOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
-        return new TaskResult(job, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
+        return new JobResult(job, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
     }
 
     /** Returns a copy that reads the job's output from a new location. */
-    public TaskResult withOutput(FinishedOutput other) {
-        return new TaskResult(job, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
+    public JobResult withOutput(FinishedOutput other) {
+        return new JobResult(job, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
     }
 
     /** Returns a copy marked as cancelled, for a job that was awaiting a retry when the run stopped. */
-    public TaskResult cancelled() {
-        return new TaskResult(
+    public JobResult cancelled() {
+        return new JobResult(
                 job, form, attempt, slot, member, start, end,
                 JobOutcome.CANCELLED, hasVerdict, termination, problem, outputBytes, output);
     }
