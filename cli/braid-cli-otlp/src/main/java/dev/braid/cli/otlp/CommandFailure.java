@@ -17,7 +17,7 @@ final class CommandFailure extends Exception {
     }
 
     /** Creates the exception for a failed job. */
-    static CommandFailure ofLine(long number, Failure failure) {
+    static CommandFailure ofJob(long number, Failure failure) {
         String location = failure.location().orElse("line " + number);
         return new CommandFailure(failure.type(), location + ": " + describe(failure) + format(failure.lastLines()));
     }

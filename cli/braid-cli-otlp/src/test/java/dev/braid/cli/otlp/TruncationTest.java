@@ -13,7 +13,7 @@ class TruncationTest {
 
     @Test
     void the_failure_message_of_a_batch_includes_its_line_range() {
-        assertThat(CommandFailure.ofLine(2, new Failure("3", "exit status 3", "", List.of(), Optional.of("lines 3-4"))))
+        assertThat(CommandFailure.ofJob(2, new Failure("3", "exit status 3", "", List.of(), Optional.of("lines 3-4"))))
                 .hasMessage("lines 3-4: exit status 3");
     }
 
@@ -33,13 +33,13 @@ class TruncationTest {
         String smiles = "\uD83D\uDE00".repeat(600);
 
         assertThat(OtlpTrace.truncate(List.of("a", smiles))).isEqualTo(List.of("a", "\uD83D\uDE00".repeat(499) + "…"));
-        assertThat(CommandFailure.ofLine(4, new Failure("3", "exit status 3", "", List.of(smiles + "a"))))
+        assertThat(CommandFailure.ofJob(4, new Failure("3", "exit status 3", "", List.of(smiles + "a"))))
                 .hasMessage("line 4: exit status 3\n…" + "\uD83D\uDE00".repeat(499) + "a");
     }
 
     @Test
     void only_the_end_of_a_long_output_is_kept() {
-        CommandFailure failure = CommandFailure.ofLine(4, new Failure("3", "exit status 3", "", List.of("x".repeat(3_000), "no such host")));
+        CommandFailure failure = CommandFailure.ofJob(4, new Failure("3", "exit status 3", "", List.of("x".repeat(3_000), "no such host")));
 
         assertThat(failure).hasMessageStartingWith("line 4: exit status 3\n…xxx").hasMessageEndingWith("\nno such host").hasNoSuppressedExceptions();
         assertThat(failure.getMessage()).hasSizeLessThan(1_100);
