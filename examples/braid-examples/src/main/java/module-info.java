@@ -1,4 +1,4 @@
-/** Programs that the guide quotes. */
+/** Example programs that the manual quotes. */
 module dev.braid.examples {
     requires dev.braid;
     requires dev.braid.hazelcast;

@@ -43,9 +43,10 @@ public final class BreakerDecorator {
     }
 
     /**
-     * Returns whether an attempt threw because it was cancelled, which says nothing about the service: it lost a race or a hedge, another
-     * task failed, or the deadline passed. Such an attempt must release its permission, or a half-open breaker would run out of them.
-     * Clients wrap interrupts in different ways, so this checks the context instead of relying on {@code ignoreExceptions}.
+     * Returns whether an attempt threw because it was cancelled, for example by a faster attempt, another task's failure or the deadline.
+     * Cancellation does not mean that the service is unhealthy. A cancelled attempt must still release its permission, or a half-open
+     * breaker would run out of permissions. Clients wrap interrupts in different ways, so this method checks the context instead of relying
+     * on {@code ignoreExceptions}.
      *
      * <p>An attempt that exceeded its own timeout, or an enclosing task's timeout, was cancelled too, but counts as a service failure.
      */

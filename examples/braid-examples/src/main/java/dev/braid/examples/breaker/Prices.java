@@ -13,12 +13,12 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
-/** Asks a service that sometimes fails for the prices of articles. */
+/** Fetches article prices from an unreliable service, through a circuit breaker. */
 public final class Prices {
 
     /**
-     * Opens when five of the last ten attempts have failed. After half a minute it permits three attempts, to see whether the service works
-     * again.
+     * The breaker opens when five of the last ten attempts have failed. After 30 seconds, it permits three trial attempts to check whether
+     * the service has recovered.
      */
     static final CircuitBreakerConfig CONFIG = CircuitBreakerConfig.custom()
             .slidingWindowSize(10)
@@ -47,7 +47,7 @@ public final class Prices {
         this.service = service;
     }
 
-    /** Returns the prices of articles, ordered. */
+    /** Returns the prices in input order. */
     public List<Integer> of(Collection<String> articles) throws IOException, InterruptedException {
         return CALLS.map(articles, BreakerDecorator.decorate(breaker, service));
     }

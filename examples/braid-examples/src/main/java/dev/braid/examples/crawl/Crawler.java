@@ -29,21 +29,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A link crawler. It starts with some pages, follows links within their sites, and visits each page once. Each page is a task, which forks
- * the pages that it links to. A page that cannot be fetched is retried and finally reported as failed. At the deadline, the report has the
- * results so far.
+ * A web crawler that follows links within the sites of its start pages, and visits each page once. Each page is fetched by a task, which
+ * forks a new task for each link. A failed fetch is retried, and reported as a failure if the retries run out. If the deadline passes, the
+ * crawler reports the results so far.
  *
  * <p>Notes on {@link HttpClient}:
  * <ul>
- * <li>{@code send} responds to interrupts: it ends the request and closes the connection (with HTTP/2, the stream), so a cancelled task
- *     ends at once. No {@link Context#onCancel} is needed.
- * <li>{@link HttpRequest.Builder#timeout} covers only the headers (in JDK 25). The task's time-out ends a body that does not arrive.
- * <li>{@code close} waits for running requests. After the scope there are none.
+ * <li>When {@code send} is interrupted, it aborts the request and closes the connection (or the HTTP/2 stream). A cancelled task therefore
+ *     stops immediately, without needing {@link Context#onCancel}.
+ * <li>In JDK 25, {@link HttpRequest.Builder#timeout} covers only the response headers. The task timeout also covers a stalled body.
+ * <li>{@code close} waits for requests in flight, but all requests have finished by the time the scope returns.
  * </ul>
  *
- * <p>Links are found with a regular expression, not an HTML parser: it also finds links in comments, and does not decode entities.
+ * <p>The crawler uses a regular expression rather than an HTML parser, so it also finds links in comments, and does not decode entities.
  *
- * <p>{@code java dev.braid.examples.crawl.Crawler PAGES URL...} visits at most {@code PAGES} pages and prints their results, sorted.
+ * <p>{@code java dev.braid.examples.crawl.Crawler PAGES URL...} visits at most {@code PAGES} pages and prints the outcomes, sorted by URL.
  */
 public final class Crawler {
 
@@ -61,7 +61,7 @@ public final class Crawler {
 
     private static final Pattern LINK = Pattern.compile("<a\\s[^>]*?href\\s*=\\s*[\"']([^\"'#]+)", Pattern.CASE_INSENSITIVE);
 
-    /** The status and the links of a fetched page. */
+    /** The HTTP status and links of a fetched page. */
     record Page(int status, List<URI> links) implements Serializable {}
 
     private final Scope<IOException> scope;
@@ -77,7 +77,7 @@ public final class Crawler {
         this.maxPages = maxPages;
     }
 
-    /** Returns the outcomes of {@code starts} and of the pages found from there, at most {@code maxPages}, sorted. */
+    /** Crawls at most {@code maxPages} pages, beginning with {@code starts}, and returns their outcomes sorted by URL. */
     static SortedMap<URI, Outcome<Page>> crawl(FanOut policy, int maxPages, List<URI> starts)
             throws IOException, InterruptedException {
         Set<URI> sites = starts.stream().map(Crawler::site).collect(Collectors.toSet());
@@ -90,7 +90,7 @@ public final class Crawler {
         }
     }
 
-    /** Forks a task for a page, if it is new, on one of the sites, and within the maximum. Called by tasks. */
+    /** Forks a task to fetch a page, unless the page is already visited, off-site or over the page limit. Tasks call this concurrently. */
     private synchronized void visit(URI link) {
         URI page = "".equals(link.getPath()) ? site(link) : link; // http://localhost is the same page as http://localhost/
         if (visits.size() < maxPages && sites.contains(site(page)) && !visits.containsKey(page)) {
@@ -104,14 +104,14 @@ public final class Crawler {
                 .build();
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
         if (response.statusCode() >= 500) {
-            throw new IOException("status " + response.statusCode()); // may be temporary, so it is retried
+            throw new IOException("status " + response.statusCode()); // server errors may be transient, so trigger a retry
         }
         List<URI> links = response.statusCode() == 200 ? links(page, response.body()) : List.of();
         links.forEach(this::visit);
         return new Page(response.statusCode(), links);
     }
 
-    /** Returns the distinct links of a page. */
+    /** Returns the links on a page, without duplicates. */
     static List<URI> links(URI page, String html) {
         return LINK.matcher(html)
                 .results()
@@ -124,11 +124,11 @@ public final class Crawler {
         try {
             return Stream.of(page.resolve(link));
         } catch (IllegalArgumentException e) {
-            return Stream.empty(); // not a valid address
+            return Stream.empty(); // skip malformed URLs
         }
     }
 
-    /** Returns the root of a page's site, which identifies the site. */
+    /** Returns the root URL that identifies a page's site. */
     private static URI site(URI page) {
         return page.resolve("/");
     }
@@ -141,7 +141,7 @@ public final class Crawler {
         return report;
     }
 
-    /** Prints the outcomes of the pages, or an error. */
+    /** Prints the outcome of each page, or an error message if the arguments are invalid. */
     public static void main(String[] args) throws IOException, InterruptedException {
         System.exit(run(args, System.out, System.err));
     }

@@ -26,12 +26,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A link crawler that visits one level after the other: the start page, then all pages that it links to, and so on. Each level is one call,
- * on this machine or on a cluster.
+ * A breadth-first web crawler. It visits the start page, then all pages linked from there, and so on. Each level is one fan-out, which runs
+ * locally or on a cluster.
  *
- * <p>{@code java dev.braid.examples.crawl.LevelCrawler here|HOST:PORT LEVELS URL} prints the pages, sorted. {@code HOST:PORT} is a member of
- * a Hazelcast cluster that has this class.
- * {@code -Dsecret.file=FILE} is the cluster's secret, by default {@code cluster-secret} in the working directory.
+ * <p>{@code java dev.braid.examples.crawl.LevelCrawler here|HOST:PORT LEVELS URL} prints the outcomes, sorted by URL. {@code HOST:PORT} is
+ * the address of a Hazelcast cluster member. All members need this class on their class path. {@code -Dsecret.file=FILE} specifies the file
+ * that contains the cluster secret, and defaults to {@code cluster-secret} in the working directory.
  */
 public final class LevelCrawler {
 
@@ -40,7 +40,7 @@ public final class LevelCrawler {
             .withRetry(Retry.times(3).backoff(ofMillis(200), 2).jitter(0.5).on(IOException.class))
             .withTaskTimeout(ofSeconds(30));
 
-    private static final HttpClient CLIENT = HttpClient.newHttpClient(); // one on each machine
+    private static final HttpClient CLIENT = HttpClient.newHttpClient(); // each JVM creates its own client
 
     private LevelCrawler() {}
 
@@ -58,7 +58,7 @@ public final class LevelCrawler {
         return pages -> CRAWL.on(cluster).outcomes(pages, LevelCrawler::fetch);
     }
 
-    /** Returns the outcomes of {@code start} and of the pages of its site that are at most {@code levels - 1} links away. */
+    /** Crawls the pages on the same host that are at most {@code levels - 1} links away from {@code start}, and returns their outcomes. */
     static SortedMap<URI, Outcome<Page>> crawl(Visitor visitor, int levels, URI start) throws InterruptedException {
         SortedMap<URI, Outcome<Page>> visited = new TreeMap<>();
         Set<URI> level = Set.of(start);
@@ -85,12 +85,12 @@ public final class LevelCrawler {
         HttpRequest request = HttpRequest.newBuilder(page).timeout(Context.current().remainingAtMost(ofSeconds(20)).plusMillis(1)).build();
         HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
         if (response.statusCode() >= 500) {
-            throw new IOException("status " + response.statusCode()); // may be temporary, so it is retried
+            throw new IOException("status " + response.statusCode()); // server errors may be transient, so trigger a retry
         }
         return new Page(response.statusCode(), Crawler.links(page, response.body()));
     }
 
-    /** Prints the outcomes of the pages. */
+    /** Prints the outcome of each page. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length != 3 || !args[1].matches("[1-9]\\d{0,3}")) {
             System.err.println("usage: levelcrawl here|HOST:PORT LEVELS URL");

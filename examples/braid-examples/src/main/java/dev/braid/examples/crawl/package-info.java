@@ -1,4 +1,4 @@
-/** Link crawlers: in one, each page is a task, which forks the pages that it links to; the other also runs on a cluster. */
+/** Two web crawlers. {@code Crawler} forks a task for each link, and {@code LevelCrawler} works breadth-first, locally or on a cluster. */
 @NullMarked
 package dev.braid.examples.crawl;
 

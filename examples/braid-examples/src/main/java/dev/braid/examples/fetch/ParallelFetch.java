@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Fetches the pages given as arguments, and prints their text and the spans. */
+/** Fetches the pages given as arguments, and prints their text and the recorded trace spans. */
 public final class ParallelFetch {
 
     private ParallelFetch() {}

@@ -1,4 +1,4 @@
-/** Parallel tasks with a span for each: the program that takes a WaitGroup, two channels and a {@code select} in Go. */
+/** Runs tasks in parallel and traces each with a span. The equivalent Go program needs a WaitGroup, two channels and a {@code select}. */
 @NullMarked
 package dev.braid.examples.fetch;
 

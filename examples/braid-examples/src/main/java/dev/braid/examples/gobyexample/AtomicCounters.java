@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 
 /**
- * Atomic counters: Go's {@code atomic.Uint64} is an {@code AtomicLong} in Java, or a {@link LongAdder} if many threads count and few read.
- * If only the sum is needed, it is better to add the results of the tasks: then nothing is shared.
+ * Atomic counters. The Java equivalent of Go's {@code atomic.Uint64} is {@code AtomicLong}, or {@link LongAdder} if updates are much more
+ * frequent than reads. If you need only the total, sum the results of the tasks instead, which avoids shared state.
  */
 public final class AtomicCounters {
 
@@ -17,7 +17,7 @@ public final class AtomicCounters {
 
     private AtomicCounters() {}
 
-    /** Counts the cars on all roads, one by one, with a shared adder. */
+    /** Counts the cars on all roads by incrementing a shared adder for each car. */
     static long byAdder(List<String> roads, ToLongFunction<String> cars) throws InterruptedException {
         var count = new LongAdder();
         GO.forEach(roads, road -> {
@@ -28,12 +28,12 @@ public final class AtomicCounters {
         return count.sum();
     }
 
-    /** The same with a fan-out: each task counts one road, and the results are added. */
+    /** Counts the cars on each road in a separate task, and sums the results. */
     static long byFanOut(List<String> roads, ToLongFunction<String> cars) throws InterruptedException {
         return GO.collect(roads, cars::applyAsLong, summingLong(count -> count));
     }
 
-    /** Prints two counts. */
+    /** Prints the total that each variant computes. */
     public static void main(String[] args) throws InterruptedException {
         List<String> roads = List.of("High Street", "Mill Lane", "Ring Road");
         System.out.println("by an adder:  " + byAdder(roads, road -> 1000L * road.length()));

@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Channel buffering: Go's {@code make(chan string, 3)} is {@code Channel.buffered(3)}: three sends need no receiver, the fourth waits for
- * one. A send to a {@code Channel.unlimited()} never waits; Go has no such channel.
+ * Channel buffering. Go's {@code make(chan string, 3)} corresponds to {@code Channel.buffered(3)}. The first three sends return
+ * immediately, and the fourth blocks until an element is received. Sending to {@code Channel.unlimited()}, which has no Go equivalent,
+ * never blocks.
  */
 public final class ChannelBuffering {
 
     private ChannelBuffering() {}
 
-    /** Puts all letters into a box with room for them, then takes them out, in one thread. */
+    /** Sends all letters to a channel that is large enough to buffer them, then receives them on the same thread. */
     static List<String> throughBox(List<String> letters) throws InterruptedException {
         Channel<String> box = Channel.buffered(letters.size());
         for (String letter : letters) {
@@ -26,7 +27,7 @@ public final class ChannelBuffering {
         return taken;
     }
 
-    /** Puts letters into a box until it is full; returns their number. */
+    /** Sends letters until the channel is full, and returns the number sent. */
     static int fill(Sender<String> box) {
         int letters = 0;
         while (box.trySend("letter " + letters)) {
@@ -35,7 +36,7 @@ public final class ChannelBuffering {
         return letters;
     }
 
-    /** Prints the letters that went through a box, and the capacities of two boxes. */
+    /** Prints the letters received from a buffered channel, then the capacities of a buffered and an unbuffered channel. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println("in order: " + throughBox(List.of("bill", "card", "parcel")));
         System.out.println("a box for 3 takes " + fill(Channel.buffered(3)));

@@ -7,9 +7,9 @@ import dev.braid.channel.Receiver;
 import dev.braid.channel.Sender;
 
 /**
- * Channel directions: Go's {@code chan<- int} and {@code <-chan int} are the types {@link Sender} and {@link Receiver}; a {@link Channel}
- * is both. As in Go, a sender can also close the channel. {@code writeOnly()} and {@code readOnly()} return objects that cannot be cast to
- * the other type.
+ * Channel directions. Go's {@code chan<- int} and {@code <-chan int} correspond to {@link Sender} and {@link Receiver}, and a
+ * {@link Channel} is both. As in Go, a sender can also close the channel. {@code writeOnly()} and {@code readOnly()} return views that
+ * cannot be cast to the opposite direction.
  */
 public final class ChannelDirections {
 
@@ -17,7 +17,7 @@ public final class ChannelDirections {
 
     private ChannelDirections() {}
 
-    /** Sends coins of 1, 2, 3, …, then closes the channel. */
+    /** Sends the values 1 through {@code coins}, then closes the channel. */
     static void mint(int coins, Sender<Integer> out) throws InterruptedException {
         try (out) {
             for (int coin = 1; coin <= coins; coin++) {
@@ -26,7 +26,7 @@ public final class ChannelDirections {
         }
     }
 
-    /** Receives coins until the channel is closed; returns their sum. */
+    /** Receives values until the channel is closed, and returns their sum. */
     static int count(Receiver<Integer> in) throws InterruptedException {
         int sum = 0;
         for (var coin = in.receiveOrEmpty(); coin.isPresent(); coin = in.receiveOrEmpty()) {
@@ -35,7 +35,7 @@ public final class ChannelDirections {
         return sum;
     }
 
-    /** Mints coins in one fork and counts them in another. */
+    /** Sends coin values from one fork and sums them in another. */
     static int mintAndCount(int coins) throws InterruptedException {
         Channel<Integer> belt = Channel.rendezvous();
         return GO.scope(scope -> {
@@ -46,7 +46,7 @@ public final class ChannelDirections {
         });
     }
 
-    /** Prints a sum. */
+    /** Prints the total value of ten coins. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println("ten coins come to " + mintAndCount(10));
     }

@@ -8,8 +8,8 @@ import dev.braid.TaskRunnable;
 import dev.braid.channel.Channel;
 
 /**
- * Channel synchronization: in Go a goroutine sends a message when it is done, and another goroutine waits for the message. The same works
- * here. A {@link dev.braid.Scope} is better: its {@code join} waits for any number of forks.
+ * Channel synchronization. In Go, a goroutine signals completion by sending a message that another goroutine waits for. This also works in
+ * Braid, but a {@link dev.braid.Scope} is simpler, because its {@code join} method waits for any number of forks.
  */
 public final class ChannelSynchronization {
 
@@ -17,7 +17,7 @@ public final class ChannelSynchronization {
 
     private ChannelSynchronization() {}
 
-    /** Bakes when a message says that the oven is hot. */
+    /** Runs {@code heat} and then {@code bake}, using a channel to signal that {@code heat} has finished. */
     static void byChannel(TaskRunnable<RuntimeException> heat, TaskRunnable<RuntimeException> bake) throws InterruptedException {
         Channel<String> done = Channel.rendezvous();
         GO.scopeRun(scope -> {
@@ -32,7 +32,7 @@ public final class ChannelSynchronization {
         });
     }
 
-    /** The same with a join. */
+    /** Runs {@code heat} and then {@code bake}, using {@code join} to wait for {@code heat}. */
     static void byJoin(TaskRunnable<RuntimeException> heat, TaskRunnable<RuntimeException> bake) throws InterruptedException {
         GO.scopeRun(scope -> {
             scope.forkRun(heat);
@@ -41,7 +41,7 @@ public final class ChannelSynchronization {
         });
     }
 
-    /** Heats and bakes in both ways, and prints the steps. */
+    /** Runs both variants and prints each step. */
     public static void main(String[] args) throws InterruptedException {
         byChannel(ChannelSynchronization::heat, () -> System.out.println("baked, after a message"));
         byJoin(ChannelSynchronization::heat, () -> System.out.println("baked, after a join"));

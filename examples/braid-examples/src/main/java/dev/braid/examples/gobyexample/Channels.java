@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * Channels: Go's {@code make(chan string)}, {@code ch <- v} and {@code <-ch} are {@code Channel.rendezvous()}, {@code send} and
- * {@code receive}. A send waits for a receiver, and a receive for a sender. Use channels in forks, which are interrupted when another fork
- * fails; the block of the scope only forks and joins.
+ * Channels. Go's {@code make(chan string)}, {@code ch <- v} and {@code <-ch} correspond to {@code Channel.rendezvous()}, {@code send} and
+ * {@code receive}. The sender and the receiver block until both are ready. Use channels inside forks, because a fork is interrupted when
+ * another fork fails. The body of the scope should only fork and join.
  */
 public final class Channels {
 
@@ -17,7 +17,7 @@ public final class Channels {
 
     private Channels() {}
 
-    /** Asks a clerk, who answers in a thread of his own. */
+    /** Sends a question to {@code clerk}, which runs on another thread, and returns the answer. */
     static String ask(String question, UnaryOperator<String> clerk) throws InterruptedException {
         Channel<String> questions = Channel.rendezvous();
         Channel<String> answers = Channel.rendezvous();
@@ -32,7 +32,7 @@ public final class Channels {
         });
     }
 
-    /** Prints an answer. */
+    /** Asks a question and prints the answer. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println(ask("is anybody there", question -> question.toUpperCase(Locale.ROOT) + "?"));
     }

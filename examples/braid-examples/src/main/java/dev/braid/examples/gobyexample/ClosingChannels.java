@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Closing channels: {@code close(ch)} is {@code close()}, best with {@code try}; {@code v, more := <-ch} is {@code receiveOrEmpty()}. In
- * Go, it is a panic to send into a closed channel or to close it twice; here the send throws, and the second close does nothing. A channel
- * can be closed with a cause, for which Go needs a second channel. It also closes itself when the last of its {@code sender()}s is closed,
- * for which Go needs a WaitGroup.
+ * Closing channels. Go's {@code close(ch)} corresponds to {@code close()}, ideally called by try-with-resources, and
+ * {@code v, more := <-ch} corresponds to {@code receiveOrEmpty()}. Go panics if you send to a closed channel or close it twice. In Braid,
+ * the send throws an exception, and the second close does nothing.
+ *
+ * <p>A channel can be closed with a cause, which would take a second channel in Go. It also closes automatically once every handle returned
+ * by {@code sender()} is closed, which would take a WaitGroup in Go.
  */
 public final class ClosingChannels {
 
@@ -22,7 +24,7 @@ public final class ClosingChannels {
 
     private ClosingChannels() {}
 
-    /** Packs orders until the channel is closed. */
+    /** Sends the orders through a channel to a fork that packs them until the channel is closed. */
     static List<String> pack(List<String> orders) throws InterruptedException {
         Channel<String> belt = Channel.buffered(2);
         return GO.scope(scope -> {
@@ -47,7 +49,7 @@ public final class ClosingChannels {
         });
     }
 
-    /** Lets several pickers fill one basket, which closes when the last picker has finished; returns the number of apples. */
+    /** Sends apples from several forks to one channel, which closes when the last fork finishes. Returns the number of apples received. */
     static int pick(int pickers, int applesEach) throws InterruptedException {
         Channel<String> basket = Channel.rendezvous();
         return GO.scope(scope -> {
@@ -58,7 +60,7 @@ public final class ClosingChannels {
                 }
                 return count;
             });
-            try (Sender<String> _ = basket.sender()) { // keeps the basket open until all pickers have a sender
+            try (Sender<String> _ = basket.sender()) { // keeps the channel open until every picker has a sender
                 for (int i = 0; i < pickers; i++) {
                     forkPicker(scope, applesEach, basket.sender());
                 }
@@ -78,7 +80,7 @@ public final class ClosingChannels {
         });
     }
 
-    /** Closes a channel with an exception. Its receiver first gets the elements sent before, then the exception. */
+    /** Closes a channel with an exception. The receiver gets the buffered element first, and then the exception. */
     static List<String> hear(String before, Exception wrong) throws InterruptedException {
         Channel<String> line = Channel.buffered(1);
         line.send(before);
@@ -92,7 +94,7 @@ public final class ClosingChannels {
         return heard;
     }
 
-    /** Prints the elements received until the channels were closed. */
+    /** Runs the three examples and prints their results. */
     public static void main(String[] args) throws InterruptedException {
         pack(List.of("lamp", "chair", "rug")).forEach(System.out::println);
         System.out.println(pick(3, 20) + " apples by 3 pickers");

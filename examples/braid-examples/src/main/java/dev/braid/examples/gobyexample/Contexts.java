@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Context: Go passes a {@code ctx} to each function, which selects {@code <-ctx.Done()} along with its other channels. {@code onCancel} of
- * a {@link Context} can close such a channel. A {@link FanOut} in the context is better: a cancel stops all its tasks, and no function has
- * to check. A context need not be passed: {@code Context.current()} returns it.
+ * Contexts. Go passes a {@code ctx} to every function, which selects on {@code <-ctx.Done()} along with its other channels. You can imitate
+ * this by closing a channel from {@link Context#onCancel}. Running a {@link FanOut} in the context is simpler, because cancellation stops
+ * all its tasks without explicit checks. You do not need to pass the context around, since {@code Context.current()} returns it.
  */
 public final class Contexts {
 
@@ -26,7 +26,7 @@ public final class Contexts {
 
     private Contexts() {}
 
-    /** Waits for the meal, unless the guest leaves. */
+    /** Waits for the cooking time to elapse, or returns early if the {@code guest} context is cancelled. */
     static String bySelect(Duration cooking, Context guest) throws InterruptedException {
         Channel<String> left = Channel.rendezvous();
         try (Context.Registration _ = guest.onCancel(left::close)) {
@@ -36,7 +36,7 @@ public final class Contexts {
         }
     }
 
-    /** Cooks dishes, unless the guest leaves or runs out of patience. */
+    /** Cooks the dishes concurrently, and stops early if the {@code guest} context is cancelled or times out. */
     static String byFanOut(List<String> dishes, TaskFunction<String, String, RuntimeException> cook, Context guest)
             throws InterruptedException {
         try {
@@ -48,7 +48,7 @@ public final class Contexts {
         }
     }
 
-    /** Prints the answers for guests who stay, leave, or run out of patience. */
+    /** Prints the results of calls that finish normally, are cancelled, or time out. */
     public static void main(String[] args) throws InterruptedException {
         var leaving = Context.current().withCancel();
         leaving.cancel(new IllegalStateException("the babysitter called"));

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Goroutines: {@code go f(x)} starts work and keeps no handle to it. A virtual thread is similar: the program must join it, and does not
- * get its exceptions. A {@link FanOut} is better: it joins all tasks and throws the first failure.
+ * Goroutines. Go's {@code go f(x)} starts work without returning a handle. A virtual thread is similar, in that the caller must arrange to
+ * wait for it and never sees its exceptions. Prefer a {@link FanOut}, which waits for all tasks and throws the first failure.
  */
 public final class Goroutines {
 
@@ -14,7 +14,7 @@ public final class Goroutines {
 
     private Goroutines() {}
 
-    /** Lets all birds sing at once, each in a thread of its own. */
+    /** Calls {@code sing} for each bird on a separate virtual thread, and joins the threads. */
     static void byThread(List<String> birds, Consumer<String> sing) throws InterruptedException {
         List<Thread> threads =
                 birds.stream().map(bird -> Thread.startVirtualThread(() -> sing.accept(bird))).toList();
@@ -23,12 +23,12 @@ public final class Goroutines {
         }
     }
 
-    /** The same with a fan-out. If one bird fails, the others stop, and its exception is thrown. */
+    /** Calls {@code sing} for each bird in a fan-out. The first failure cancels the other tasks and is thrown to the caller. */
     static void byFanOut(List<String> birds, Consumer<String> sing) throws InterruptedException {
         GO.forEach(birds, sing::accept);
     }
 
-    /** Prints the singing birds, in any order. */
+    /** Prints a line for each bird, in no particular order. */
     public static void main(String[] args) throws InterruptedException {
         byThread(List.of("blackbird", "robin", "wren"), bird -> System.out.println(bird + " sings, in a thread"));
         byFanOut(List.of("finch", "lark", "tit"), bird -> System.out.println(bird + " sings, in a fan-out"));

@@ -11,9 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
 /**
- * Mutexes: Go's {@code sync.Mutex} is a {@link ReentrantLock} in Java, or a {@code synchronized} block. If it guards a map, a {@link
- * ConcurrentHashMap} is better. {@link Permits} are for resources that a task holds while it waits for something else: waiting tasks get
- * them in order and can be cancelled, and there may be more than one permit.
+ * Mutexes. The Java equivalent of Go's {@code sync.Mutex} is a {@link ReentrantLock} or a {@code synchronized} block. If the lock only
+ * guards a map, prefer a {@link ConcurrentHashMap}. Use {@link Permits} for a resource that a task holds while it blocks. They act as a
+ * semaphore whose waiters are served in order and can be cancelled.
  */
 public final class Mutexes {
 
@@ -21,7 +21,7 @@ public final class Mutexes {
 
     private Mutexes() {}
 
-    /** Asks all guests at once and counts their wishes in a map with a lock. */
+    /** Counts the guests' drink orders concurrently, in a map guarded by a lock. */
     static Map<String, Integer> byLock(List<String> guests, UnaryOperator<String> wish) throws InterruptedException {
         Lock lock = new ReentrantLock();
         Map<String, Integer> counts = new HashMap<>(); // guarded by the lock
@@ -37,14 +37,14 @@ public final class Mutexes {
         return counts;
     }
 
-    /** The same with a concurrent map. */
+    /** Counts the guests' drink orders in a concurrent map. */
     static Map<String, Integer> byMap(List<String> guests, UnaryOperator<String> wish) throws InterruptedException {
         Map<String, Integer> counts = new ConcurrentHashMap<>();
         GO.forEach(guests, guest -> counts.merge(wish.apply(guest), 1, Integer::sum));
         return counts;
     }
 
-    /** The same with a permit. */
+    /** Counts the guests' drink orders in a map guarded by a single permit. */
     static Map<String, Integer> byPermits(List<String> guests, UnaryOperator<String> wish) throws InterruptedException {
         Permits one = Permits.of(1).withName("counts");
         Map<String, Integer> counts = new HashMap<>(); // guarded by the permit
@@ -55,7 +55,7 @@ public final class Mutexes {
         return counts;
     }
 
-    /** Prints the counts of all three. */
+    /** Prints the counts that each variant computes. */
     public static void main(String[] args) throws InterruptedException {
         List<String> guests = List.of("Ann", "Bob", "Carla", "Dora", "Ed");
         System.out.println("by a lock:  " + byLock(guests, Mutexes::wish));

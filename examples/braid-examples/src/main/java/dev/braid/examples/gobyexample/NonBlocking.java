@@ -9,24 +9,24 @@ import dev.braid.channel.Receiver;
 import dev.braid.channel.Sender;
 
 /**
- * Non-blocking channel operations: Go's {@code default} is the case {@code otherwise}. One channel needs no select: {@code trySend} returns
- * whether the element was sent, and {@code tryReceive} returns an {@code Optional}.
+ * Non-blocking channel operations. The {@code default} case of Go's {@code select} corresponds to {@code otherwise}. You do not need a
+ * select for a single channel: {@code trySend} returns whether the element was sent, and {@code tryReceive} returns an {@code Optional}.
  */
 public final class NonBlocking {
 
     private NonBlocking() {}
 
-    /** Leaves a note on the desk if there is room. */
+    /** Sends a note if the channel has room, without blocking. */
     static String leave(Sender<String> desk, String note) {
         return desk.trySend(note) ? "left " + note : "no room for " + note;
     }
 
-    /** Takes a note from the desk, if there is one. */
+    /** Receives a note if one is available, without blocking. */
     static String look(Receiver<String> desk) {
         return desk.tryReceive().map(note -> "found " + note).orElse("nothing there");
     }
 
-    /** Takes a note from the desk or the shelf, if there is one. */
+    /** Receives a note from whichever channel is ready, without blocking. */
     static String lookAt(Receiver<String> desk, Receiver<String> shelf) throws InterruptedException {
         return select(
                 receive(desk, note -> "found " + note + " on the desk"),
@@ -34,7 +34,7 @@ public final class NonBlocking {
                 otherwise(() -> "nothing on either"));
     }
 
-    /** Leaves and takes notes without waiting, and prints the results. */
+    /** Sends and receives notes without blocking, and prints the results. */
     public static void main(String[] args) throws InterruptedException {
         Channel<String> desk = Channel.buffered(1);
         Channel<String> shelf = Channel.buffered(1);

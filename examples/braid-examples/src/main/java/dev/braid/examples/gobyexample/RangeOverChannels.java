@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Range over channels: {@code for v := range ch} is {@code for (var v : channel)}, which ends when the channel is closed and empty. An
- * iterator cannot throw an InterruptedException, so an interrupt ends the loop with a CancellationException; {@code receiveEach} throws the
- * InterruptedException itself.
+ * Range over channels. Go's {@code for v := range ch} corresponds to {@code for (var v : channel)}, which loops until the channel is closed
+ * and empty. An iterator cannot throw InterruptedException, so an interrupted loop throws CancellationException. Use {@code receiveEach} if
+ * you want the InterruptedException.
  */
 public final class RangeOverChannels {
 
     private RangeOverChannels() {}
 
-    /** Returns all remaining guests, read with a loop. */
+    /** Collects elements with a for-each loop until the channel is closed and empty. */
     static List<String> byLoop(Receiver<String> queue) {
         List<String> all = new ArrayList<>();
         for (String guest : queue) {
@@ -23,14 +23,14 @@ public final class RangeOverChannels {
         return all;
     }
 
-    /** The same with {@code receiveEach}. */
+    /** Collects elements with {@code receiveEach} until the channel is closed and empty. */
     static List<String> byReceiveEach(Receiver<String> queue) throws InterruptedException {
         List<String> all = new ArrayList<>();
         queue.receiveEach(all::add);
         return all;
     }
 
-    /** Prints the elements of two closed channels. */
+    /** Drains a closed channel with each variant, and prints the elements. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println("by a loop:      " + byLoop(queue()));
         System.out.println("by receiveEach: " + byReceiveEach(queue()));

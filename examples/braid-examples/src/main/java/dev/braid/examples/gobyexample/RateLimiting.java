@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Rate limiting: in Go each request first receives a tick, and a buffer of ticks allows bursts. The same works here. A {@link Rate} is
- * better: it needs no thread, many runs can share it, and a policy takes it with {@code withRate}.
+ * Rate limiting. In Go, each request waits for a tick from a channel, whose buffer allows bursts. This also works in Braid, but prefer
+ * passing a {@link Rate} to {@code withRate}. A {@code Rate} needs no thread, and many runs can share it.
  */
 public final class RateLimiting {
 
@@ -21,7 +21,7 @@ public final class RateLimiting {
 
     private RateLimiting() {}
 
-    /** Serves one guest in each period, and up to {@code burst} at once after a quiet time. */
+    /** Serves one guest per period, with bursts of up to {@code burst} guests, using a channel as a token bucket. */
     static void byChannel(List<String> guests, Duration period, int burst, Consumer<String> serve) throws InterruptedException {
         Channel<String> turns = Channel.buffered(burst);
         while (turns.trySend("turn")) {}
@@ -40,7 +40,7 @@ public final class RateLimiting {
         });
     }
 
-    /** The same with a rate. */
+    /** Serves one guest per period, with bursts of up to {@code burst} guests, using a {@link Rate}. */
     static void byRate(List<String> guests, Duration period, int burst, Consumer<String> serve) throws InterruptedException {
         Rate turns = Rate.of(1, period).burst(burst);
         FanOut.limit(1).withRate(turns).forEach(guests, serve::accept);

@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Select: Go's statement is an object here. It has cases with a function each, and {@code select()} returns the result of the chosen case's
- * function. If several cases are ready, one is chosen at random, as in Go. For a loop, create the object before it.
+ * Select. Go's {@code select} statement corresponds to a {@link Select} object. Each case has a function, and {@code select()} returns the
+ * result of the chosen case's function. If several cases are ready, one is chosen at random, as in Go. To select in a loop, create the
+ * object once and reuse it.
  */
 public final class Selecting {
 
@@ -30,7 +31,7 @@ public final class Selecting {
         return List.of(either.select(), either.select());
     }
 
-    /** Sends a letter and a telegram with these delays; returns them as they arrive. */
+    /** Sends a letter and a telegram after the given delays, and returns them in arrival order. */
     static List<String> news(Duration byPost, Duration byWire) throws InterruptedException {
         Channel<String> post = Channel.rendezvous();
         Channel<String> wire = Channel.rendezvous();
@@ -48,7 +49,7 @@ public final class Selecting {
         to.send(text);
     }
 
-    /** Prints the telegram, and then the letter. */
+    /** Prints two messages in arrival order. */
     public static void main(String[] args) throws InterruptedException {
         news(ofMillis(200), ofMillis(50)).forEach(System.out::println);
     }

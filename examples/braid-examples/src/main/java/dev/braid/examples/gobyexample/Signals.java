@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Signals: Go's {@code signal.Notify} sends signals into a channel, and the program decides what they mean. A JVM that receives SIGTERM,
- * SIGINT or SIGHUP runs its shutdown hooks and ends with the status 128 plus the signal's number. A hook can close a channel and wait for
- * the clean-up, but it cannot see which signal came, nor keep the JVM running. (Only {@code sun.misc.Signal} in the module jdk.unsupported
- * can.) If the work is done by a {@link FanOut}, a {@link Context} is better: the hook cancels it, and all tasks are stopped and joined.
+ * Signals. Go's {@code signal.Notify} delivers signals to a channel, and the program decides how to handle them. On SIGTERM, SIGINT or
+ * SIGHUP, a JVM runs its shutdown hooks and exits with status 128 plus the signal number. A hook can close a channel and wait for cleanup,
+ * but it cannot identify the signal or prevent the exit. (That requires {@code sun.misc.Signal} from the jdk.unsupported module.) If a
+ * {@link FanOut} does the work, let the hook cancel its {@link Context} instead. The fan-out then cancels its tasks and waits for them.
  *
- * <p>{@code java dev.braid.examples.gobyexample.Signals channel|context} serves until Ctrl-C or {@code kill}.
+ * <p>{@code java dev.braid.examples.gobyexample.Signals channel|context} runs until you stop it with Ctrl-C or {@code kill}.
  */
 public final class Signals {
 
@@ -41,7 +41,7 @@ public final class Signals {
         say.accept("swept up");
     }
 
-    /** Serves at several stalls at once until the context is cancelled. */
+    /** Serves guests in one task per stall until the context is cancelled. */
     static void byContext(Context day, int stalls, Duration pause, Consumer<String> say) throws InterruptedException {
         List<Integer> numbers = IntStream.rangeClosed(1, stalls).boxed().toList();
         try {
@@ -62,31 +62,31 @@ public final class Signals {
         }
     }
 
-    /** Registers a shutdown hook that runs {@code close} and then waits for the calling thread. */
-    private static void atEnd(Runnable close) {
+    /** Registers a shutdown hook that runs {@code close} and then waits for the registering thread to exit. */
+    private static void onShutdown(Runnable close) {
         Thread caller = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             close.run();
             try {
                 caller.join();
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // does not happen: no other code has this thread
+                Thread.currentThread().interrupt(); // not expected, because no other code has a reference to this thread
             }
         }));
     }
 
-    /** Serves until the JVM receives a signal. */
+    /** Runs the selected variant until the JVM receives a signal. */
     public static void main(String[] args) throws InterruptedException {
         Duration pause = ofMillis(500);
         switch (args.length == 1 ? args[0] : "channel") {
             case "channel" -> {
                 Channel<String> closing = Channel.rendezvous();
-                atEnd(closing::close);
+                onShutdown(closing::close);
                 byChannel(closing, pause, System.out::println);
             }
             case "context" -> {
                 var day = Context.current().withCancel();
-                atEnd(day::cancel);
+                onShutdown(day::cancel);
                 byContext(day, 2, pause, System.out::println);
             }
             default -> {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stateful goroutines: in Go one goroutine owns the shared state, and others send it requests with a channel for the answer. The same works
- * here, and is right if the owner also does work of its own. If it only protects the state, a {@link ConcurrentHashMap} or a lock is
- * better.
+ * Stateful goroutines. In Go, one goroutine owns the state, and other goroutines send it requests that include a reply channel. This also
+ * works in Braid, and is a good fit if the owner has other work to do. If the owner only protects the state, prefer a
+ * {@link ConcurrentHashMap} or a lock.
  */
 public final class StatefulGoroutines {
 
@@ -24,10 +24,13 @@ public final class StatefulGoroutines {
     /** A guest and the seat that the guest wants. */
     record Wish(String guest, int seat) {}
 
-    /** A request to the owner of the seating plan. */
-    private record Request(Wish wish, Sender<String> answer) {}
+    /** A request to the task that owns the seating plan. */
+    private record Request(Wish wish, Sender<String> reply) {}
 
-    /** Returns for each wish, in order, the guest who has the seat: the first who asked for it. One task owns the plan. */
+    /**
+     * Assigns each seat to the first guest who requests it, using a single task that owns the seating plan. Returns the occupant of each
+     * requested seat, in input order.
+     */
     static List<String> byOwner(List<Wish> wishes) throws InterruptedException {
         Channel<Request> requests = Channel.rendezvous();
         return GO.scope(scope -> {
@@ -46,23 +49,23 @@ public final class StatefulGoroutines {
         Map<Integer, String> plan = new HashMap<>(); // used by this thread only
         requests.receiveEach(request -> {
             Wish wish = request.wish();
-            request.answer().send(plan.computeIfAbsent(wish.seat(), _ -> wish.guest()));
+            request.reply().send(plan.computeIfAbsent(wish.seat(), _ -> wish.guest()));
         });
     }
 
     private static String ask(Wish wish, Sender<Request> requests) throws InterruptedException {
-        Channel<String> answer = Channel.buffered(1); // buffered, so that the owner does not wait for the receiver
-        requests.send(new Request(wish, answer));
-        return answer.receive();
+        Channel<String> reply = Channel.buffered(1); // buffered, so that the owner does not wait for the receiver
+        requests.send(new Request(wish, reply));
+        return reply.receive();
     }
 
-    /** The same with a concurrent map. */
+    /** Like {@link #byOwner}, but keeps the seating plan in a concurrent map. */
     static List<String> byMap(List<Wish> wishes) throws InterruptedException {
         Map<Integer, String> plan = new ConcurrentHashMap<>();
         return GO.map(wishes, wish -> plan.computeIfAbsent(wish.seat(), _ -> wish.guest()));
     }
 
-    /** Prints the guests who have the seats. */
+    /** Prints the seat assignments from each variant. */
     public static void main(String[] args) throws InterruptedException {
         List<Wish> wishes = List.of(new Wish("Ada", 1), new Wish("Bob", 1), new Wish("Cleo", 2));
         System.out.println(wishes.stream().map(wish -> wish.guest() + " wants " + wish.seat()).toList());

@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tickers: {@code time.NewTicker(d)} has a channel with room for one tick, so a slow reader misses ticks. A channel here starts no threads,
- * so a ticker is a fork that sleeps and then calls {@code trySend} on a {@code Channel.buffered(1)}. To stop it, cancel the fork.
+ * Tickers. Go's {@code time.NewTicker(d)} buffers a single tick, so a slow reader misses ticks. Braid's channels start no threads, so you
+ * write a ticker as a fork that repeatedly sleeps and calls {@code trySend} on a {@code Channel.buffered(1)}. To stop the ticker, cancel
+ * the fork.
  */
 public final class Tickers {
 
@@ -22,35 +23,35 @@ public final class Tickers {
 
     private Tickers() {}
 
-    /** Sends the numbers 1, 2, 3, … in each period until interrupted. */
+    /** Sends one numbered tick per period until interrupted. Drops the tick if the channel is full. */
     private static void tick(Duration period, Sender<Integer> ticks) throws InterruptedException {
         for (int tick = 1; ; tick++) {
-            Context.sleep(period); // the small delays add up
+            Context.sleep(period); // each sleep overshoots slightly, so the ticks drift
             ticks.trySend(tick);
         }
     }
 
-    /** Returns the first {@code count} ticks that a reader receives if it pauses for {@code away} after each. */
-    static List<Integer> tickAndHear(int count, Duration period, Duration away) throws InterruptedException {
+    /** Starts a ticker and returns the first {@code count} ticks received, sleeping for {@code pause} after each tick. */
+    static List<Integer> tickAndHear(int count, Duration period, Duration pause) throws InterruptedException {
         Channel<Integer> ticks = Channel.buffered(1);
         return GO.scope(scope -> {
             scope.forkRun(() -> tick(period, ticks));
-            List<Integer> heard = hear(count, away, ticks);
-            scope.cancel(new CancelledException("heard enough")); // ticker.Stop()
+            List<Integer> heard = hear(count, pause, ticks);
+            scope.cancel(new CancelledException("heard enough")); // equivalent to Go's ticker.Stop()
             return heard;
         });
     }
 
-    private static List<Integer> hear(int count, Duration away, Receiver<Integer> ticks) throws InterruptedException {
+    private static List<Integer> hear(int count, Duration pause, Receiver<Integer> ticks) throws InterruptedException {
         List<Integer> heard = new ArrayList<>();
         while (heard.size() < count) {
             heard.add(ticks.receive());
-            Context.sleep(away);
+            Context.sleep(pause);
         }
         return heard;
     }
 
-    /** Prints the ticks that a quick and a slow reader receive. */
+    /** Prints the ticks received by a fast reader and by a slow reader. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println("a quick reader receives " + tickAndHear(4, ofMillis(40), Duration.ZERO));
         System.out.println("a slow reader receives " + tickAndHear(4, ofMillis(40), ofMillis(100)));

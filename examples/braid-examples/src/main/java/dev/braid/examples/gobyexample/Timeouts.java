@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Timeouts: Go's {@code case <-time.After(d)} is {@code after(d, …)}; for one channel, {@code tryReceive(d)} is enough. Both end only the
- * wait, and the work continues. The time-out of a {@link FanOut} is better: it also stops the work.
+ * Timeouts. Go's {@code case <-time.After(d)} corresponds to {@code after(d, …)}, or to {@code tryReceive(d)} for a single channel. Both
+ * stop waiting but leave the work running. Prefer a {@link FanOut} timeout, which also cancels the work.
  */
 public final class Timeouts {
 
@@ -27,27 +27,27 @@ public final class Timeouts {
 
     private Timeouts() {}
 
-    /** Asks the oracle and waits at most {@code patience}. */
-    static String bySelect(TaskCallable<String, RuntimeException> oracle, Duration patience) throws InterruptedException {
-        Channel<String> answers = Channel.buffered(1); // buffered, so that a late answer does not wait for a receiver
+    /** Calls {@code oracle} in a fork, and uses a select to wait up to {@code timeout} for the result. */
+    static String bySelect(TaskCallable<String, RuntimeException> oracle, Duration timeout) throws InterruptedException {
+        Channel<String> results = Channel.buffered(1); // buffered, so that sending a late result does not block
         return GO.scope(scope -> {
-            scope.forkRun(() -> answers.send(oracle.call()));
-            String answer = select(receive(answers, text -> text), after(patience, () -> NOTHING));
-            scope.cancel(new CancelledException("out of patience")); // Go leaves it running
-            return answer;
+            scope.forkRun(() -> results.send(oracle.call()));
+            String result = select(receive(results, text -> text), after(timeout, () -> NOTHING));
+            scope.cancel(new CancelledException("out of patience")); // Go would leave the goroutine running
+            return result;
         });
     }
 
-    /** The same with a fan-out. It throws a failure of the oracle at once, not after the time-out. */
-    static String byFanOut(TaskCallable<String, RuntimeException> oracle, Duration patience) throws InterruptedException {
+    /** Calls {@code oracle} in a fan-out with a timeout. If the call fails, its exception is thrown without waiting for the timeout. */
+    static String byFanOut(TaskCallable<String, RuntimeException> oracle, Duration timeout) throws InterruptedException {
         try {
-            return GO.withTimeout(patience).map(List.of(oracle), TaskCallable::call).getFirst();
+            return GO.withTimeout(timeout).map(List.of(oracle), TaskCallable::call).getFirst();
         } catch (DeadlineExceededException e) {
             return NOTHING;
         }
     }
 
-    /** Prints the answers of a quick and a slow oracle, asked in both ways. */
+    /** Prints the results of a fast call and a slow call for each variant. */
     public static void main(String[] args) throws InterruptedException {
         System.out.println("by select:  " + bySelect(() -> "yes", ofSeconds(10)));
         System.out.println("by select:  " + bySelect(Timeouts::ponder, ofMillis(50)));

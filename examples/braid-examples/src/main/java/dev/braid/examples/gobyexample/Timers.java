@@ -15,8 +15,8 @@ import dev.braid.channel.Receiver;
 import java.time.Duration;
 
 /**
- * Timers: in Go a timer is an object with a channel; {@code <-timer.C} waits for it, and {@code Stop} stops it. Here a timer is a select
- * with {@code after}, which another case can end, or a fork that sleeps and can be cancelled.
+ * Timers. In Go, {@code <-timer.C} waits for a timer to fire, and {@code Stop} cancels it. Braid has two equivalents: a select with an
+ * {@code after} case, which another case can preempt, and a sleeping fork, which you can cancel.
  */
 public final class Timers {
 
@@ -24,12 +24,12 @@ public final class Timers {
 
     private Timers() {}
 
-    /** Rings after {@code delay}, unless {@code off} has a message before. */
+    /** Returns "rings" after {@code delay}, unless a message arrives on {@code off} first. */
     static String bySelect(Duration delay, Receiver<String> off) throws InterruptedException {
         return select(after(delay, () -> "rings"), receive(off, why -> "off: " + why));
     }
 
-    /** Rings after {@code delay}, unless {@code meanwhile} ends before. */
+    /** Runs {@code ring} after {@code delay}, unless {@code meanwhile} finishes first. */
     static void byFork(Duration delay, Runnable ring, TaskRunnable<RuntimeException> meanwhile) throws InterruptedException {
         GO.scopeRun(scope -> {
             scope.forkRun(() -> {
@@ -37,11 +37,11 @@ public final class Timers {
                 ring.run();
             });
             meanwhile.run();
-            scope.cancel(new CancelledException("not needed")); // timer.Stop()
+            scope.cancel(new CancelledException("not needed")); // equivalent to Go's timer.Stop()
         });
     }
 
-    /** Sets four alarms, of which the second and the fourth do not ring. */
+    /** Sets four alarms, and cancels the second and fourth before they ring. */
     public static void main(String[] args) throws InterruptedException {
         Channel<String> off = Channel.buffered(1);
         System.out.println("first alarm " + bySelect(ofMillis(20), off));

@@ -6,9 +6,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * WaitGroups: Go's {@code Add}, {@code Done} and {@code Wait} are a {@link CountDownLatch} in Java, which waits forever if a count is
- * forgotten. A {@link FanOut} is better: its calls return when all tasks have ended, so there is nothing to count, and it throws the first
- * failure, as Go's errgroup does. If tasks start more tasks, use a {@link dev.braid.Scope}.
+ * WaitGroups. The Java equivalent of Go's WaitGroup is a {@link CountDownLatch}, which blocks forever if a task fails to count down. Prefer
+ * a {@link FanOut}, which waits for all its tasks without any counting, and throws the first failure, like Go's errgroup. If tasks start
+ * more tasks, use a {@link dev.braid.Scope}.
  */
 public final class WaitGroups {
 
@@ -16,7 +16,7 @@ public final class WaitGroups {
 
     private WaitGroups() {}
 
-    /** Waters all plants at once and waits with a latch. */
+    /** Waters each plant on a separate virtual thread, and uses a latch to wait for the threads. */
     static void byLatch(List<String> plants, Consumer<String> water) throws InterruptedException {
         var left = new CountDownLatch(plants.size());
         for (String plant : plants) {
@@ -31,12 +31,12 @@ public final class WaitGroups {
         left.await();
     }
 
-    /** The same with a fan-out. */
+    /** Waters the plants in a fan-out, which returns when all tasks have finished. */
     static void byFanOut(List<String> plants, Consumer<String> water) throws InterruptedException {
         GO.forEach(plants, water::accept);
     }
 
-    /** Prints each watered plant, in any order, then a line when all are watered. */
+    /** Prints a line as each plant is watered, and a final line when all tasks have finished. */
     public static void main(String[] args) throws InterruptedException {
         byLatch(List.of("fern", "ivy", "moss"), plant -> System.out.println(plant + " watered"));
         System.out.println("all watered, by a latch");

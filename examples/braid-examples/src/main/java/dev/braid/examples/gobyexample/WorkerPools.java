@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Worker pools: in Go some goroutines receive jobs from one channel and send results into another. The same works here. {@link
- * FanOut#limit} is better, and takes one line: the results are in the order of the jobs, and the first failure stops the rest and is
- * thrown.
+ * Worker pools. In Go, a fixed number of goroutines receive jobs from one channel and send results to another. This also works in Braid,
+ * but {@link FanOut#limit} does it in one line. The fan-out returns results in input order. If a task fails, it cancels the other tasks and
+ * throws the exception.
  */
 public final class WorkerPools {
 
@@ -21,13 +21,13 @@ public final class WorkerPools {
 
     private WorkerPools() {}
 
-    /** Irons shirts with several irons; returns them as completed. */
-    static List<String> byChannels(int irons, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
+    /** Irons the shirts with a pool of workers that read from a channel. Returns the results in completion order. */
+    static List<String> byChannels(int workers, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
             throws InterruptedException {
         Channel<String> jobs = Channel.rendezvous();
         Channel<String> results = Channel.rendezvous();
         return GO.scope(scope -> {
-            for (int i = 0; i < irons; i++) {
+            for (int i = 0; i < workers; i++) {
                 scope.forkRun(() -> jobs.receiveEach(shirt -> results.send(iron.apply(shirt))));
             }
             scope.forkRun(() -> {
@@ -49,13 +49,13 @@ public final class WorkerPools {
         });
     }
 
-    /** The same with a fan-out; returns them in the order of {@code shirts}. */
-    static List<String> byFanOut(int irons, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
+    /** Irons the shirts in a fan-out with a concurrency limit. Returns the results in input order. */
+    static List<String> byFanOut(int workers, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
             throws InterruptedException {
-        return FanOut.limit(irons).map(shirts, iron);
+        return FanOut.limit(workers).map(shirts, iron);
     }
 
-    /** Prints ironed shirts. */
+    /** Prints the results of both variants. */
     public static void main(String[] args) throws InterruptedException {
         List<String> shirts = List.of("white", "blue", "striped", "green", "black");
         System.out.println("by channels: " + byChannels(3, shirts, WorkerPools::iron));

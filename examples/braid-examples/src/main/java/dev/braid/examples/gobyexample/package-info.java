@@ -1,6 +1,6 @@
 /**
- * A program for each topic of <a href="https://gobyexample.com">Go by Example</a> that uses goroutines and channels. Some use a channel, as
- * in Go. Where Java has a better way, the program shows both.
+ * Java versions of the <a href="https://gobyexample.com">Go by Example</a> programs about goroutines and channels. Where Java offers a
+ * better approach than a direct translation, the program shows both.
  */
 @NullMarked
 package dev.braid.examples.gobyexample;

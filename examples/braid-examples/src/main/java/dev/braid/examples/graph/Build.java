@@ -17,7 +17,7 @@ import java.util.Set;
 /** Runs each step as soon as its dependencies have succeeded and one of four workers is free. */
 public final class Build {
 
-    /** A step, whose action receives the results of its dependencies, in their order. */
+    /** A build step. Its action receives the results of its dependencies, in the order in which they are listed. */
     public record Step(String name, List<String> dependencies, TaskFunction<List<String>, String, IOException> action) {}
 
     private static final FanOut WORKERS = FanOut.unlimited().withPermits(Permits.of(4)).withTaskTimeout(ofMinutes(5));
@@ -36,7 +36,7 @@ public final class Build {
             for (Step step : steps) {
                 var dependencies = step.dependencies().stream().map(parts::get).toList();
                 parts.put(step.name(), build.required(step.name(), () -> {
-                    List<String> inputs = resultsOf(dependencies); // calls get() on each
+                    List<String> inputs = resultsOf(dependencies); // waits for each dependency
                     return WORKERS.call(() -> step.action().apply(inputs));
                 }));
             }

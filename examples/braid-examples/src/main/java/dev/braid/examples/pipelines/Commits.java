@@ -7,8 +7,8 @@ import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 
 /**
- * Handles the messages of a partition in parallel, and commits in order how far it has come. If one fails, all before it are handled and
- * committed, so the next run begins with that one.
+ * Handles a partition's messages in parallel, and commits their offsets in order. If a message fails, all earlier messages are still
+ * handled and committed, so the next run resumes at the failed message.
  */
 public final class Commits {
 
@@ -16,7 +16,7 @@ public final class Commits {
 
     private Commits() {}
 
-    /** A message and its place in the partition. */
+    /** A message and its offset in the partition. */
     record Message(long offset, String text) {}
 
     static void handle(
@@ -31,7 +31,7 @@ public final class Commits {
                 .forEach(commit);
     }
 
-    /** Prints the offsets of some messages. */
+    /** Handles ten messages and prints each committed offset. */
     public static void main(String[] args) throws InterruptedException {
         Pipeline<Message> messages = Pipeline.range(0, 10).map(offset -> new Message(offset, "message " + offset));
         handle(messages, message -> Thread.sleep(10), offset -> System.out.println("committed " + offset));

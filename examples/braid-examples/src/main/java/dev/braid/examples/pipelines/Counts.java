@@ -10,7 +10,7 @@ final class Counts {
 
     private final Map<String, Long> byWord = new HashMap<>();
 
-    /** A word and the number of its occurrences. */
+    /** A word and how often it occurs. */
     record Count(String word, long times) {}
 
     static Counts of(List<String> words) {
@@ -19,7 +19,10 @@ final class Counts {
         return counts;
     }
 
-    /** Returns the sum of both counts; associative. Adds the smaller map to the larger one, so neither object may be used afterwards. */
+    /**
+     * Merges two sets of counts. This operation is associative. It modifies and returns the larger operand, so use only the returned object
+     * afterward.
+     */
     Counts plus(Counts other) {
         if (byWord.size() < other.byWord.size()) {
             return other.plus(this);
@@ -32,12 +35,12 @@ final class Counts {
         return Map.copyOf(byWord);
     }
 
-    /** Returns the {@code most} most frequent words, the most frequent first, and equally frequent ones in alphabetical order. */
-    List<Count> top(int most) {
+    /** Returns the top {@code maxWords} words in descending order of frequency. Ties are sorted alphabetically. */
+    List<Count> top(int maxWords) {
         return byWord.entrySet().stream()
                 .map(entry -> new Count(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparingLong(Count::times).reversed().thenComparing(Count::word))
-                .limit(most)
+                .limit(maxWords)
                 .toList();
     }
 }

@@ -10,22 +10,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Splits a log into a file for each host, which is the first word of a line.
+ * Splits a log into one file per host. The first word of each line is the host name.
  *
  * <p>{@code java dev.braid.examples.pipelines.SplitLog LOG DIR}
  */
 public final class SplitLog {
 
-    /** How many files are open at a time. A file that was closed is opened again when a line for it comes. */
+    /** The maximum number of open files. A closed file is reopened when another line arrives for its host. */
     private static final int OPEN = 64;
 
     private SplitLog() {}
 
-    /** Appends the lines of {@code log} to the files in {@code folder}; returns their number. */
-    static long split(Path log, Path folder) throws InterruptedException {
+    /** Appends each line of {@code log} to its host's file in {@code directory}, and returns the number of lines. */
+    static long split(Path log, Path directory) throws InterruptedException {
         return Pipeline.lines(log)
                 .groupBy(SplitLog::host, OPEN, (host, lines) ->
-                        Pipeline.using(() -> open(folder, host), file -> lines.peek(line -> file.append(line).append('\n'))))
+                        Pipeline.using(() -> open(directory, host), file -> lines.peek(line -> file.append(line).append('\n'))))
                 .count();
     }
 
@@ -33,12 +33,13 @@ public final class SplitLog {
         return line.split(" ", 2)[0];
     }
 
-    private static BufferedWriter open(Path folder, String host) throws IOException {
-        String name = URLEncoder.encode(host, StandardCharsets.UTF_8) + ".log"; // a host from outside must not name another folder
-        return Files.newBufferedWriter(folder.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    private static BufferedWriter open(Path directory, String host) throws IOException {
+        // The host name is untrusted input, so encode it to prevent path traversal.
+        String name = URLEncoder.encode(host, StandardCharsets.UTF_8) + ".log";
+        return Files.newBufferedWriter(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Splits a log and prints the number of its lines. */
+    /** Splits a log and prints its line count. */
     public static void main(String[] args) throws InterruptedException {
         if (args.length != 2) {
             System.err.println("usage: split LOG DIR");

@@ -3,7 +3,7 @@ package dev.braid.examples.pipelines;
 import dev.braid.pipeline.Pipeline;
 import java.io.PrintStream;
 
-/** Squares numbers twice: {@code gen}, {@code sq}, {@code sq}. Go starts a goroutine for each stage; here one thread runs all stages. */
+/** Squares numbers twice, in a pipeline of three stages. Go starts a goroutine for each stage, but Braid runs them all on one thread. */
 public final class Square {
 
     private Square() {}

@@ -6,8 +6,8 @@ import dev.braid.pipeline.Pipeline;
 import java.util.Optional;
 
 /**
- * Takes one square from an endless source. The branches are then stopped and joined, and elements in them are dropped; no done channel is
- * needed.
+ * Takes the first square from an infinite source. The pipeline then cancels its branches, waits for them and drops any elements in flight.
+ * Unlike in Go, no {@code done} channel is needed.
  */
 public final class SquareFirst {
 
@@ -17,7 +17,7 @@ public final class SquareFirst {
         return numbers.balance(2, in -> sq(in)).first();
     }
 
-    /** Prints a square. */
+    /** Prints the first square that either branch produces. */
     public static void main(String[] args) throws InterruptedException {
         Pipeline<Integer> endless = Pipeline.generate(out -> {
             for (int n = 2; ; n++) {

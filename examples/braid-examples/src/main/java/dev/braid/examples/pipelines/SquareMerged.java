@@ -4,7 +4,7 @@ import static dev.braid.examples.pipelines.Square.gen;
 
 import dev.braid.pipeline.Pipeline;
 
-/** Go's fan-out and fan-in: two branches take numbers from one source, each when it is free, and their squares are merged. */
+/** Go's fan-out/fan-in pattern. Two branches take numbers from a shared source and square them, and the results are merged. */
 public final class SquareMerged {
 
     private SquareMerged() {}

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Finds the most frequent words in all files of a tree. The tree may be larger than the heap: memory holds only a line of each file that is
- * being read, the counts that wait to be merged (some ten thousand words per reader), and the distinct words.
+ * Finds the most frequent words in a directory tree. The files may be larger than the heap, because the program holds only the current line
+ * of each open file, the partial counts waiting to be merged (on the order of 10,000 words per reader), and the distinct words.
  *
  * <p>{@code java dev.braid.examples.pipelines.WordCounts DIR N}
  */
@@ -23,7 +23,7 @@ public final class WordCounts {
 
     private static final int READERS = 8;
 
-    /** The number of words that are counted together. It is small because many of these counts wait to be merged. */
+    /** The number of words per batch. Batches are small because many partial counts may be in memory, waiting to be merged. */
     private static final int WORDS = 256;
 
     private static final FanOut MERGING = FanOut.perCore().withWindow(2).withName("merge");
@@ -32,7 +32,7 @@ public final class WordCounts {
 
     private WordCounts() {}
 
-    @SuppressWarnings("StreamResourceLeak") // closed by the pipeline
+    @SuppressWarnings("StreamResourceLeak") // the pipeline closes the stream
     static Counts of(Path root) throws InterruptedException {
         return Pipeline.fromStream(() -> Files.walk(root))
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
@@ -44,7 +44,7 @@ public final class WordCounts {
                 .orElseGet(Counts::new);
     }
 
-    /** Emits the lines of a file. Bytes that are not UTF-8 become replacement characters, so binary files do not end the count. */
+    /** Emits the lines of a file. Invalid UTF-8 is decoded as replacement characters, so that a binary file does not fail the pipeline. */
     private static Pipeline<String> lines(Path file) {
         return Pipeline.using(
                 () -> new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8)),
@@ -55,11 +55,11 @@ public final class WordCounts {
         return NO_LETTERS.splitAsStream(line.toLowerCase(Locale.ROOT)).filter(word -> !word.isEmpty()).toList();
     }
 
-    static void print(Path root, int most, PrintStream out) throws InterruptedException {
-        of(root).top(most).forEach(count -> out.printf("%7d %s%n", count.times(), count.word()));
+    static void print(Path root, int maxWords, PrintStream out) throws InterruptedException {
+        of(root).top(maxWords).forEach(count -> out.printf("%7d %s%n", count.times(), count.word()));
     }
 
-    /** Prints the words. */
+    /** Prints the most frequent words with their counts. */
     public static void main(String[] args) throws InterruptedException {
         print(Path.of(args.length > 0 ? args[0] : "."), args.length > 1 ? Integer.parseInt(args[1]) : 10, System.out);
     }

@@ -1,4 +1,4 @@
-/** Pipelines: the programs of the Go blog's "Pipelines and cancellation", a word count, and an import of logs into a database. */
+/** Pipeline examples, including the programs from the Go blog post "Pipelines and cancellation", a word counter and a log importer. */
 @NullMarked
 package dev.braid.examples.pipelines;
 

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;
 
-/** The client of a language model that has a quota. */
+/** A client for a language model whose provider enforces a quota. */
 public interface Model {
 
-    /** A request. The provider reserves its input and its maximum output, and refunds what the answer does not use. */
+    /** A request to the model. The provider reserves the input tokens plus the maximum output tokens, and later refunds unused tokens. */
     record Prompt(String text, int inputTokens, int maxOutputTokens) implements Serializable {}
 
-    /** A response, with the sum of the input and output tokens that it used. */
+    /** The model's answer, with the total number of input and output tokens used. */
     record Answer(String text, int usedTokens) implements Serializable {}
 
-    /** A 429 response. */
+    /** Thrown when the provider responds with HTTP status 429. */
     final class TooManyRequestsException extends IOException {
 
         private static final long serialVersionUID = 1;

@@ -42,7 +42,7 @@ public final class PromptBatch {
                 tokens.settle(answer.usedTokens());
                 return answer;
             } catch (TooManyRequestsException e) {
-                tokens.pause(e.retryAfter()); // before the refund, which would let other prompts start
+                tokens.pause(e.retryAfter()); // pause first, or the refund would let other prompts start
                 tokens.settle(0);
                 throw e;
             }

@@ -16,7 +16,7 @@ import dev.braid.examples.quota.Model.TooManyRequestsException;
 import java.io.IOException;
 import java.util.List;
 
-/** Like {@link PromptBatch}, but the members of a cluster send the prompts. The quota stays with the caller. */
+/** Like {@link PromptBatch}, but cluster members send the prompts. The caller still enforces the quota. */
 public final class RemotePromptBatch {
 
     private static final Retry RETRY = Retry.times(4).backoff(ofMillis(500), 2.0).onCause(IOException.class);

@@ -10,7 +10,7 @@ import dev.braid.examples.quota.Model.Prompt;
 import java.io.IOException;
 import java.util.List;
 
-/** Shares a token quota between batches and chat requests, and keeps a fifth of it free for the chat. */
+/** Shares a token quota between batches and chat requests, and reserves 20% of it for chat requests. */
 public final class SharedQuota {
 
     private final Rate tokens = tokensPerMinute(30_000);
@@ -26,7 +26,7 @@ public final class SharedQuota {
         this.model = model;
     }
 
-    /** Answers a user who is waiting. */
+    /** Sends an interactive chat prompt and returns the answer. */
     public Answer ask(Prompt question) throws IOException, InterruptedException {
         return chat.map(List.of(question), prompt -> {
             Answer answer = model.ask(prompt);
@@ -35,7 +35,7 @@ public final class SharedQuota {
         }).getFirst();
     }
 
-    /** Answers a batch, in input order. */
+    /** Sends a batch of prompts and returns the answers in input order. */
     public List<Answer> askAll(List<Prompt> prompts) throws IOException, InterruptedException {
         return batch.map(prompts, prompt -> {
             Answer answer = model.ask(prompt);

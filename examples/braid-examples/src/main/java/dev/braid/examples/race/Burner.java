@@ -2,14 +2,14 @@ package dev.braid.examples.race;
 
 import dev.braid.Context;
 
-/** A task that computes without blocking. An interrupt does not end it, so it checks its context. */
+/** A CPU-bound task. It never blocks, so an interrupt cannot stop it, and it must poll its context for cancellation. */
 final class Burner {
 
     private static final int ROUND = 100_000;
 
     private Burner() {}
 
-    /** Keeps a processor busy until the context is cancelled, then throws. */
+    /** Keeps a CPU busy until the context is cancelled, then throws. */
     static String burn() {
         Context context = Context.current();
         long ashes = 1;

@@ -10,23 +10,23 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
 /**
- * HTTP calls for races. {@link HttpClient#send} waits in the calling thread. If that is interrupted, it ends the exchange; under HTTP/1.1
- * it closes the connection. So a call needs no other code for cancellation.
+ * Makes the HTTP calls for the races. If the calling thread is interrupted, {@link HttpClient#send} aborts the exchange, which closes an
+ * HTTP/1.1 connection. Cancellation therefore needs no extra code.
  */
 record Http(HttpClient client) {
 
     private static final int OK = 200;
 
-    /** Returns the body of an answer with status 200. Any other status is thrown, so that the racer loses. */
+    /** Returns the response body. Throws if the status is not 200, so that the call loses its race. */
     String get(URI uri) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send(HttpRequest.newBuilder(uri).build());
-        if (answer.statusCode() != OK) {
-            throw new StatusException(answer.uri(), answer.statusCode());
+        HttpResponse<String> response = send(HttpRequest.newBuilder(uri).build());
+        if (response.statusCode() != OK) {
+            throw new StatusException(response.uri(), response.statusCode());
         }
-        return answer.body();
+        return response.body();
     }
 
-    /** Posts a text and returns the status of the answer. */
+    /** Posts {@code body} and returns the response status. */
     int post(URI uri, String body) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString(body)).build()).statusCode();
     }
@@ -34,7 +34,8 @@ record Http(HttpClient client) {
     private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
         try {
             return client.send(request, BodyHandlers.ofString());
-        } catch (ConnectException e) { // has no message, which would not tell which of several racers failed
+        } catch (ConnectException e) {
+            // The original exception has no message, so add the URI to show which racer failed.
             var refused = new ConnectException(request.uri() + " cannot be connected to");
             refused.initCause(e);
             throw refused;

@@ -7,7 +7,7 @@ import dev.braid.FanOut;
 import java.io.IOException;
 import java.net.URI;
 
-/** A resource at a server that is opened, used, and must be released. */
+/** Uses a server-side resource that must be released afterward. */
 final class Lease {
 
     private static final FanOut CALL = FanOut.limit(1).withName("lease");
@@ -15,11 +15,11 @@ final class Lease {
     private Lease() {}
 
     /**
-     * Opens a resource at {@code server}, uses it, and releases it, even if the caller is cancelled.
+     * Opens a resource on {@code server}, uses it, and releases it. The resource is released even if the caller is cancelled.
      *
-     * <p>Cancellation ends the use, but not the release, which runs in a shield. It does not end the opening either: the server may have
-     * opened the resource already, and without its answer the id to release would be unknown. All of this is part of the task, so a race
-     * returns only after its losers have released their resources.
+     * <p>Cancellation aborts only the "use" request. The "open" and "release" requests are shielded. Opening needs the shield because the
+     * server may already have opened the resource, and only its response contains the ID to release. All three requests are part of the
+     * task, so a race returns only after its losers have released their resources.
      */
     static String use(Http http, URI server) throws IOException, InterruptedException {
         String id = shielded(http, server.resolve("open"));
@@ -31,8 +31,9 @@ final class Lease {
     }
 
     /**
-     * Makes a call that cancellation does not end, and that takes at most 30 seconds. The time-out of a shield does not interrupt its
-     * block, only the tasks of runs in the block, so the call is such a task. (The time-out of a request would cover only the headers.)
+     * Sends a request that is shielded from cancellation and times out after 30 seconds. A shield's timeout interrupts only the tasks
+     * started inside the shield, not the shielded block itself, so the request runs as a task. An HTTP request timeout is not enough,
+     * because it covers only the response headers.
      */
     private static String shielded(Http http, URI uri) throws IOException, InterruptedException {
         return Context.shielded(ofSeconds(30)).call(() -> CALL.call(() -> http.get(uri)));

@@ -9,18 +9,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures the processor load of this process and reports it to a server. */
+/** Measures the CPU load of this process and reports it to a server. */
 final class LoadMeter {
 
-    /** The status with which the server asks for another measurement. */
+    /** The HTTP status that the server returns to request another measurement. */
     private static final int ACCEPTED = 202;
 
     private LoadMeter() {}
 
     /**
-     * Posts the load, from 0 to 1, until the server answers with another status than 202.
+     * Repeatedly posts the CPU load, a value from 0 to 1, until the server responds with a status other than 202.
      *
-     * @param pause before each measurement
+     * @param pause the delay before each measurement
      * @return the measured loads
      */
     static List<Double> report(Http http, URI uri, Duration pause) throws IOException, InterruptedException {
@@ -29,7 +29,7 @@ final class LoadMeter {
         int status;
         do {
             Context.sleep(pause);
-            double load = Math.max(0, system.getProcessCpuLoad()); // negative if not available yet
+            double load = Math.max(0, system.getProcessCpuLoad()); // the JVM reports a negative load until it has a measurement
             loads.add(load);
             status = http.post(uri, Double.toString(load));
         } while (status == ACCEPTED);

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ten races over HTTP. When a race returns, all racers have finished, and the losers have released their connections. The client closes
- * these on its own threads, so the servers may notice it a moment later.
+ * Ten ways to race HTTP calls. When a race returns, all racers have finished, and the losers have released their connections. The HTTP
+ * client closes those connections asynchronously, so a server may see the disconnect slightly later.
  */
 public final class Races {
 
@@ -34,31 +34,31 @@ public final class Races {
         this.racing = racing;
     }
 
-    /** Makes two calls and returns the first answer. */
+    /** Races two calls and returns the first successful response. */
     public String twoCalls(URI a, URI b) throws IOException, InterruptedException {
         return racing.race(() -> http.get(a), () -> http.get(b));
     }
 
-    /** Calls several mirrors, some of which may be down; returns the name and the answer of the first that answers. */
+    /** Races several mirrors, some of which may be down, and returns the winner's name and response. */
     public Map.Entry<String, String> mirrors(Map<String, URI> mirrors) throws IOException, InterruptedException {
         return racing.firstSuccess(mirrors, http::get);
     }
 
     /**
-     * Makes the same call many times at once and returns the first answer. The client closes thousands of connections one after the other,
-     * which takes seconds. The longer grace period keeps the losers from being reported as stuck meanwhile.
+     * Races many identical calls and returns the first successful response. The client closes connections sequentially, which takes seconds
+     * if there are thousands. The longer grace period prevents Braid from reporting the losers as stuck in the meantime.
      */
     public String manyRacers(URI uri, int racers) throws IOException, InterruptedException {
         return racing.withGrace(ofMinutes(1)).firstSuccess(Collections.nCopies(racers, uri), http::get);
     }
 
-    /** Makes two calls, the second with its own timeout, which a nested run enforces. */
+    /** Races two calls. A nested run gives the second call its own timeout. */
     public String withOwnTimeout(URI patient, URI hasty) throws IOException, InterruptedException {
         FanOut alone = racing.withTaskTimeout(ofSeconds(1));
         return racing.race(() -> http.get(patient), () -> alone.call(() -> http.get(hasty)));
     }
 
-    /** Makes two calls and returns the first answer with content. A racer loses by throwing. */
+    /** Races two calls and returns the first non-empty response. A racer that gets an empty response throws, and so loses the race. */
     public String nonEmpty(URI a, URI b) throws IOException, InterruptedException {
         return racing.firstSuccess(List.of(a, b), uri -> {
             String content = http.get(uri);
@@ -69,39 +69,37 @@ public final class Races {
         });
     }
 
-    /** Makes a call, and repeats it if there is no answer after three seconds. */
+    /** Makes a call, and hedges it with a second call if there is no response within three seconds. */
     public String hedged(URI uri) throws IOException, InterruptedException {
         return racing.withHedge(Hedge.after(ofSeconds(3))).call(() -> http.get(uri));
     }
 
-    /** Races two calls that each open a resource at their server. When this returns, the loser has released its resource as well. */
+    /** Races two calls that each open a server-side resource. Both resources have been released by the time this method returns. */
     public String leased(URI a, URI b) throws IOException, InterruptedException {
         return racing.race(() -> Lease.use(http, a), () -> Lease.use(http, b));
     }
 
-    /** Makes several calls and joins the first {@code wanted} good answers, as completed. */
-    public String firstAnswers(List<URI> uris, int wanted) throws IOException, InterruptedException {
+    /** Races several calls and concatenates the first {@code wanted} successful responses, in completion order. */
+    public String firstResponses(List<URI> uris, int wanted) throws IOException, InterruptedException {
         return String.join("", racing.quorum(wanted, uris, http::get));
     }
 
     /**
-     * Races a call against a racer that only computes, while another task reports the load of this process.
+     * Races an HTTP call against a CPU-bound task, while another task reports the CPU load of this process.
      *
-     * @param burner the computing racer, such as {@link Burner#burn}
-     * @param loads the address for the reports
-     * @param pause before each measurement
+     * @param burner the CPU-bound task, such as {@link Burner#burn}
+     * @param loads the URI that receives the load reports
+     * @param pause the delay before each measurement
      */
     String againstComputation(URI uri, TaskCallable<String, RuntimeException> burner, URI loads, Duration pause)
             throws IOException, InterruptedException {
         return racing.all(
                 () -> racing.race(() -> http.get(uri), burner::call),
                 () -> LoadMeter.report(http, loads, pause),
-                (answer, _) -> answer);
+                (result, _) -> result);
     }
 
-    /**
-     * Runs a race of races. An inner race in which all racers fail has failed itself, with all their exceptions, and loses the outer race.
-     */
+    /** Races several inner races. If all racers in an inner race fail, that race fails with their exceptions and loses the outer race. */
     public String nested(List<List<URI>> groups) throws IOException, InterruptedException {
         return racing.firstSuccess(groups, group -> racing.firstSuccess(group, http::get));
     }

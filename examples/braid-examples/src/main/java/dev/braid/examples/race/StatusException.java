@@ -3,7 +3,7 @@ package dev.braid.examples.race;
 import java.io.IOException;
 import java.net.URI;
 
-/** An HTTP answer with a status that counts as a failure. */
+/** Thrown when an HTTP response has a status that counts as a failure. */
 final class StatusException extends IOException {
 
     private static final long serialVersionUID = 1;

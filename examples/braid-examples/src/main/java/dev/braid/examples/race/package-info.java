@@ -1,4 +1,4 @@
-/** Races over HTTP: the first answers win, and the other calls are cancelled, which closes their connections. */
+/** Races between HTTP calls. The first successful response wins, and the other calls are cancelled, which closes their connections. */
 @NullMarked
 package dev.braid.examples.race;
 

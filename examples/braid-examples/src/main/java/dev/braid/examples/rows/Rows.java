@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Processes a stream that only the calling thread may read, such as that of a JPA query, whose transaction belongs to the thread. */
+/** Processes a stream that only the calling thread may read, such as a JPA result stream in a thread-bound transaction. */
 public final class Rows {
 
     private static final int CHUNK_SIZE = 1_000;
@@ -15,8 +15,8 @@ public final class Rows {
     private Rows() {}
 
     /**
-     * Passes each row to {@code consumer}, in parallel. The calling thread reads a thousand rows, waits until they are processed, and reads
-     * on.
+     * Passes the rows to {@code consumer} in parallel. The calling thread reads 1,000 rows at a time, and waits for them to be processed
+     * before it reads more.
      */
     public static <T, X extends Exception> void forEach(FanOut policy, Stream<T> rows, TaskConsumer<T, X> consumer)
             throws X, InterruptedException {

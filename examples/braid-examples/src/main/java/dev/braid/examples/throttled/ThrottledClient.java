@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Set;
 
-/** Calls a service that answers with status 429 or 503 while it is busy. */
+/** Calls a service that responds with status 429 or 503 while it is busy. */
 public final class ThrottledClient {
 
     private static final Set<Integer> BUSY = Set.of(429, 503);
@@ -24,14 +24,14 @@ public final class ThrottledClient {
             .jitter(0.2)
             .onCause(IOException.class)
             .onTimeout()
-            .onResult(result -> result instanceof HttpResponse<?> answer && BUSY.contains(answer.statusCode()))
+            .onResult(result -> result instanceof HttpResponse<?> response && BUSY.contains(response.statusCode()))
             .failWhenExhausted()
-            .delayFrom(HttpResponse.class, answer -> answer.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
+            .delayFrom(HttpResponse.class, response -> response.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
 
     private static final FanOut CALLS = FanOut.unlimited()
             .withName("stock")
-            .withTimeout(ofSeconds(30)) // for all attempts and delays
-            .withTaskTimeout(ofSeconds(5)) // for each attempt
+            .withTimeout(ofSeconds(30)) // covers all attempts and the delays between them
+            .withTaskTimeout(ofSeconds(5)) // applies to each attempt
             .withRetry(RETRY);
 
     private final HttpClient http;

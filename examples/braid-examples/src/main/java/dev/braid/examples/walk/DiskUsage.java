@@ -18,22 +18,20 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Counts the files and bytes below each subdirectory of a directory. The number of tasks is not known beforehand: each directory is a task,
- * which forks its subdirectories. No counter or queue has to be managed, because the scope ends with its last task.
+ * Counts the files and bytes under each subdirectory of a directory. Each directory is read by a task that forks a new task for each
+ * subdirectory, so the number of tasks is not known in advance. No counter or queue is needed, because the scope waits for all its tasks.
  *
- * <p>Links are not followed. The first directory or file that cannot be read ends the walk with an exception that names it, because the sum
- * would be wrong without it.
+ * <p>Symbolic links are not followed. An unreadable file or directory would make the totals wrong, so it aborts the walk with an exception
+ * that includes its path.
  *
- * <p>{@code java dev.braid.examples.walk.DiskUsage DIR} prints bytes and files of each directory in it, sorted by path.
+ * <p>{@code java dev.braid.examples.walk.DiskUsage DIR} prints the size and file count of each subdirectory, sorted by path.
  */
 public final class DiskUsage {
 
-    /**
-     * Limited, because each directory needs a file handle while it is read, and a wide tree has more directories than there are handles.
-     */
+    /** Limits concurrency, because each open directory needs a file handle, and a wide tree could exhaust the available handles. */
     static final FanOut WALK = FanOut.limit(32).withName("walk");
 
-    /** The number of some files and their total size. */
+    /** A file count and the total size of those files. */
     record Usage(long files, long bytes) {
 
         static final Usage NONE = new Usage(0, 0);
@@ -53,7 +51,10 @@ public final class DiskUsage {
         this.usage = usage;
     }
 
-    /** Returns the usage of each directory in {@code root}, sorted by path; {@code root} itself stands for the files directly in it. */
+    /**
+     * Returns the disk usage of each subdirectory of {@code root}, sorted by path. The entry for {@code root} itself covers only the files
+     * directly inside it.
+     */
     static SortedMap<Path, Usage> of(Path root, FanOut policy) throws IOException, InterruptedException {
         SortedMap<Path, Usage> usage = new ConcurrentSkipListMap<>();
         policy.scopeRun((Scope<IOException> scope) -> {
@@ -81,7 +82,7 @@ public final class DiskUsage {
         usage.merge(top, files, Usage::plus);
     }
 
-    /** Prints the usage, or an error. */
+    /** Prints the disk usage, or an error message. */
     public static void main(String[] args) throws InterruptedException {
         System.exit(run(args, System.out, System.err));
     }

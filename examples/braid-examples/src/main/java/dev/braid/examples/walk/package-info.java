@@ -1,4 +1,4 @@
-/** Disk usage of a directory tree. Each directory is a task, which forks its subdirectories. */
+/** Computes the disk usage of a directory tree by recursively forking a task for each directory. */
 @NullMarked
 package dev.braid.examples.walk;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A race that runs in the background of a test. It fails if it leaves anything running. */
+/** Runs a race on a background thread, and fails if the race leaves anything running. */
 final class BackgroundRace<R> {
 
     private final FutureTask<R> race;
@@ -33,36 +33,36 @@ final class BackgroundRace<R> {
     }
 
     private static <R> R runWatched(TaskCallable<R, Exception> race) throws Exception {
-        var result = new FutureTask<R>(race::call);
-        assertNothingLeaks(() -> result.run());
-        return answer(result);
+        var task = new FutureTask<R>(race::call);
+        assertNothingLeaks(() -> task.run());
+        return result(task);
     }
 
-    boolean isOver() {
+    boolean isDone() {
         return race.isDone();
     }
 
-    /** Waits for the end of the race and returns its answer. */
-    R answer() throws Exception {
-        return answer(race);
+    /** Waits for the race to finish and returns its result. */
+    R result() throws Exception {
+        return result(race);
     }
 
-    private static <R> R answer(FutureTask<R> race) throws Exception {
+    private static <R> R result(FutureTask<R> race) throws Exception {
         try {
-            return race.get(RaceServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return race.get(RaceServer.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         } catch (TimeoutException e) {
-            throw new AssertionError("the race does not end", e);
+            throw new AssertionError("the race did not finish in time", e);
         }
     }
 
-    /** Waits until the race fails; returns its exception and all exceptions suppressed in it, at any depth. */
+    /** Waits for the race to fail, and returns its exception together with all suppressed exceptions, collected recursively. */
     Set<Throwable> failures() throws InterruptedException {
         Set<Throwable> all = new LinkedHashSet<>();
         try {
-            R answer = answer();
-            assertThat(answer).as("the answer of a race that all have lost").isNull();
+            R result = result();
+            assertThat(result).as("the result of a race that should have failed").isNull();
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {

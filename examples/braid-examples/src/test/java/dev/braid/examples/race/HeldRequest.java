@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A received request that waits for the test to answer it, or for the client to close its connection. */
+/** A request that the server holds until the test responds to it or the client disconnects. */
 final class HeldRequest {
 
     private enum State {
         HELD,
-        ANSWERED,
+        RESPONDED,
         ABANDONED
     }
 
@@ -29,8 +29,8 @@ final class HeldRequest {
     private final String body;
 
     /**
-     * Changes once: to ANSWERED by the thread that answers, or to ABANDONED by the connection's thread when the client has closed the
-     * connection.
+     * The state changes only once. Either the responding thread sets RESPONDED, or the connection's thread sets ABANDONED when the client
+     * disconnects.
      */
     private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
 
@@ -42,7 +42,7 @@ final class HeldRequest {
         this.body = body;
     }
 
-    /** Reads the next request of a connection; returns null if the connection is closed. */
+    /** Reads the next request from a connection, or returns null if the connection is closed. */
     static @Nullable HeldRequest read(Socket connection, InputStream in) throws IOException {
         List<String> head = new ArrayList<>();
         for (String line = line(in); line != null && !line.isEmpty(); line = line(in)) {
@@ -70,7 +70,7 @@ final class HeldRequest {
         return line.toString().stripTrailing();
     }
 
-    /** Returns path and query. */
+    /** Returns the request's path and query string. */
     String target() {
         return target;
     }
@@ -79,18 +79,18 @@ final class HeldRequest {
         return body;
     }
 
-    /** Whether the client still waits for an answer. */
+    /** Returns whether the client is still waiting for a response. */
     boolean isHeld() {
         return state.get() == State.HELD;
     }
 
-    void answer(String content) {
-        answer(200, content);
+    void respond(String content) {
+        respond(200, content);
     }
 
-    void answer(int status, String content) {
-        if (!state.compareAndSet(State.HELD, State.ANSWERED)) {
-            throw new AssertionError(target + " is " + state + " already");
+    void respond(int status, String content) {
+        if (!state.compareAndSet(State.HELD, State.RESPONDED)) {
+            throw new AssertionError(target + " is already in state " + state);
         }
         byte[] bytes = content.getBytes(UTF_8);
         String head = "HTTP/1.1 " + status + " Said\r\nContent-Length: " + bytes.length + "\r\n\r\n";
@@ -99,14 +99,14 @@ final class HeldRequest {
             out.write((head + content).getBytes(UTF_8));
             out.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(target + " could not be answered", e);
+            throw new UncheckedIOException("could not respond to " + target, e);
         }
     }
 
-    /** Waits until the client has closed the connection without an answer. */
+    /** Waits until the client disconnects without having received a response. */
     void awaitAbandoned() throws InterruptedException {
-        boolean inTime = abandoned.await(RaceServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        assertThat(inTime).as("the client has given up %s, which is %s", target, state).isTrue();
+        boolean inTime = abandoned.await(RaceServer.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(inTime).as("the client abandoned the request for %s (state: %s)", target, state).isTrue();
     }
 
     /** Called when the connection is closed. */

@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaseTest {
 
-    /** The time-out of a request would cover only the headers. */
+    /** An HTTP request timeout would not pass this test, because it covers only the response headers. */
     @ParameterizedTest
     @ValueSource(strings = {"/open", "/release"})
-    void a_shielded_call_times_out_even_if_the_server_stops_within_a_body(String path) throws Exception {
+    void a_shielded_call_times_out_even_if_the_response_body_stalls(String path) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient(); // closed last, because closing it waits for its calls
                 var server = new StallingServer(path)) {
             var clock = new StoppedClock();
@@ -32,11 +32,11 @@ class LeaseTest {
 
             clock.advance(ofSeconds(30));
 
-            assertThatThrownBy(lease::answer).isInstanceOf(DeadlineExceededException.class);
+            assertThatThrownBy(lease::result).isInstanceOf(DeadlineExceededException.class);
         }
     }
 
-    /** Answers all paths, but sends only half of the body for one of them. */
+    /** A server that stalls halfway through the response body for one path, and responds normally for all other paths. */
     private static final class StallingServer implements AutoCloseable {
 
         private final CountDownLatch stalled = new CountDownLatch(1);
@@ -46,12 +46,12 @@ class LeaseTest {
 
         StallingServer(String path) throws IOException {
             server.setExecutor(threads);
-            server.createContext("/", exchange -> answer(exchange, 1));
-            server.createContext(path, exchange -> answer(exchange, 2));
+            server.createContext("/", exchange -> respond(exchange, 1));
+            server.createContext(path, exchange -> respond(exchange, 2));
             server.start();
         }
 
-        private void answer(HttpExchange exchange, int halves) throws IOException {
+        private void respond(HttpExchange exchange, int halves) throws IOException {
             byte[] half = "1".getBytes(UTF_8);
             exchange.sendResponseHeaders(200, (long) halves * half.length);
             exchange.getResponseBody().write(half);

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The server of a race with thousands of racers, in a process of its own: each connection needs a file descriptor at either end, and one
- * process may not have enough for both. It reports its progress line by line on standard output.
+ * The server for a race with thousands of racers. It runs in a separate process, because each connection needs a file descriptor at both
+ * ends, which could exceed the limit for a single process. It reports its progress on standard output.
  */
 final class ManyRacersServer {
 
     private ManyRacersServer() {}
 
-    /** Waits for {@code args[0]} requests, answers the one in the middle, and waits until the clients have closed the other connections. */
+    /** Waits for {@code args[0]} requests, responds to the middle request, and waits for the client to close the other connections. */
     public static void main(String[] args) throws Exception {
         int racers = Integer.parseInt(args[0]);
         try (RaceServer server = RaceServer.start()) {
@@ -22,7 +22,7 @@ final class ManyRacersServer {
             }
             System.out.println(held.stream().filter(HeldRequest::isHeld).count() + " at once");
             HeldRequest winner = held.remove(racers / 2);
-            winner.answer("won");
+            winner.respond("won");
             for (HeldRequest loser : held) {
                 loser.awaitAbandoned();
             }

@@ -15,7 +15,7 @@ class ManyRacersTest {
 
     private static final int MANY = 10_000;
 
-    /** The number of file descriptors that a process needs for other purposes. */
+    /** The number of file descriptors that a process needs in addition to the racers' connections. */
     private static final int OTHERS = 1_000;
 
     @Test
@@ -32,7 +32,7 @@ class ManyRacersTest {
                 var race = BackgroundRace.start(() -> new Races(client).manyRacers(uri, MANY));
 
                 assertThat(server.readLine()).isEqualTo(MANY + " at once");
-                assertThat(race.answer()).isEqualTo("won");
+                assertThat(race.result()).isEqualTo("won");
                 assertThat(server.readLine()).isEqualTo(MANY - 1 + " have left");
             }
             assertThat(server.readLine()).isEqualTo("all are closed");
@@ -42,7 +42,7 @@ class ManyRacersTest {
         }
     }
 
-    /** Returns the maximum for this process, which is also that of its child, the server. */
+    /** Returns this process's file descriptor limit, which the server process inherits. */
     private static long descriptors() {
         return ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class).getMaxFileDescriptorCount();
     }

@@ -20,20 +20,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP/1.1 server that answers when a test asks it to, and notices when a client closes a connection. It uses sockets, because the JDK's
- * HTTP server does not report closed connections.
+ * An HTTP/1.1 server that responds only when the test tells it to, and detects when a client disconnects. It uses raw sockets, because the
+ * JDK's HTTP server does not report closed connections.
  */
 final class RaceServer implements AutoCloseable {
 
-    /** The longest wait for events that normally happen at once. Long, because the machine may be busy. */
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The timeout for events that normally happen immediately. It is generous because the machine may be busy. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final int BACKLOG = 10_000;
 
     private final ServerSocket listener;
     private final Thread acceptor = Thread.ofVirtual().unstarted(this::accept);
 
-    /** The threads of the connections; each runs while its connection is open. */
+    /** Contains one thread for each open connection. */
     private final Set<Thread> connections = ConcurrentHashMap.newKeySet();
 
     private final ConcurrentMap<String, BlockingQueue<HeldRequest>> arrived = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ final class RaceServer implements AutoCloseable {
 
     /** Waits for the next request with this path and query. */
     HeldRequest next(String target) throws InterruptedException {
-        HeldRequest next = queue(target).poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        HeldRequest next = queue(target).poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("no request for " + target + "; received so far: " + arrived.keySet());
         }
@@ -93,7 +93,7 @@ final class RaceServer implements AutoCloseable {
                 queue(next.target()).add(next);
             }
         } catch (IOException e) {
-            // reset, which also means that the client has closed the connection
+            // A connection reset also means that the client has disconnected.
         } finally {
             if (last != null) {
                 last.abandon();
@@ -107,13 +107,13 @@ final class RaceServer implements AutoCloseable {
     public void close() throws IOException {
         listener.close();
         for (Thread connection : connections) {
-            assertThat(ended(connection)).as("a connection is closed by its client").isTrue();
+            assertThat(ended(connection)).as("the client closed its connection").isTrue();
         }
     }
 
     private static boolean ended(Thread thread) {
         try {
-            return thread.join(PATIENCE);
+            return thread.join(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

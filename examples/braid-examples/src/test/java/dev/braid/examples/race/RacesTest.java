@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The server holds each request until the test answers it, so the test decides which racer wins. */
+/** Tests races against a server that holds each request until the test responds, so that the test decides which racer wins. */
 class RacesTest {
 
     private final RacerOutcomes outcomes = new RacerOutcomes();
@@ -50,7 +50,7 @@ class RacesTest {
     }
 
     @AfterEach
-    void no_call_and_no_connection_remains() throws Exception {
+    void no_calls_or_connections_are_left_open() throws Exception {
         client.close(); // waits for running calls
         server.close();
     }
@@ -60,37 +60,37 @@ class RacesTest {
     }
 
     @Test
-    void of_two_calls_the_first_answer_wins_and_the_other_connection_is_closed() throws Exception {
+    void the_first_response_wins_and_the_losing_connection_is_closed() throws Exception {
         var race = BackgroundRace.start(() -> races.twoCalls(uri("/a"), uri("/b")));
         HeldRequest a = server.next("/a");
         HeldRequest b = server.next("/b");
 
-        b.answer("b is first");
+        b.respond("b is first");
 
-        assertThat(race.answer()).isEqualTo("b is first");
+        assertThat(race.result()).isEqualTo("b is first");
         a.awaitAbandoned();
     }
 
     @Test
-    void a_racer_with_a_refused_connection_loses() throws Exception {
+    void a_racer_loses_if_its_connection_is_refused() throws Exception {
         try (var refusing = new RefusingPort()) {
             var race = BackgroundRace.start(() -> races.mirrors(Map.of("refusing", refusing.uri(), "well", uri("/"))));
 
             HeldRequest well = server.next("/");
             assertThat(outcomes.next()).isInstanceOf(Outcome.Failure.class);
 
-            well.answer("hello");
+            well.respond("hello");
 
-            assertThat(race.answer()).isEqualTo(entry("well", "hello"));
+            assertThat(race.result()).isEqualTo(entry("well", "hello"));
         }
     }
 
     @Test
-    void P2_if_all_mirrors_fail_the_refused_connection_is_named() throws Exception {
+    void P2_if_all_mirrors_fail_the_exception_identifies_each_mirror() throws Exception {
         try (var refusing = new RefusingPort()) {
             var race = BackgroundRace.start(() -> races.mirrors(Map.of("refusing", refusing.uri(), "ill", uri("/"))));
 
-            server.next("/").answer(503, "come back later");
+            server.next("/").respond(503, "come back later");
 
             assertThat(race.failures())
                     .anySatisfy(refused -> assertThat(refused)
@@ -101,7 +101,7 @@ class RacesTest {
     }
 
     @Test
-    void a_racer_that_exceeds_its_own_time_out_loses_and_the_other_continues() throws Exception {
+    void a_racer_that_times_out_loses_while_the_other_racer_continues() throws Exception {
         var clock = new StoppedClock();
         var race = BackgroundRace.start(clock, () -> races.withOwnTimeout(uri("/patient"), uri("/hasty")));
         HeldRequest patient = server.next("/patient");
@@ -111,12 +111,12 @@ class RacesTest {
 
         hasty.awaitAbandoned();
         assertThat(patient.isHeld()).isTrue();
-        patient.answer("at last");
-        assertThat(race.answer()).isEqualTo("at last");
+        patient.respond("at last");
+        assertThat(race.result()).isEqualTo("at last");
     }
 
     @Test
-    void a_time_out_of_one_racer_is_a_failure_if_the_other_fails_too() throws Exception {
+    void both_failures_are_reported_if_one_racer_times_out_and_the_other_fails() throws Exception {
         var clock = new StoppedClock();
         var race = BackgroundRace.start(clock, () -> races.withOwnTimeout(uri("/patient"), uri("/hasty")));
         HeldRequest patient = server.next("/patient");
@@ -124,7 +124,7 @@ class RacesTest {
 
         clock.advance(ofSeconds(1));
         hasty.awaitAbandoned();
-        patient.answer(500, "");
+        patient.respond(500, "");
 
         assertThat(race.failures())
                 .anySatisfy(late -> assertThat(late).isInstanceOf(TaskTimeoutException.class))
@@ -132,24 +132,24 @@ class RacesTest {
     }
 
     @Test
-    void answers_that_count_as_failures_do_not_win() throws Exception {
+    void a_response_rejected_as_empty_does_not_win() throws Exception {
         var race = BackgroundRace.start(() -> races.nonEmpty(uri("/empty"), uri("/full")));
         HeldRequest empty = server.next("/empty");
         HeldRequest full = server.next("/full");
 
-        empty.answer("");
+        empty.respond("");
         assertThat(outcomes.next()).isInstanceOf(Outcome.Failure.class);
-        full.answer("here it is");
+        full.respond("here it is");
 
-        assertThat(race.answer()).isEqualTo("here it is");
+        assertThat(race.result()).isEqualTo("here it is");
     }
 
     @Test
-    void all_answers_that_count_as_failures_are_named_if_no_racer_wins() throws Exception {
+    void every_rejected_response_is_reported_if_no_racer_wins() throws Exception {
         var race = BackgroundRace.start(() -> races.nonEmpty(uri("/empty"), uri("/ill")));
 
-        server.next("/empty").answer("");
-        server.next("/ill").answer(404, "there would be something here");
+        server.next("/empty").respond("");
+        server.next("/ill").respond(404, "there would be something here");
 
         assertThat(race.failures())
                 .extracting(Throwable::getMessage)
@@ -157,7 +157,7 @@ class RacesTest {
     }
 
     @Test
-    void a_call_is_repeated_after_three_seconds_and_the_first_connection_is_closed() throws Exception {
+    void a_hedge_starts_after_three_seconds_and_the_losing_connection_is_closed() throws Exception {
         var clock = new StoppedClock();
         var race = BackgroundRace.start(clock, () -> races.hedged(uri("/slow")));
         HeldRequest first = server.next("/slow");
@@ -167,58 +167,58 @@ class RacesTest {
         clock.advance(ofNanos(1));
         HeldRequest second = server.next("/slow");
         assertThat(first.isHeld()).isTrue();
-        second.answer("the second");
+        second.respond("the second");
 
-        assertThat(race.answer()).isEqualTo("the second");
+        assertThat(race.result()).isEqualTo("the second");
         first.awaitAbandoned();
     }
 
     @Test
-    void P1_a_loser_has_released_its_resource_before_the_race_returns() throws Exception {
+    void P1_a_loser_releases_its_resource_before_the_race_returns() throws Exception {
         var clock = new StoppedClock();
         var race = BackgroundRace.start(clock, () -> races.leased(uri("/a/"), uri("/b/")));
-        server.next("/a/open").answer("1");
-        server.next("/b/open").answer("2");
+        server.next("/a/open").respond("1");
+        server.next("/b/open").respond("2");
         HeldRequest loser = server.next("/b/use?id=2");
 
-        server.next("/a/use?id=1").answer("used");
-        server.next("/a/release?id=1").answer("released");
+        server.next("/a/use?id=1").respond("used");
+        server.next("/a/release?id=1").respond("released");
 
         loser.awaitAbandoned();
         HeldRequest release = server.next("/b/release?id=2");
-        clock.advance(ofSeconds(2)); // the time after which unshielded tasks are interrupted again
-        answerAnotherCall();
+        clock.advance(ofSeconds(2)); // long enough for Braid to interrupt an unshielded task again
+        completeAnotherCall();
         assertThat(release.isHeld()).isTrue();
-        assertThat(race.isOver()).isFalse();
-        release.answer("released");
-        assertThat(race.answer()).isEqualTo("used");
+        assertThat(race.isDone()).isFalse();
+        release.respond("released");
+        assertThat(race.result()).isEqualTo("used");
     }
 
-    /** Makes another call, which gives a connection that should not be closed the time to be closed by mistake. */
-    private void answerAnotherCall() throws Exception {
+    /** Completes an unrelated call, to give the server time to notice any connection that was closed by mistake. */
+    private void completeAnotherCall() throws Exception {
         var other = BackgroundRace.start(() -> races.mirrors(Map.of("other", uri("/other"))));
-        server.next("/other").answer("");
-        other.answer();
+        server.next("/other").respond("");
+        other.result();
     }
 
     @Test
-    void P1_a_loser_that_was_opening_a_resource_releases_it_too() throws Exception {
+    void P1_a_racer_that_loses_while_opening_a_resource_still_releases_it() throws Exception {
         var race = BackgroundRace.start(() -> races.leased(uri("/a/"), uri("/b/")));
         HeldRequest opening = server.next("/b/open");
 
-        server.next("/a/open").answer("1");
-        server.next("/a/use?id=1").answer("used");
-        server.next("/a/release?id=1").answer("released");
+        server.next("/a/open").respond("1");
+        server.next("/a/use?id=1").respond("used");
+        server.next("/a/release?id=1").respond("released");
 
-        opening.answer("2"); // the loser still waits for it
-        server.next("/b/release?id=2").answer("released");
-        assertThat(race.answer()).isEqualTo("used");
+        opening.respond("2"); // the loser is still waiting for this response
+        server.next("/b/release?id=2").respond("released");
+        assertThat(race.result()).isEqualTo("used");
     }
 
     @Test
-    void P7_the_first_five_good_answers_of_ten_are_joined_as_completed() throws Exception {
+    void P7_a_quorum_returns_the_first_five_successful_responses_in_completion_order() throws Exception {
         List<URI> uris = IntStream.range(0, 10).mapToObj(i -> uri("/" + i)).toList();
-        var race = BackgroundRace.start(() -> races.firstAnswers(uris, 5));
+        var race = BackgroundRace.start(() -> races.firstResponses(uris, 5));
         List<HeldRequest> held = new ArrayList<>();
         for (URI uri : uris) {
             held.add(server.next(uri.getPath()));
@@ -228,19 +228,20 @@ class RacesTest {
         int[] bad = {8, 1, 5, 2};
         String letters = "braid";
         for (int i = 0; i < bad.length; i++) {
-            held.get(good[i]).answer(letters.substring(i, i + 1));
-            assertThat(outcomes.next()).isInstanceOf(Outcome.Success.class); // this answer is counted before the next one is sent
-            held.get(bad[i]).answer(500, "x");
+            held.get(good[i]).respond(letters.substring(i, i + 1));
+            // Wait until the race has counted this response before sending the next one.
+            assertThat(outcomes.next()).isInstanceOf(Outcome.Success.class);
+            held.get(bad[i]).respond(500, "x");
             assertThat(outcomes.next()).isInstanceOf(Outcome.Failure.class);
         }
-        held.get(good[4]).answer("d");
+        held.get(good[4]).respond("d");
 
-        assertThat(race.answer()).isEqualTo("braid");
+        assertThat(race.result()).isEqualTo("braid");
         held.get(6).awaitAbandoned();
     }
 
     @Test
-    void P6_a_computing_loser_ends_through_its_context() throws Exception {
+    void P6_a_cpu_bound_loser_stops_when_its_context_is_cancelled() throws Exception {
         var begun = new CountDownLatch(1);
         var ended = new AtomicReference<CancelledException>();
         var race = BackgroundRace.start(() -> races.againstComputation(uri("/wait"),
@@ -263,39 +264,39 @@ class RacesTest {
         }
         assertThat(ended).hasNullValue();
 
-        wait.answer("stop");
+        wait.respond("stop");
         loads.add(loadIn(server.next("/load"), 202));
         loads.add(loadIn(server.next("/load"), 200));
 
-        assertThat(race.answer()).isEqualTo("stop");
-        assertThat(ended.get()).as("exception that ended the burner").isNotNull();
+        assertThat(race.result()).isEqualTo("stop");
+        assertThat(ended.get()).as("the exception that stopped the CPU-bound task").isNotNull();
         assertThat(loads).allSatisfy(load -> assertThat(load).isBetween(0.0, 1.0));
     }
 
     private static double loadIn(HeldRequest report, int status) {
-        report.answer(status, "");
+        report.respond(status, "");
         return Double.parseDouble(report.body());
     }
 
     @Test
-    void an_inner_race_in_which_all_racers_fail_loses_and_the_other_wins() throws Exception {
+    void an_inner_race_loses_the_outer_race_if_all_its_racers_fail() throws Exception {
         var race = BackgroundRace.start(() -> races.nested(groups()));
         HeldRequest loser = server.next("/b1");
 
-        server.next("/a1").answer(500, "");
-        server.next("/a2").answer(500, "");
-        server.next("/b2").answer("b2");
+        server.next("/a1").respond(500, "");
+        server.next("/a2").respond(500, "");
+        server.next("/b2").respond("b2");
 
-        assertThat(race.answer()).isEqualTo("b2");
+        assertThat(race.result()).isEqualTo("b2");
         loser.awaitAbandoned();
     }
 
     @Test
-    void P2_if_all_inner_races_fail_every_failure_is_named() throws Exception {
+    void P2_every_failure_is_reported_if_all_inner_races_fail() throws Exception {
         var race = BackgroundRace.start(() -> races.nested(groups()));
 
         for (String target : List.of("/a1", "/a2", "/b1", "/b2")) {
-            server.next(target).answer(500, "");
+            server.next(target).respond(500, "");
         }
 
         assertThat(race.failures())
@@ -312,7 +313,7 @@ class RacesTest {
         return List.of(List.of(uri("/a1"), uri("/a2")), List.of(uri("/b1"), uri("/b2")));
     }
 
-    /** Collects the outcomes of racers in the order in which they end. */
+    /** Collects the racers' outcomes in completion order. */
     private static final class RacerOutcomes implements Observer {
 
         private final BlockingQueue<Outcome<?>> outcomes = new LinkedBlockingQueue<>();
@@ -323,11 +324,11 @@ class RacesTest {
         }
 
         Outcome<?> next() throws InterruptedException {
-            return Objects.requireNonNull(outcomes.poll(RaceServer.PATIENCE.toSeconds(), TimeUnit.SECONDS), "no racer has ended");
+            return Objects.requireNonNull(outcomes.poll(RaceServer.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no racer finished in time");
         }
     }
 
-    /** A port that this test holds and on which nothing listens, so connections to it are refused. */
+    /** Binds a port without listening on it, so that connections to the port are refused. */
     private static final class RefusingPort implements AutoCloseable {
 
         private final Socket socket = new Socket();

@@ -23,30 +23,30 @@ class ResumableBatchTest {
     private final List<String> paid = new ArrayList<>();
 
     @Test
-    void after_a_crash_only_the_calls_in_flight_are_paid_twice(@TempDir Path live, @TempDir Path afterCrash) throws Exception {
-        // A crash runs no cleanup, so it leaves what a copy taken in the middle of the batch contains.
+    void resuming_after_a_crash_repeats_only_the_calls_that_were_in_flight(@TempDir Path live, @TempDir Path afterCrash) throws Exception {
+        // Simulate a crash by copying the directory in the middle of the batch, before any cleanup can run.
         VirtualTime.run(() -> new ResumableBatch(live, request -> {
             if (paid.size() == 60) {
                 copy(live, afterCrash);
             }
             return pay(request);
-        }).answers(REQUESTS));
+        }).responses(REQUESTS));
         paid.clear();
 
-        assertThat(answers(afterCrash, REQUESTS)).isEqualTo(REQUESTS.stream().map(request -> request + "!").toList());
+        assertThat(responses(afterCrash, REQUESTS)).isEqualTo(REQUESTS.stream().map(request -> request + "!").toList());
         assertThat(paid).hasSizeBetween(40, 40 + 8);
     }
 
     @Test
-    void reordered_and_duplicate_requests_are_paid_once(@TempDir Path directory) throws Exception {
-        answers(directory, List.of("a", "b", "a"));
+    void reordered_and_duplicate_requests_are_sent_only_once(@TempDir Path directory) throws Exception {
+        responses(directory, List.of("a", "b", "a"));
 
-        assertThat(answers(directory, List.of("c", "b", "a", "c"))).containsExactly("c!", "b!", "a!", "c!");
+        assertThat(responses(directory, List.of("c", "b", "a", "c"))).containsExactly("c!", "b!", "a!", "c!");
         assertThat(paid).containsExactlyInAnyOrder("a", "b", "c");
     }
 
     @Test
-    void an_answer_that_arrives_as_the_batch_fails_is_kept(@TempDir Path directory) throws Exception {
+    void a_response_that_arrives_during_cancellation_is_still_stored(@TempDir Path directory) throws Exception {
         var batch = new ResumableBatch(directory, request -> {
             if (request.equals("bad")) {
                 Context.sleep(ofSeconds(1));
@@ -57,13 +57,13 @@ class ResumableBatchTest {
             }
             return "kept";
         });
-        assertThatThrownBy(() -> VirtualTime.run(() -> batch.answers(List.of("good", "bad")))).hasMessage("refused");
+        assertThatThrownBy(() -> VirtualTime.run(() -> batch.responses(List.of("good", "bad")))).hasMessage("refused");
 
-        assertThat(answers(directory, List.of("good", "bad"))).containsExactly("kept", "bad!");
+        assertThat(responses(directory, List.of("good", "bad"))).containsExactly("kept", "bad!");
     }
 
-    private List<String> answers(Path directory, List<String> requests) throws Exception {
-        return VirtualTime.call(() -> new ResumableBatch(directory, this::pay).answers(requests));
+    private List<String> responses(Path directory, List<String> requests) throws Exception {
+        return VirtualTime.call(() -> new ResumableBatch(directory, this::pay).responses(requests));
     }
 
     private String pay(String request) throws InterruptedException {

@@ -1,6 +1,6 @@
 package dev.braid.examples.pipelines.logs;
 
-/** Thrown for a line of a log that cannot be parsed. */
+/** Thrown when a log line cannot be parsed. */
 final class BadLineException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -3,7 +3,7 @@ package dev.braid.examples.pipelines.logs;
 import java.time.DateTimeException;
 import java.time.Instant;
 
-/** A parsed line of a log. */
+/** A parsed log line. */
 record Hit(LogLine line, Instant time, String host, String path, int status) {
 
     /** Parses a line such as {@code 2026-01-31T23:59:59Z host /path 200}. */

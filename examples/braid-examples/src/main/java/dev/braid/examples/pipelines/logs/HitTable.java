@@ -10,7 +10,7 @@ import java.sql.Statement;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/** A connection to the table of hits. For one thread at a time. */
+/** A database connection for the {@code hit} table. This class is not thread-safe. */
 final class HitTable implements AutoCloseable {
 
     private final Connection connection;
@@ -35,7 +35,7 @@ final class HitTable implements AutoCloseable {
         }
     }
 
-    /** Stores all hits in one transaction, or throws and stores none. Existing hits are replaced, so a batch may be stored again. */
+    /** Stores the hits in one transaction, which is rolled back on failure. Existing rows are replaced, so a batch is safe to retry. */
     int store(List<Hit> hits) throws SQLException {
         try (PreparedStatement merge = connection.prepareStatement("MERGE INTO hit KEY (file, line) VALUES (?, ?, ?, ?, ?, ?)")) {
             for (Hit hit : hits) {
@@ -56,10 +56,7 @@ final class HitTable implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the cause of a batch's exception, whose type tells whether a retry makes sense. The type of the batch's own exception does
-     * not.
-     */
+    /** Unwraps a {@link BatchUpdateException}, because only the type of the underlying exception shows whether a retry can succeed. */
     private static SQLException reason(SQLException e) {
         SQLException next = e.getNextException();
         return e instanceof BatchUpdateException && next != null ? next : e;

@@ -1,4 +1,4 @@
 package dev.braid.examples.pipelines.logs;
 
-/** A line of a log, with its file and its number, which starts at 1. */
+/** A log line with its file name and 1-based line number. */
 record LogLine(String file, long number, String text) {}

@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Imports compressed logs into a database. Lines are parsed, grouped by host, and stored in batches, each in a transaction.
+ * Imports compressed logs into a database. Lines are parsed, grouped by host, and stored in batches, with one transaction per batch.
  *
- * <p>A line that cannot be parsed is reported and left out, and so is the rest of a damaged file. A batch that fails with a transient error
- * is retried. Any other error of the database ends the program. Stored batches stay in the table, and storing them again replaces them, so
- * the program can be run again.
+ * <p>Malformed lines and the unreadable remainder of a corrupt file are reported and skipped. A batch that fails with a transient error is
+ * retried. Any other database error aborts the import, but committed batches stay in the table. Storing a batch is idempotent, so it is
+ * safe to rerun the program.
  *
- * <p>{@code java dev.braid.examples.pipelines.logs.LogsToDatabase DIR JDBC-URL} reads all {@code .gz} files in the folder.
+ * <p>{@code java dev.braid.examples.pipelines.logs.LogsToDatabase DIR JDBC-URL} reads all {@code .gz} files in the directory.
  */
 public final class LogsToDatabase {
 
@@ -32,11 +32,12 @@ public final class LogsToDatabase {
 
     private static final int HOSTS = 64;
 
-    /** The number of hits in a transaction. */
+    /** The maximum number of hits per transaction. */
     static final int BATCH = 100;
 
     /**
-     * One batch at a time, because there is one connection. Without interrupts, because one would close the file of an embedded database.
+     * Stores one batch at a time, because there is only one connection. Interrupts are disabled, because an interrupt would close an
+     * embedded database's file.
      */
     private static final FanOut STORING = FanOut.limit(1)
             .withName("store")
@@ -45,23 +46,26 @@ public final class LogsToDatabase {
 
     private LogsToDatabase() {}
 
-    /** Stores the hits of all logs in {@code folder}; returns their number. Lines and files that are left out are passed to {@code bad}. */
-    @SuppressWarnings("StreamResourceLeak") // closed by the pipeline
+    /**
+     * Imports all logs in {@code directory} and returns the number of hits stored. Passes the exception for each skipped line or file to
+     * {@code onSkipped}.
+     */
+    @SuppressWarnings("StreamResourceLeak") // the pipeline closes the stream
     static long load(
-            Path folder,
+            Path directory,
             TaskFunction<List<Hit>, Integer, SQLException> store,
-            TaskConsumer<Throwable, RuntimeException> bad)
+            TaskConsumer<Throwable, RuntimeException> onSkipped)
             throws InterruptedException {
-        return Pipeline.fromStream(() -> Files.list(folder))
+        return Pipeline.fromStream(() -> Files.list(directory))
                 .filter(file -> file.toString().endsWith(".gz"))
                 .balance(READERS, files -> files.flatMap(LogsToDatabase::lines).map(Hit::of))
-                .dropFailed(bad)
+                .dropFailed(onSkipped)
                 .groupBy(Hit::host, HOSTS, (_, hits) -> hits.batch(BATCH))
                 .parallel(STORING, store)
                 .fold(0L, Long::sum);
     }
 
-    /** Emits the lines of a compressed file. Both streams are closed, even if the file is not compressed after all. */
+    /** Emits the lines of a gzip file. The file is closed even if it turns out not to be in gzip format. */
     static Pipeline<LogLine> lines(Path file) {
         String name = file.getFileName().toString();
         return Pipeline.using(() -> Files.newInputStream(file), LogsToDatabase::unzipped)
@@ -72,7 +76,7 @@ public final class LogsToDatabase {
         return Pipeline.using(() -> new GZIPInputStream(in), unzipped -> Pipeline.lines(unzipped));
     }
 
-    /** Stores the hits and prints their number, or an error. */
+    /** Imports the logs and prints the number of hits stored, or an error message. */
     public static void main(String[] args) throws InterruptedException, SQLException {
         System.exit(run(args, System.out, System.err));
     }

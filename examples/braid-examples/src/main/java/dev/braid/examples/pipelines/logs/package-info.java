@@ -1,4 +1,4 @@
-/** An import of compressed logs into a database. */
+/** Imports compressed logs into a database. */
 @NullMarked
 package dev.braid.examples.pipelines.logs;
 

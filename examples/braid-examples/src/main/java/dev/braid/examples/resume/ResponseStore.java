@@ -10,12 +10,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Stores each answer in a file that is named after the hash of its request. Survives a crash of the process, but not a power failure. */
-final class AnswerStore {
+/** Stores each response in a file named after the hash of its request. The files survive a process crash, but not a power failure. */
+final class ResponseStore {
 
     private final Path directory;
 
-    AnswerStore(Path directory) throws IOException {
+    ResponseStore(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
     }
 
@@ -27,9 +27,9 @@ final class AnswerStore {
         return Files.readString(fileOf(request));
     }
 
-    /** Renames a complete file into place, so that a crash never leaves a truncated answer. */
-    void put(String request, String answer) throws IOException {
-        Path partial = Files.writeString(Files.createTempFile(directory, null, ".partial"), answer);
+    /** Writes a temporary file and renames it atomically, so that a crash never leaves a truncated response. */
+    void put(String request, String response) throws IOException {
+        Path partial = Files.writeString(Files.createTempFile(directory, null, ".partial"), response);
         Files.move(partial, fileOf(request), ATOMIC_MOVE);
     }
 
