@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests a cluster of three processes. All tests share it, and the last one ends it. */
+/** Injects a cluster of three member processes into tests. All tests share the cluster, which shuts down after the last test. */
 public final class ClusterOfProcesses implements ParameterResolver {
 
     private static final String NAME = "examples";

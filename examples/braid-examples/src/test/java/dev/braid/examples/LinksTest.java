@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that each relative link in the documentation leads to a file, and to a heading in it if it names one. */
+/** Tests that every relative link in the documentation points to an existing file, and every anchor to an existing heading. */
 class LinksTest {
 
     private static final Path ROOT = Path.of("../..");
 
     private static final Pattern CODE = Pattern.compile("^ *```.*?^ *```$|^    .*?$|`[^`\n]+`", Pattern.MULTILINE | Pattern.DOTALL);
 
-    /** Of the forms {@code [text](target)} and {@code [text]: target}. */
+    /** Matches {@code [text](target)} and {@code [text]: target}. */
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)|^\\[[^]]+]: (\\S+)", Pattern.MULTILINE);
 
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
@@ -36,7 +36,7 @@ class LinksTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("pages")
-    void all_links_lead_somewhere(Path page) throws IOException {
+    void a_page_has_no_broken_relative_links(Path page) throws IOException {
         List<String> links = LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll("code"))
                 .results()
                 .map(link -> link.group(1) == null ? link.group(2) : link.group(1))
@@ -53,7 +53,7 @@ class LinksTest {
         });
     }
 
-    /** Returns the anchors that GitHub gives the headings of a page. */
+    /** Returns the anchors that GitHub generates for a page's headings. */
     private static Set<String> anchors(Path page) throws IOException {
         Set<String> anchors = new HashSet<>();
         String text = Pattern.compile("^```.*?^```$", Pattern.MULTILINE | Pattern.DOTALL).matcher(Files.readString(page)).replaceAll("");

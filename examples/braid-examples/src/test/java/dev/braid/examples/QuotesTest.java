@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the code in the documentation is code of the examples. */
+/** Tests that the code excerpts in the documentation match the source code of the examples. */
 class QuotesTest {
 
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
     @ValueSource(strings = {"recipes.md", "migrating/go.md", "pipelines.md", "spring.md", "quarkus.md", "cluster.md"})
-    void the_code_on_a_page_is_compiled(String page) throws IOException {
+    void every_java_excerpt_on_a_page_matches_the_example_sources(String page) throws IOException {
         List<String> shown = blocks(Path.of("../../docs", page))
-                .filter(code -> !code.contains("void main()")) // a program to copy, which SnippetsTest runs
+                .filter(code -> !code.contains("void main()")) // SnippetsTest checks complete programs
                 .map(QuotesTest::normalized)
                 .toList();
 
@@ -35,12 +35,12 @@ class QuotesTest {
 
     private static String sources() throws IOException {
         StringBuilder sources = new StringBuilder();
-        for (String folder : List.of(
+        for (String directory : List.of(
                 "src/main/java",
                 "../braid-examples-service/src",
                 "../../braid-spring-boot-starter/src/test/java",
                 "../../consumers/quarkus/src/main")) {
-            try (Stream<Path> files = Files.walk(Path.of(folder))) {
+            try (Stream<Path> files = Files.walk(Path.of(directory))) {
                 files.filter(file -> file.toString().endsWith(".java")).map(QuotesTest::text).forEach(sources::append);
             }
         }
@@ -55,7 +55,7 @@ class QuotesTest {
         }
     }
 
-    /** Returns the code without line breaks and indentation. */
+    /** Collapses whitespace, so that comparisons ignore line breaks and indentation. */
     private static String normalized(String code) {
         return code.strip().replaceAll("\\s+", " ");
     }

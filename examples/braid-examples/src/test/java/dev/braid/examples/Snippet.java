@@ -9,10 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Java block on a page of the documentation: a complete program, or a test class.
+ * A Java code block from a documentation page.
  *
- * @param name the page, the heading above the block, and the number of the block under it
- * @param printed the next text block on the page, which may belong to several programs; empty if there is none
+ * @param name identifies the block by its page, its section heading and its position in the section
+ * @param printed the expected output, taken from the next text block on the page, or empty if there is no such block. Several
+ *     programs may share one text block.
  */
 public record Snippet(String name, String code, String printed) {
 
@@ -43,12 +44,12 @@ public record Snippet(String name, String code, String printed) {
         return snippets;
     }
 
-    /** Whether the code is a program to copy. One with arguments is quoted from the examples. */
+    /** Returns whether the code is a standalone program. A {@code main} method with parameters indicates an excerpt from an example. */
     boolean isProgram() {
         return code.contains("void main()");
     }
 
-    /** Whether the code needs {@code --enable-preview}. */
+    /** Returns whether the code needs {@code --enable-preview}. */
     boolean isPreview() {
         return code.contains("StructuredTaskScope");
     }

@@ -31,7 +31,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Compiles and runs the programs of the manual, and compares what they print with the text that follows them on the page. */
+/** Compiles and runs the programs in the manual, and compares each program's output with the text block that follows it. */
 class SnippetsTest {
 
     /** The pages whose Java blocks are complete programs and test classes. */
@@ -43,14 +43,17 @@ class SnippetsTest {
             "docs/migrating/reactor.md",
             "docs/migrating/go.md");
 
-    /** The pages that also have fragments. {@link QuotesTest} checks the Go page's, and a test below checks README's. */
+    /**
+     * The pages that also contain code fragments. {@link QuotesTest} checks the Go page's fragments, and this class checks the README's
+     * fragment in a separate test.
+     */
     private static final List<String> WITH_FRAGMENTS = List.of("README.md", "docs/migrating/go.md");
 
-    /** Programs that give Braid a timeout or a hedge. They run in virtual time, which does not pass just because the machine is slow. */
+    /** Matches programs that use a Braid timeout or hedge. They run in virtual time so that a slow machine cannot change their output. */
     private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     static List<Snippet> snippets() throws IOException {
         List<Snippet> all = new ArrayList<>();
@@ -66,10 +69,10 @@ class SnippetsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("snippets")
-    void a_program_does_what_its_page_says(Snippet snippet) throws Throwable {
+    void a_snippet_compiles_and_behaves_as_documented(Snippet snippet) throws Throwable {
         assumeTrue(!snippet.isPreview() || Runtime.version().feature() == 25, "a preview API changes with each JDK");
         compile(snippet);
-        try (URLClassLoader classes = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+        try (URLClassLoader classes = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
             if (snippet.isProgram()) {
                 Class<?> main = classes.loadClass("Main");
                 String printed = TIMED.matcher(snippet.code()).find() ? VirtualTime.call(() -> printedBy(main)) : printedBy(main);
@@ -83,7 +86,7 @@ class SnippetsTest {
     }
 
     @Test
-    void the_call_at_the_top_of_the_readme_returns_the_pages_in_order() throws Throwable {
+    void the_first_readme_snippet_returns_the_fetched_pages_in_order() throws Throwable {
         Snippet call = Snippet.of(Path.of("../../README.md")).getFirst();
         String program = """
                 import dev.braid.FanOut;
@@ -99,13 +102,13 @@ class SnippetsTest {
                 }
                 """.formatted(call.code());
 
-        a_program_does_what_its_page_says(new Snippet(call.name(), program, "[page /a, page /b]"));
+        a_snippet_compiles_and_behaves_as_documented(new Snippet(call.name(), program, "[page /a, page /b]"));
     }
 
-    /** Compiles the code as a reader does: with nothing but its own imports. */
+    /** Compiles the snippet exactly as a reader would copy it, without adding imports. */
     private void compile(Snippet snippet) throws IOException {
-        Path source = Files.writeString(folder.resolve("Main.java"), snippet.code());
-        List<String> options = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+        Path source = Files.writeString(directory.resolve("Main.java"), snippet.code());
+        List<String> options = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
         if (snippet.isPreview()) {
             options.addAll(List.of("--enable-preview", "--release", "25"));
         }
@@ -117,7 +120,7 @@ class SnippetsTest {
         }
     }
 
-    /** Calls {@code main} as the launcher does, and returns what it prints. */
+    /** Calls {@code main} the way the {@code java} launcher does, and returns the program's output. */
     private static String printedBy(Class<?> program) throws ReflectiveOperationException {
         Constructor<?> constructor = program.getDeclaredConstructor();
         constructor.setAccessible(true);
@@ -135,7 +138,7 @@ class SnippetsTest {
     }
 
     private List<String> classNames() throws IOException {
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith("Test.class"))
                     .map(name -> name.substring(0, name.length() - ".class".length()))

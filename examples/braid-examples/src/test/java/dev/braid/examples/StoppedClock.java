@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host with real threads and a clock that a test advances by hand. Virtual time does not suit these tests: it knows nothing of sockets,
- * and would advance while threads wait for them.
+ * A host with real threads and a clock that the test advances manually. Tests that use sockets cannot run in virtual time, because it would
+ * advance while threads are blocked on socket I/O.
  */
 public final class StoppedClock implements Host {
 
@@ -30,7 +30,7 @@ public final class StoppedClock implements Host {
         return ScopedValue.where(Host.CURRENT, this).call(block::call);
     }
 
-    /** As {@link #call}, for a block without a result. */
+    /** Like {@link #call}, but for a block that returns no result. */
     public void run(TaskRunnable<Exception> block) throws Exception {
         call(() -> {
             block.run();
@@ -38,11 +38,11 @@ public final class StoppedClock implements Host {
         });
     }
 
-    /** Waits for a timer that is due within {@code most}, then advances the clock to it. */
-    public void advanceToNext(Duration most) throws InterruptedException {
+    /** Waits until a timer is due within {@code maxDelay}, then advances the clock to fire that timer. */
+    public void advanceToNext(Duration maxDelay) throws InterruptedException {
         Duration next;
         synchronized (this) {
-            while (timers.isEmpty() || timers.peek().at - now > most.toNanos()) {
+            while (timers.isEmpty() || timers.peek().at - now > maxDelay.toNanos()) {
                 wait();
             }
             next = Duration.ofNanos(timers.peek().at - now);
@@ -70,7 +70,7 @@ public final class StoppedClock implements Host {
         return due.action;
     }
 
-    /** Returns the remaining times of all waiting timers, sorted. */
+    /** Returns the remaining delay of each pending timer, shortest first. */
     public synchronized List<Duration> waiting() {
         return timers.stream().map(due -> Duration.ofNanos(due.at - now)).sorted().toList();
     }
@@ -90,10 +90,10 @@ public final class StoppedClock implements Host {
         DueAction due = new DueAction(now + delayNanos, action);
         timers.add(due);
         notifyAll();
-        return () -> callOff(due);
+        return () -> cancel(due);
     }
 
-    private synchronized void callOff(DueAction due) {
+    private synchronized void cancel(DueAction due) {
         timers.remove(due);
     }
 

@@ -41,7 +41,10 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a program's telemetry by OTLP, from the Flight Recorder and as Prometheus text, and compares each with the recorded events. */
+/**
+ * Collects a program's telemetry from OTLP, Flight Recorder and Prometheus, and checks it against the events that a
+ * {@link RecordingObserver} recorded.
+ */
 public final class Telemetry implements AutoCloseable {
 
     private final OtlpReceiver receiver = new OtlpReceiver();
@@ -65,21 +68,21 @@ public final class Telemetry implements AutoCloseable {
     private final jdk.jfr.Recording flight = new jdk.jfr.Recording();
     private final Path flightFile = Files.createTempFile("telemetry", ".jfr");
 
-    /** Starts the receivers. */
+    /** Starts collecting telemetry. */
     public Telemetry() throws IOException {
         flight.enable("dev.braid.Run");
         flight.enable("dev.braid.Task").withThreshold(Duration.ZERO);
         flight.start();
     }
 
-    /** Returns the policy with all observers. */
+    /** Returns {@code policy} with the recording, tracing and metrics observers added. */
     public FanOut observed(FanOut policy) {
         return policy.withObserver(truth)
                 .withObserver(Tracing.of(sdk).withTaskSpans(10_000))
                 .withObserver(new MicrometerMetrics(registry));
     }
 
-    /** Compares the telemetry of the run with this name with the recorded events. Call this after all runs; the name must be unique. */
+    /** Asserts that a run's telemetry matches its recorded events. The run's name must be unique, and all runs must have finished. */
     public void check(String run) throws IOException {
         assertThat(sdk.getSdkTracerProvider().forceFlush().join(5, MINUTES).isSuccess()).isTrue();
         assertThat(sdk.getSdkLoggerProvider().forceFlush().join(5, MINUTES).isSuccess()).isTrue();

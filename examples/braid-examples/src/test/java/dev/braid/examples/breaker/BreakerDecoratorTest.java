@@ -37,7 +37,7 @@ class BreakerDecoratorTest {
     private final CircuitBreaker breaker = breaker(10);
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** Creates the breaker of the recipe, with another clock and another number of attempts in its window. */
+    /** Creates a breaker like the one in {@link Prices}, but with a manual clock and the given sliding window size. */
     private CircuitBreaker breaker(int window) {
         return CircuitBreaker.of(
                 "prices",
@@ -54,7 +54,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void an_open_breaker_rejects_a_task_without_a_call_or_a_retry() {
+    void an_open_breaker_rejects_a_task_without_calling_the_service_or_retrying() {
         breaker.transitionToOpenState();
 
         assertThatThrownBy(() -> new Prices(breaker, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
@@ -64,7 +64,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void each_failed_attempt_counts() {
+    void the_breaker_records_every_failed_attempt() {
         assertThatThrownBy(() -> new Prices(breaker, this::fails).of(List.of("tea"))).hasMessage("no price of tea");
 
         assertThat(calls).hasValue(3);
@@ -72,14 +72,14 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void each_success_counts() throws Exception {
+    void the_breaker_records_every_successful_attempt() throws Exception {
         assertThat(new Prices(breaker, String::length).of(List.of("tea", "milk"))).containsExactly(3, 4);
 
         assertThat(breaker.getMetrics().getNumberOfSuccessfulCalls()).isEqualTo(2);
     }
 
     @Test
-    void a_breaker_that_opens_between_two_attempts_ends_the_retries() {
+    void retries_stop_when_the_breaker_opens() {
         CircuitBreaker strict = breaker(2);
 
         assertThatThrownBy(() -> new Prices(strict, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
@@ -95,7 +95,7 @@ class BreakerDecoratorTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void P6_a_cancelled_attempt_is_no_failure_of_the_service_and_returns_its_permission(Exception thrown)
+    void P6_a_cancelled_attempt_releases_its_permission_and_does_not_count_as_a_failure(Exception thrown)
             throws Exception {
         breaker.transitionToOpenState();
         breaker.transitionToHalfOpenState();
@@ -118,12 +118,12 @@ class BreakerDecoratorTest {
         assertThat(winner).isEqualTo("winner");
         assertThat(breaker.getMetrics().getNumberOfFailedCalls()).isZero();
         assertThat(breaker.getMetrics().getNumberOfSuccessfulCalls()).isOne();
-        assertThat(permissionsLeft()).isEqualTo(2); // of three
+        assertThat(permissionsLeft()).isEqualTo(2); // the winner used one of the three permissions
     }
 
     @ParameterizedTest
     @MethodSource("cancellations")
-    void a_cancellation_by_the_service_itself_is_no_failure_either(Exception thrown) {
+    void the_breaker_ignores_a_cancellation_exception_thrown_by_the_service(Exception thrown) {
         assertThatThrownBy(() -> FanOut.unlimited().map(List.of("tea"), BreakerDecorator.decorate(breaker, _ -> {
                     throw thrown;
                 })))
@@ -137,7 +137,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void an_attempt_that_exceeds_its_time_out_is_a_failure_of_the_service() throws Exception {
+    void an_attempt_that_times_out_counts_as_a_failure() throws Exception {
         time.run(() -> assertThatThrownBy(() -> FanOut.unlimited()
                         .withTaskTimeout(ofSeconds(2))
                         .map(List.of("tea"), BreakerDecorator.decorate(breaker, this::exceedsTimeout)))
@@ -153,7 +153,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void a_deadline_that_passes_is_no_failure_of_the_service() throws Exception {
+    void exceeding_the_run_deadline_does_not_count_as_a_failure() throws Exception {
         time.run(() -> assertThatThrownBy(() -> FanOut.unlimited()
                         .withTimeout(ofSeconds(2))
                         .map(List.of("tea"), BreakerDecorator.decorate(breaker, this::exceedsTimeout)))
@@ -163,7 +163,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void an_Error_counts_as_a_failure_and_returns_its_permission() {
+    void a_half_open_breaker_records_an_Error_as_a_failure() {
         breaker.transitionToOpenState();
         breaker.transitionToHalfOpenState();
 
@@ -176,7 +176,7 @@ class BreakerDecoratorTest {
     }
 
     @Test
-    void after_its_wait_the_breaker_permits_three_attempts_and_closes_when_they_succeed() throws Exception {
+    void a_half_open_breaker_permits_three_attempts_and_closes_when_they_succeed() throws Exception {
         breaker.transitionToOpenState();
         clock.advance(ofSeconds(30));
         assertThat(breaker.tryAcquirePermission()).isFalse();
@@ -213,7 +213,7 @@ class BreakerDecoratorTest {
         return left;
     }
 
-    /** The clock of the breaker. Braid has its own. */
+    /** A manual clock for the breaker, independent of Braid's clock. */
     private static final class BreakerClock extends Clock {
 
         private Instant now = Instant.EPOCH;

@@ -28,7 +28,7 @@ class PriceBatchTest {
     private int callsDuringOutage;
 
     @Test
-    void a_long_backoff_loses_no_row() throws Exception {
+    void a_long_backoff_lets_every_row_survive_an_outage() throws Exception {
         VirtualTime.run(() -> {
             assertThat(PriceBatch.of(ROWS, _ -> price())).hasSameSizeAs(ROWS);
 
@@ -38,7 +38,7 @@ class PriceBatchTest {
     }
 
     @Test
-    void a_breaker_fails_all_remaining_rows_at_once() throws Exception {
+    void a_circuit_breaker_fails_all_remaining_rows_as_soon_as_an_outage_starts() throws Exception {
         VirtualTime.run(() -> {
             var breaker = CircuitBreaker.of("prices", CircuitBreakerConfig.from(Prices.CONFIG).clock(VirtualTime.clock()).build());
             var prices = new Prices(breaker, _ -> price());

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Runs a crawl with failing and slow pages and a race with cancelled losers, and tests their traces, recordings and metrics. */
+/** Tests the traces, JFR recordings and metrics of two runs: a crawl with failing and slow pages, and a race that cancels its losers. */
 class CrawlerTelemetryTest {
 
     private static final int PAGES = 100;
@@ -37,13 +37,13 @@ class CrawlerTelemetryTest {
     private final Map<String, Integer> asked = new ConcurrentHashMap<>();
     private final CountDownLatch never = new CountDownLatch(1);
 
-    /** Every tenth page fails at the first request, one page always, and one is slow at the first request. */
-    private void answer(HttpExchange exchange) throws IOException {
+    /** Serves a page. Every tenth page fails once, {@code /broken} always fails, and the first request for {@code /slow} hangs. */
+    private void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         int times = asked.merge(path, 1, Integer::sum);
         boolean fails = path.equals("/broken") || (path.endsWith("0") && times == 1);
         if (path.equals("/slow") && times == 1) {
-            clock.advance(ofSeconds(1)); // starts a hedge for this attempt, and for all others that are running
+            clock.advance(ofSeconds(1)); // triggers a hedge for every running attempt, including this one
             awaitEnd();
         }
         byte[] body = (path.equals("/") ? links() : "").getBytes(StandardCharsets.UTF_8);
@@ -66,10 +66,10 @@ class CrawlerTelemetryTest {
     }
 
     @Test
-    void all_telemetry_of_a_crawl_with_retries_and_hedges_and_of_a_race_is_received() throws Exception {
+    void a_crawl_and_a_race_both_export_complete_telemetry() throws Exception {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         HttpServer site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        site.createContext("/", this::answer);
+        site.createContext("/", this::respond);
         site.setExecutor(threads);
         site.start();
         try (threads;
@@ -97,7 +97,7 @@ class CrawlerTelemetryTest {
         site.stop(0);
     }
 
-    /** Runs a race of three. The first wins when the others have begun; these never end by themselves. */
+    /** Races three tasks. Task 0 wins as soon as the other two have started, and they block until they are cancelled. */
     private static int race(FanOut policy) throws InterruptedException {
         CountDownLatch there = new CountDownLatch(2);
         return policy.firstSuccess(List.of(0, 1, 2), mirror -> {

@@ -17,7 +17,7 @@ import dev.braid.TaskRunnable;
 import dev.braid.TaskTimeoutException;
 import dev.braid.examples.StoppedClock;
 import dev.braid.examples.crawl.Crawler.Page;
-import dev.braid.examples.crawl.HangingSite.Answer;
+import dev.braid.examples.crawl.HangingSite.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,22 +47,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class CrawlerTest {
 
-    private static final int ANY = 1_000_000;
+    private static final int NO_PAGE_LIMIT = 1_000_000;
 
     private static final Duration A_LONG_TIME = Duration.ofDays(1);
 
-    /** The normal number of retries, with short back-offs. */
+    /** The crawler's policy with a much shorter backoff. */
     private static final FanOut QUICK =
             Crawler.CRAWL.withRetry(Retry.times(3).backoff(ofMillis(1), 2).jitter(0.5).on(IOException.class));
 
-    /** The normal number of retries, without back-off. So the only timers are those of deadlines and time-outs. */
-    private static final FanOut AT_ONCE = Crawler.CRAWL.withRetry(Retry.times(3).on(IOException.class));
+    /** The crawler's policy without backoff, so that only deadlines and timeouts schedule timers. */
+    private static final FanOut NO_BACKOFF = Crawler.CRAWL.withRetry(Retry.times(3).on(IOException.class));
 
-    /** Crawls, asserts that no thread and no timer of Braid remains, and waits until the HTTP client's threads have ended. */
-    private static SortedMap<URI, Outcome<Page>> crawl(FanOut policy, int most, List<URI> starts) throws Exception {
+    /** Runs a crawl, asserts that Braid leaks no threads or timers, and waits for the HTTP client's threads to exit. */
+    private static SortedMap<URI, Outcome<Page>> crawl(FanOut policy, int maxPages, List<URI> starts) throws Exception {
         SortedMap<URI, Outcome<Page>> report = new TreeMap<>();
         Set<Thread> before = clientThreads();
-        assertNothingLeaks(() -> report.putAll(Crawler.crawl(policy, most, starts)));
+        assertNothingLeaks(() -> report.putAll(Crawler.crawl(policy, maxPages, starts)));
         for (Thread thread : clientThreads()) {
             if (!before.contains(thread)) {
                 thread.join();
@@ -78,10 +78,10 @@ class CrawlerTest {
     }
 
     @Test
-    void a_thousand_pages_are_found_and_each_is_requested_only_as_often_as_needed() throws Exception {
+    void the_crawler_finds_a_thousand_pages_without_redundant_requests() throws Exception {
         int size = 1_000;
         try (var web = new Web(size)) {
-            SortedMap<URI, Outcome<Page>> report = crawl(QUICK.withPropagator(CrawlerTest::linger), ANY, web.starts());
+            SortedMap<URI, Outcome<Page>> report = crawl(QUICK.withPropagator(CrawlerTest::linger), NO_PAGE_LIMIT, web.starts());
 
             assertThat(report.keySet()).containsExactlyElementsOf(
                     IntStream.range(0, size).mapToObj(web::page).sorted().toList());
@@ -97,12 +97,12 @@ class CrawlerTest {
                     case BROKEN -> assertThat(failureOf(outcome)).as(name).isInstanceOf(IOException.class).hasMessage("status 500");
                 }
             }
-            assertThat(web.mostAtOnce()).allSatisfy(most -> assertThat(most).isBetween(1, 4));
+            assertThat(web.maxConcurrentRequests()).allSatisfy(peak -> assertThat(peak).isBetween(1, 4));
             assertThat(web.running()).isZero();
         }
     }
 
-    /** Called at each fork, in the forking thread. It yields, to let other tasks find the same link at the same time. */
+    /** Yields the forking thread at every fork, so that other tasks have a chance to find the same link concurrently. */
     private static Propagator.Snapshot linger() {
         for (int turns = 0; turns < 20; turns++) {
             Thread.yield();
@@ -111,7 +111,7 @@ class CrawlerTest {
     }
 
     @Test
-    void no_more_pages_are_visited_than_the_maximum() throws Exception {
+    void the_crawler_stops_at_the_page_limit() throws Exception {
         try (var web = new Web(100)) {
             SortedMap<URI, Outcome<Page>> report = crawl(QUICK.withPropagator(CrawlerTest::linger), 10, web.starts());
 
@@ -122,13 +122,13 @@ class CrawlerTest {
     }
 
     /**
-     * Uses more pages than the other forms may set aside by default. The forks of a scope have no such window, so the pages of the other site
-     * are reached.
+     * The hanging site has more pages than a form such as {@code map} can defer by default. A scope can defer any number of forks, so the
+     * crawler still reaches the healthy sites.
      */
     @Test
-    void a_site_that_does_not_answer_does_not_delay_others() throws Exception {
+    void an_unresponsive_site_does_not_delay_other_sites() throws Exception {
         try (var web = new Web(20);
-                var hanging = new HangingSite(Answer.NOTHING)) {
+                var hanging = new HangingSite(Response.NOTHING)) {
             List<URI> starts = Stream.concat(
                             IntStream.range(0, 500).mapToObj(hanging::page), web.starts().stream())
                     .toList();
@@ -139,30 +139,30 @@ class CrawlerTest {
                 clock.advance(ofMinutes(5));
             });
 
-            // The crawl ends at the deadline, which passes when the other site's pages are done.
-            clock.run(() -> crawl(AT_ONCE.withTaskTimeout(A_LONG_TIME).withObserver(done), ANY, starts));
+            // The crawl returns at its deadline, which the background thread triggers once all healthy pages have been fetched.
+            clock.run(() -> crawl(NO_BACKOFF.withTaskTimeout(A_LONG_TIME).withObserver(done), NO_PAGE_LIMIT, starts));
 
             background.join();
         }
     }
 
     @Test
-    void P1_P9_at_the_deadline_the_crawl_returns_its_results_and_nothing_is_left_running() throws Exception {
+    void P1_P9_a_crawl_that_reaches_its_deadline_returns_partial_results_and_leaves_nothing_running() throws Exception {
         try (var web = new Web(20);
-                var hanging = new HangingSite(Answer.NOTHING)) {
+                var hanging = new HangingSite(Response.NOTHING)) {
             List<URI> unreached = IntStream.range(0, 6).mapToObj(hanging::page).toList();
             var clock = new StoppedClock();
             var done = new PageCounter(20);
             Thread background = inBackground(() -> {
                 done.await();
-                hanging.asked.acquire(4); // four have begun; the other two wait for the limit per site
+                hanging.asked.acquire(4); // the per-site concurrency limit lets only four of the six requests start
                 clock.advance(ofMinutes(5));
             });
             SortedMap<URI, Outcome<Page>> report = new TreeMap<>();
 
             clock.run(() -> report.putAll(crawl(
-                    AT_ONCE.withTaskTimeout(A_LONG_TIME).withObserver(done),
-                    ANY,
+                    NO_BACKOFF.withTaskTimeout(A_LONG_TIME).withObserver(done),
+                    NO_PAGE_LIMIT,
                     Stream.concat(unreached.stream(), web.starts().stream()).toList())));
 
             background.join();
@@ -201,7 +201,7 @@ class CrawlerTest {
         }
     }
 
-    /** Runs {@code block} in the background of the crawl. */
+    /** Runs {@code block} on a new virtual thread. */
     private static Thread inBackground(TaskRunnable<Exception> block) {
         return Thread.ofVirtual().start(() -> {
             try {
@@ -212,11 +212,11 @@ class CrawlerTest {
         });
     }
 
-    /** With {@link Answer#A_BEGINNING} only the body is missing, which the time-out of the request does not cover. */
+    /** The request timeout does not cover a stalled body ({@link Response#PARTIAL_BODY}), so the task timeout must abort the request. */
     @ParameterizedTest
     @EnumSource
-    void the_time_out_of_a_task_ends_a_page_that_does_not_arrive(Answer answer) throws Exception {
-        try (var hanging = new HangingSite(answer)) {
+    void the_task_timeout_aborts_a_hanging_request(Response response) throws Exception {
+        try (var hanging = new HangingSite(response)) {
             var clock = new StoppedClock();
             Thread background = inBackground(() -> {
                 hanging.asked.acquire();
@@ -224,7 +224,7 @@ class CrawlerTest {
             });
             SortedMap<URI, Outcome<Page>> report = new TreeMap<>();
 
-            clock.run(() -> report.putAll(crawl(Crawler.CRAWL, ANY, List.of(hanging.page(0)))));
+            clock.run(() -> report.putAll(crawl(Crawler.CRAWL, NO_PAGE_LIMIT, List.of(hanging.page(0)))));
 
             background.join();
             hanging.closed.acquire();
@@ -233,13 +233,13 @@ class CrawlerTest {
     }
 
     @Test
-    void a_request_times_out_with_its_task() throws Exception {
-        try (var hanging = new HangingSite(Answer.NOTHING)) {
+    void the_request_timeout_is_capped_by_the_task_timeout() throws Exception {
+        try (var hanging = new HangingSite(Response.NOTHING)) {
             SortedMap<URI, Outcome<Page>> report = new TreeMap<>();
 
-            // The task's clock stands still, so only the client's time-out can end the request.
+            // Braid's clock is stopped, so only the HTTP client's own timeout can abort the request.
             new StoppedClock().run(() ->
-                    report.putAll(crawl(AT_ONCE.withTaskTimeout(ofMillis(50)), ANY, List.of(hanging.page(0)))));
+                    report.putAll(crawl(NO_BACKOFF.withTaskTimeout(ofMillis(50)), NO_PAGE_LIMIT, List.of(hanging.page(0)))));
 
             Outcome<Page> outcome = of(report, hanging.page(0));
             assertThat(failureOf(outcome)).isInstanceOf(HttpTimeoutException.class);
@@ -248,15 +248,15 @@ class CrawlerTest {
     }
 
     @Test
-    void P1_P5_an_interrupt_of_the_caller_closes_all_connections() throws Exception {
-        try (var hanging = new HangingSite(Answer.NOTHING)) {
+    void P1_P5_interrupting_the_caller_closes_all_connections() throws Exception {
+        try (var hanging = new HangingSite(Response.NOTHING)) {
             Thread caller = Thread.currentThread();
             Thread background = inBackground(() -> {
                 hanging.asked.acquire(3);
                 caller.interrupt();
             });
 
-            assertThatThrownBy(() -> crawl(AT_ONCE, ANY, IntStream.range(0, 3).mapToObj(hanging::page).toList()))
+            assertThatThrownBy(() -> crawl(NO_BACKOFF, NO_PAGE_LIMIT, IntStream.range(0, 3).mapToObj(hanging::page).toList()))
                     .isInstanceOf(InterruptedException.class);
 
             background.join();
@@ -264,11 +264,11 @@ class CrawlerTest {
         }
     }
 
-    /** Tests a note in {@link Crawler}: the interrupt closes the connection, not the closing of the client. */
+    /** Verifies the claim in {@link Crawler}'s Javadoc that an interrupt closes the connection, even while the client stays open. */
     @ParameterizedTest
     @EnumSource
-    void P5_a_cancelled_send_closes_its_connection(Answer answer) throws Exception {
-        try (var hanging = new HangingSite(answer);
+    void P5_cancelling_a_request_closes_its_connection(Response response) throws Exception {
+        try (var hanging = new HangingSite(response);
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(hanging.page(0)).build();
             var failure = new IllegalStateException("enough");
@@ -279,7 +279,7 @@ class CrawlerTest {
                                 hanging.asked.acquire();
                                 throw failure;
                             },
-                            (answered, never) -> answered))
+                            (received, never) -> received))
                     .isSameAs(failure);
 
             hanging.closed.acquire();
@@ -287,7 +287,7 @@ class CrawlerTest {
     }
 
     @Test
-    void an_unreachable_site_is_retried_with_back_off_and_reported() throws Exception {
+    void an_unreachable_site_is_retried_with_backoff_and_reported_as_failed() throws Exception {
         URI nobody;
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             nobody = URI.create("http://127.0.0.1:" + socket.getLocalPort());
@@ -295,23 +295,25 @@ class CrawlerTest {
         var clock = new StoppedClock();
         Thread background = inBackground(() -> {
             for (int retry = 1; retry <= 3; retry++) {
-                clock.advanceToNext(ofSeconds(5)); // the back-off; deadline and time-out are later
+                clock.advanceToNext(ofSeconds(5)); // fires only the backoff timer; the deadline and task timeout are due later
             }
         });
         SortedMap<URI, Outcome<Page>> report = new TreeMap<>();
 
-        clock.run(() -> report.putAll(crawl(Crawler.CRAWL, ANY, List.of(nobody))));
+        clock.run(() -> report.putAll(crawl(Crawler.CRAWL, NO_PAGE_LIMIT, List.of(nobody))));
 
         background.join();
         URI page = nobody.resolve("/");
         assertThat(report.keySet()).containsExactly(page);
         assertThat(failureOf(of(report, page))).isInstanceOf(ConnectException.class);
         assertThat(Crawler.line(page, of(report, page))).startsWith("---  " + page + "  failed: ").endsWith(", attempts: 4");
-        assertThat(Duration.ofNanos(clock.nanoTime())).as("200 + 400 + 800 ms, more or less").isBetween(ofMillis(700), ofMillis(2_100));
+        assertThat(Duration.ofNanos(clock.nanoTime()))
+                .as("200 + 400 + 800 ms of backoff, with jitter")
+                .isBetween(ofMillis(700), ofMillis(2_100));
     }
 
     @Test
-    void links_are_resolved_without_duplicates_and_invalid_ones_are_left_out() {
+    void link_extraction_resolves_relative_urls_and_skips_duplicate_and_malformed_links() {
         URI page = URI.create("http://localhost/a/b");
 
         assertThat(Crawler.links(page, """
@@ -343,7 +345,7 @@ class CrawlerTest {
     }
 
     @Test
-    void wrong_arguments_print_an_error() throws Exception {
+    void the_program_prints_an_error_for_invalid_arguments() throws Exception {
         assertThat(errorOf()).isEqualTo("usage: crawl PAGES URL...\n");
         assertThat(errorOf("10")).isEqualTo("usage: crawl PAGES URL...\n");
         assertThat(errorOf("0", "http://localhost/")).isEqualTo("usage: crawl PAGES URL...\n");

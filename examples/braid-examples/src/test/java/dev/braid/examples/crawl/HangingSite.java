@@ -15,35 +15,35 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * A site that never completes an answer, and notices when its client closes the connection. It uses sockets, because an HTTP server notices
- * that only when it writes.
+ * A site that never completes a response, and detects when a client disconnects. It uses raw sockets, because an HTTP server detects a
+ * disconnect only when it writes.
  */
 final class HangingSite implements AutoCloseable {
 
-    /** The part of an answer that the site sends. */
-    enum Answer {
+    /** The part of the response that the site sends before it hangs. */
+    enum Response {
         NOTHING(""),
-        A_BEGINNING("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n<html>");
+        PARTIAL_BODY("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n<html>");
 
         private final String text;
 
-        Answer(String text) {
+        Response(String text) {
             this.text = text;
         }
     }
 
-    /** Has a permit for each received request. */
+    /** Released once for each request received. */
     final Semaphore asked = new Semaphore(0);
 
-    /** Has a permit for each connection that the client has closed. */
+    /** Released once for each connection that the client closes. */
     final Semaphore closed = new Semaphore(0);
 
-    private final Answer answer;
+    private final Response response;
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    HangingSite(Answer answer) throws IOException {
-        this.answer = answer;
+    HangingSite(Response response) throws IOException {
+        this.response = response;
         threads.execute(this::accept);
     }
 
@@ -54,7 +54,7 @@ final class HangingSite implements AutoCloseable {
                 threads.execute(() -> serve(socket));
             }
         } catch (IOException | RejectedExecutionException e) {
-            // closed
+            // The site has been closed, so stop accepting connections.
         }
     }
 
@@ -62,17 +62,17 @@ final class HangingSite implements AutoCloseable {
         try (socket) {
             InputStream in = socket.getInputStream();
             readRequest(in);
-            socket.getOutputStream().write(answer.text.getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(response.text.getBytes(StandardCharsets.US_ASCII));
             asked.release();
             in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            // the client has reset the connection
+            // A connection reset also means that the client has disconnected.
         } finally {
             closed.release();
         }
     }
 
-    /** Reads until a blank line. */
+    /** Reads up to the blank line that terminates the request headers. */
     private static void readRequest(InputStream in) throws IOException {
         for (int newLines = 0; newLines < 2; ) {
             int read = in.read();

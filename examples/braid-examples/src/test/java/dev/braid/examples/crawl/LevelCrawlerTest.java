@@ -17,20 +17,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class LevelCrawlerTest {
 
     @Test
-    void three_members_find_the_same_pages_as_this_machine(Engine cluster) throws Exception {
+    void a_crawl_on_a_cluster_finds_the_same_pages_as_a_local_crawl(Engine cluster) throws Exception {
         Set<String> here = crawl(LevelCrawler.here());
 
         assertThat(here).hasSizeGreaterThan(100).contains("/page/17: 200, attempts: 3", "/elsewhere: ConnectException, attempts: 4");
         assertThat(crawl(LevelCrawler.on(cluster))).isEqualTo(here);
     }
 
-    /** Returns the outcomes of a web's pages by their paths, because each web has ports of its own. */
+    /** Crawls a new {@link Web} and describes each page's outcome. Pages are identified by path, because the ports change every time. */
     private static Set<String> crawl(LevelCrawler.Visitor visitor) throws IOException, InterruptedException {
         try (Web web = new Web(150)) {
             return LevelCrawler.crawl(visitor, 9, web.page(0)).entrySet().stream()
                     .map(visited -> visited.getKey().getPath() + ": " + switch (visited.getValue()) {
                         case Outcome.Success(Page page, int attempts) -> page.status() + ", attempts: " + attempts;
-                        case Outcome.Failure(Throwable thrown, int attempts) -> thrown.getClass().getSimpleName() + ", attempts: " + attempts;
+                        case Outcome.Failure(Throwable thrown, int attempts) ->
+                            thrown.getClass().getSimpleName() + ", attempts: " + attempts;
                         case Outcome.Cancelled<Page> cancelled -> cancelled.toString();
                     })
                     .collect(Collectors.toCollection(TreeSet::new));

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Numbered pages that link to each other, on three local sites that count their requests. */
+/** Three local websites that serve numbered, interlinked pages and count the requests they receive. */
 final class Web implements AutoCloseable {
 
     static final int SITES = 3;
 
-    /** The behaviour of a page. Pages that fail or are slow are placed so that no other page is linked only from them. */
+    /** The behavior of a page. Every page can be reached without going through a failing or slow page. */
     enum Kind {
         GOOD(1),
 
@@ -32,13 +32,13 @@ final class Web implements AutoCloseable {
         /** Always fails. */
         BROKEN(4),
 
-        /** Does not exist. */
+        /** Responds with status 404. */
         DEAD(1),
 
-        /** Answers when all pages of the other kinds have answered. */
+        /** Delays its response until only slow pages remain to be served. */
         SLOW(1);
 
-        /** The expected number of requests, with three retries. */
+        /** The number of requests that the page should receive from a crawler that retries three times. */
         final int visits;
 
         Kind(int visits) {
@@ -56,20 +56,20 @@ final class Web implements AutoCloseable {
     private final class Site {
 
         private final HttpServer server;
-        private final AtomicInteger now = new AtomicInteger();
-        private final AtomicInteger most = new AtomicInteger();
+        private final AtomicInteger activeRequests = new AtomicInteger();
+        private final AtomicInteger maxRequests = new AtomicInteger();
 
         Site() throws IOException {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.setExecutor(threads);
-            server.createContext("/", this::answer);
+            server.createContext("/", this::respond);
             server.start();
         }
 
-        private void answer(HttpExchange exchange) throws IOException {
-            most.accumulateAndGet(now.incrementAndGet(), Math::max);
+        private void respond(HttpExchange exchange) throws IOException {
+            maxRequests.accumulateAndGet(activeRequests.incrementAndGet(), Math::max);
             for (int turns = 0; turns < 100; turns++) {
-                Thread.yield(); // gives requests beyond the limit a chance to arrive at the same time
+                Thread.yield(); // makes requests overlap, to expose a violation of the concurrency limit
             }
             int page = Integer.parseInt(exchange.getRequestURI().getPath().substring("/page/".length()));
             Kind kind = Kind.of(page);
@@ -81,7 +81,8 @@ final class Web implements AutoCloseable {
             }
             int status = status(kind, visit);
             byte[] body = html(page).getBytes(StandardCharsets.UTF_8);
-            now.decrementAndGet(); // before the answer, because the client may send its next request at once
+            // Decrement before responding, because the client may send its next request immediately.
+            activeRequests.decrementAndGet();
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -107,7 +108,7 @@ final class Web implements AutoCloseable {
         }
     }
 
-    /** Returns the address of a page. Pages with consecutive numbers are on different sites. */
+    /** Returns the URL of a page. Consecutive pages are on different sites. */
     URI page(int page) {
         return sites.get(page % SITES).root().resolve("/page/" + page);
     }
@@ -122,19 +123,19 @@ final class Web implements AutoCloseable {
         return visits.get(page);
     }
 
-    /** Returns for each site the highest number of simultaneous requests. */
-    List<Integer> mostAtOnce() {
-        return sites.stream().map(site -> site.most.get()).toList();
+    /** Returns each site's peak number of concurrent requests. */
+    List<Integer> maxConcurrentRequests() {
+        return sites.stream().map(site -> site.maxRequests.get()).toList();
     }
 
-    /** Returns the number of requests that are being answered. */
+    /** Returns the number of requests in flight. */
     int running() {
-        return sites.stream().mapToInt(site -> site.now.get()).sum();
+        return sites.stream().mapToInt(site -> site.activeRequests.get()).sum();
     }
 
     /**
-     * Returns the links of a page: sixteen later pages, so that each page is found, and by several pages at once; the page itself, an
-     * earlier page and any other page; and two addresses outside of the sites.
+     * Returns the links on a page. It links to up to 16 later pages, so that several tasks discover each page concurrently. It also links
+     * to itself, an earlier page, an arbitrary page and two external URLs.
      */
     List<URI> links(int page) {
         Stream<URI> pages = IntStream.concat(

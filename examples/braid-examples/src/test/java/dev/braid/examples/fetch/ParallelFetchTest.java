@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests both forms in virtual time, where a page with a longer name always arrives later. */
+/** Tests the {@code map} and pipeline variants in virtual time, where a page with a longer name always takes longer to fetch. */
 class ParallelFetchTest {
 
     private static final int SCHEDULES = 20;
@@ -45,7 +45,7 @@ class ParallelFetchTest {
         }
     }
 
-    /** What a test expects of a task's span. */
+    /** The properties of a task's span that the tests check. */
     private record TaskSpan(@Nullable Long index, StatusCode status, @Nullable String outcome) {}
 
     private final InMemorySpanExporter spans = InMemorySpanExporter.create();
@@ -57,7 +57,7 @@ class ParallelFetchTest {
 
     @ParameterizedTest
     @EnumSource
-    void texts_are_in_the_order_of_the_pages_and_each_has_a_span_below_that_of_the_run(Form form) throws Exception {
+    void results_are_in_input_order_and_each_task_span_is_a_child_of_the_run_span(Form form) throws Exception {
         VirtualTime.explore(SCHEDULES, () -> {
             spans.reset();
 
@@ -74,7 +74,7 @@ class ParallelFetchTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_missing_page_is_the_failure_and_the_span_of_the_page_that_it_cancels_is_neutral(Form form) throws Exception {
+    void a_missing_page_fails_the_run_but_cancelled_spans_are_not_marked_as_errors(Form form) throws Exception {
         VirtualTime.explore(SCHEDULES, () -> {
             spans.reset();
 
@@ -92,7 +92,7 @@ class ParallelFetchTest {
     }
 
     @VirtualTimeTest(schedules = SCHEDULES)
-    void the_program_prints_what_the_page_on_go_shows() throws Exception {
+    void the_program_prints_the_output_shown_in_the_go_migration_guide() throws Exception {
         String shown = Snippet.of(Path.of("../../docs/migrating/go.md")).getFirst().printed();
 
         var printed = new ByteArrayOutputStream();
@@ -104,7 +104,8 @@ class ParallelFetchTest {
             System.setOut(out);
         }
 
-        assertThat(printed.toString(StandardCharsets.UTF_8).lines()) // tasks that end together have no order
+        // Tasks that finish at the same time may be printed in any order.
+        assertThat(printed.toString(StandardCharsets.UTF_8).lines())
                 .containsExactlyInAnyOrderElementsOf(shown.lines().toList());
     }
 

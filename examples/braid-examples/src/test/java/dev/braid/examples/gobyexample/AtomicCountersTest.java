@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class AtomicCountersTest {
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         long count(List<String> roads, ToLongFunction<String> cars) throws InterruptedException;
@@ -22,7 +22,7 @@ class AtomicCountersTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void no_car_is_missed(Version version) throws InterruptedException {
+    void concurrent_counting_loses_no_updates(Version version) throws InterruptedException {
         List<String> roads = List.of("north", "south", "east", "west");
         for (int round = 0; round < 10; round++) {
             TaskBarrier barrier = new TaskBarrier(roads.size());

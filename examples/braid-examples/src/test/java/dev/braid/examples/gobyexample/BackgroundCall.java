@@ -8,10 +8,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A call that runs in the background of a test. */
+/** Runs a call on a background thread while the test continues. */
 final class BackgroundCall<R> {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final FutureTask<R> task;
     private final Thread thread;
@@ -32,19 +32,19 @@ final class BackgroundCall<R> {
         });
     }
 
-    /** Waits until the thread of the call is waiting. */
+    /** Waits until the background thread blocks. */
     BackgroundCall<R> awaitWaiting() {
         long start = System.nanoTime();
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {
-            if (task.isDone() || System.nanoTime() - start > PATIENCE.toNanos()) {
-                throw new AssertionError("the call does not wait: " + task);
+            if (task.isDone() || System.nanoTime() - start > TIMEOUT.toNanos()) {
+                throw new AssertionError("the call did not block: " + task);
             }
             Thread.yield();
         }
         return this;
     }
 
-    boolean isOver() {
+    boolean isDone() {
         return task.isDone();
     }
 
@@ -52,14 +52,14 @@ final class BackgroundCall<R> {
         thread.interrupt();
     }
 
-    /** Waits for the end of the call; returns its result or throws its exception. */
-    R end() throws Exception {
+    /** Waits for the call to finish, then returns its result or throws its exception. */
+    R join() throws Exception {
         try {
-            return task.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         } catch (TimeoutException e) {
-            throw new AssertionError("the call does not end", e);
+            throw new AssertionError("the call did not finish in time", e);
         }
     }
 }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 class ChannelBufferingTest {
 
     @Test
-    void one_thread_can_fill_and_empty_a_box_in_order() throws InterruptedException {
+    void a_single_thread_can_fill_a_buffered_channel_and_drain_it_in_order() throws InterruptedException {
         assertThat(ChannelBuffering.throughBox(List.of("a", "b", "c"))).containsExactly("a", "b", "c");
     }
 
     @Test
-    void a_box_takes_as_many_letters_as_it_has_room_for() {
+    void a_channel_accepts_elements_up_to_its_capacity() {
         Channel<String> box = Channel.buffered(7);
 
         assertThat(ChannelBuffering.fill(box)).isEqualTo(7);
@@ -23,14 +23,14 @@ class ChannelBufferingTest {
     }
 
     @Test
-    void another_letter_waits_until_one_is_taken() throws Exception {
+    void sending_to_a_full_channel_blocks_until_an_element_is_received() throws Exception {
         Channel<String> box = Channel.buffered(2);
         ChannelBuffering.fill(box);
         BackgroundCall<Boolean> third = BackgroundCall.startRun(() -> box.send("third")).awaitWaiting();
 
-        assertThat(third.isOver()).isFalse();
+        assertThat(third.isDone()).isFalse();
         assertThat(box.receive()).isEqualTo("letter 0");
-        third.end();
+        third.join();
         assertThat(box.size()).isEqualTo(2);
     }
 }

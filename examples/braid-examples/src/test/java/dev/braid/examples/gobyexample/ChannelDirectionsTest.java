@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ChannelDirectionsTest {
 
     @Test
-    void the_sender_closes_the_channel_after_the_last_coin() throws InterruptedException {
+    void the_sender_closes_the_channel_after_the_last_element() throws InterruptedException {
         Channel<Integer> belt = Channel.buffered(3);
 
         ChannelDirections.mint(3, belt);
@@ -20,13 +20,13 @@ class ChannelDirectionsTest {
     }
 
     @Test
-    void the_receiver_counts_until_the_channel_is_closed() throws InterruptedException {
+    void the_receiver_sums_elements_until_the_channel_is_closed() throws InterruptedException {
         assertThat(ChannelDirections.mintAndCount(100)).isEqualTo(5050);
         assertThat(ChannelDirections.mintAndCount(0)).isZero();
     }
 
     @Test
-    void a_channel_for_one_direction_cannot_be_cast_to_the_other() {
+    void a_one_way_view_cannot_be_cast_to_the_opposite_direction() {
         Channel<Integer> belt = Channel.rendezvous();
 
         assertThat((Object) belt.readOnly()).isNotInstanceOf(Sender.class);

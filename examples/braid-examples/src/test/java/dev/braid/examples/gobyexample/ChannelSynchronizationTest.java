@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ChannelSynchronizationTest {
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         void bake(TaskRunnable<RuntimeException> heat, TaskRunnable<RuntimeException> bake) throws InterruptedException;
@@ -27,7 +27,7 @@ class ChannelSynchronizationTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void nothing_is_baked_before_the_oven_is_hot(Version version) throws InterruptedException {
+    void the_second_step_waits_for_the_first_to_finish(Version version) throws InterruptedException {
         VirtualTime.explore(20, () -> {
             List<String> done = new ArrayList<>();
 
@@ -44,7 +44,7 @@ class ChannelSynchronizationTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void nothing_is_baked_if_the_oven_does_not_get_hot(Version version) {
+    void the_second_step_does_not_run_if_the_first_fails(Version version) {
         List<String> done = new ArrayList<>();
 
         assertThatThrownBy(() -> version.bake(

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ChannelsTest {
 
     @Test
-    void the_clerk_answers_in_a_thread_of_his_own() throws InterruptedException {
+    void the_question_is_answered_on_another_thread() throws InterruptedException {
         Thread asking = Thread.currentThread();
 
         String answer = Channels.ask("1 + 1", question -> question + (Thread.currentThread() == asking ? " here" : " = 2"));
@@ -18,19 +18,19 @@ class ChannelsTest {
     }
 
     @Test
-    void a_failure_of_the_clerk_reaches_the_caller() {
+    void an_exception_in_a_fork_propagates_to_the_caller() {
         assertThatThrownBy(() -> Channels.ask("1 / 0", question -> {
             throw new ArithmeticException(question);
         })).isInstanceOf(ArithmeticException.class).hasMessage("1 / 0");
     }
 
     @Test
-    void a_send_waits_for_its_receiver() throws Exception {
+    void sending_to_a_rendezvous_channel_blocks_until_the_element_is_received() throws Exception {
         Channel<String> channel = Channel.rendezvous();
         BackgroundCall<Boolean> sender = BackgroundCall.startRun(() -> channel.send("here")).awaitWaiting();
 
-        assertThat(sender.isOver()).isFalse();
+        assertThat(sender.isDone()).isFalse();
         assertThat(channel.receive()).isEqualTo("here");
-        sender.end();
+        sender.join();
     }
 }

@@ -13,26 +13,26 @@ import org.junit.jupiter.api.Test;
 class ClosingChannelsTest {
 
     @Test
-    void all_orders_are_packed_until_the_channel_closes() throws InterruptedException {
+    void the_receiver_processes_every_element_sent_before_the_channel_closes() throws InterruptedException {
         assertThat(ClosingChannels.pack(List.of("a", "b", "c", "d")))
                 .containsExactly("a, packed", "b, packed", "c, packed", "d, packed");
         assertThat(ClosingChannels.pack(List.of())).isEmpty();
     }
 
     @Test
-    void the_last_picker_closes_the_basket_in_any_order() throws InterruptedException {
+    void the_channel_closes_when_its_last_sender_closes() throws InterruptedException {
         VirtualTime.explore(50, () -> assertThat(ClosingChannels.pick(4, 5)).isEqualTo(20));
         VirtualTime.explore(50, () -> assertThat(ClosingChannels.pick(0, 5)).isZero());
     }
 
     @Test
-    void the_cause_is_received_after_the_elements_before_it() throws InterruptedException {
+    void a_channel_closed_with_an_exception_delivers_its_buffered_elements_first() throws InterruptedException {
         assertThat(ClosingChannels.hear("hello", new IOException("cable cut")))
                 .containsExactly("hello", "closed by java.io.IOException: cable cut");
     }
 
     @Test
-    void a_second_close_does_nothing_and_a_later_send_throws() {
+    void a_closed_channel_ignores_a_second_close_and_rejects_sends() {
         Channel<String> channel = Channel.buffered(1);
         channel.close();
         channel.close();

@@ -16,55 +16,55 @@ import org.junit.jupiter.api.Test;
 
 class ContextsTest {
 
-    private final Exception call = new IllegalStateException("a call");
+    private final Exception cause = new IllegalStateException("a call");
 
     @Test
-    void a_guest_who_stays_is_served() throws InterruptedException {
+    void the_work_finishes_if_the_context_is_not_cancelled() throws InterruptedException {
         assertThat(Contexts.bySelect(ofMillis(1), Context.current())).isEqualTo("served");
         assertThat(Contexts.byFanOut(List.of("a", "b"), dish -> "hot " + dish, Context.current()))
                 .isEqualTo("served: [hot a, hot b]");
     }
 
     @Test
-    void a_select_ends_with_the_cause_when_the_guest_leaves() throws Exception {
+    void cancelling_the_context_unblocks_the_select_and_reports_the_cause() throws Exception {
         CancellableContext guest = Context.current().withCancel();
         BackgroundCall<String> waiter = BackgroundCall.start(() -> Contexts.bySelect(ofDays(1), guest)).awaitWaiting();
-        guest.cancel(call);
+        guest.cancel(cause);
 
-        assertThat(waiter.end()).isEqualTo("left: " + call);
+        assertThat(waiter.join()).isEqualTo("left: " + cause);
     }
 
     @Test
-    void a_select_ends_at_once_if_the_guest_has_left() throws Exception {
+    void the_select_returns_immediately_if_the_context_is_already_cancelled() throws Exception {
         CancellableContext guest = Context.current().withCancel();
-        guest.cancel(call);
+        guest.cancel(cause);
 
-        assertThat(BackgroundCall.start(() -> Contexts.bySelect(ofDays(1), guest)).end()).isEqualTo("left: " + call);
+        assertThat(BackgroundCall.start(() -> Contexts.bySelect(ofDays(1), guest)).join()).isEqualTo("left: " + cause);
     }
 
     @Test
-    void all_cooking_stops_when_the_guest_leaves() throws InterruptedException {
+    void cancelling_the_context_stops_all_tasks() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             CancellableContext guest = Context.current().withCancel();
             List<String> stopped = new ArrayList<>();
 
-            String answer = FanOut.unlimited().scope(scope -> {
+            String result = FanOut.unlimited().scope(scope -> {
                 Fork<String> dinner = scope.fork(
                         () -> Contexts.byFanOut(List.of("soup", "pie"), dish -> simmer(dish, stopped), guest));
                 Context.sleep(ofHours(1));
-                guest.cancel(call);
+                guest.cancel(cause);
                 scope.join();
                 return dinner.get();
             });
 
-            assertThat(answer).isEqualTo("left: " + call);
+            assertThat(result).isEqualTo("left: " + cause);
             assertThat(stopped).containsExactlyInAnyOrder("soup", "pie");
             assertThat(VirtualTime.elapsed()).isEqualTo(ofHours(1));
         });
     }
 
     @Test
-    void all_cooking_stops_at_the_time_out() throws InterruptedException {
+    void all_tasks_stop_when_the_context_times_out() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             List<String> stopped = new ArrayList<>();
             Context guest = Context.current().withTimeout(ofHours(2));

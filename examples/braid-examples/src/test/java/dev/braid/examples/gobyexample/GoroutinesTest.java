@@ -17,7 +17,7 @@ class GoroutinesTest {
 
     private static final List<String> BIRDS = List.of("wren", "tit", "lark", "finch");
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         void sing(List<String> birds, Consumer<String> sing) throws InterruptedException;
@@ -29,7 +29,7 @@ class GoroutinesTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void all_sing_at_once(Version version) throws InterruptedException {
+    void all_tasks_run_concurrently(Version version) throws InterruptedException {
         TaskBarrier barrier = new TaskBarrier(BIRDS.size());
         Queue<String> sang = new ConcurrentLinkedQueue<>();
 
@@ -40,7 +40,7 @@ class GoroutinesTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void the_call_returns_only_after_the_last_task(Version version) throws Exception {
+    void the_call_blocks_until_all_tasks_have_finished(Version version) throws Exception {
         var begun = new CountDownLatch(1);
         var end = new CountDownLatch(1);
         BackgroundCall<Boolean> all = BackgroundCall.startRun(() -> version.sing(BIRDS, bird -> {
@@ -52,14 +52,14 @@ class GoroutinesTest {
 
         begun.await();
         all.awaitWaiting();
-        assertThat(all.isOver()).isFalse();
+        assertThat(all.isDone()).isFalse();
 
         end.countDown();
-        all.end();
+        all.join();
     }
 
     @Test
-    void exceptions_of_threads_do_not_reach_the_caller() throws InterruptedException {
+    void an_exception_in_a_plain_thread_does_not_propagate_to_the_caller() throws InterruptedException {
         Queue<Throwable> unheard = new ConcurrentLinkedQueue<>();
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> unheard.add(thrown));
@@ -73,7 +73,7 @@ class GoroutinesTest {
     }
 
     @Test
-    void exceptions_of_a_fan_out_reach_the_caller() {
+    void an_exception_in_a_fan_out_propagates_to_the_caller() {
         assertThatThrownBy(() -> Goroutines.byFanOut(BIRDS, GoroutinesTest::hoarse)).hasMessageEndingWith(" is hoarse");
     }
 

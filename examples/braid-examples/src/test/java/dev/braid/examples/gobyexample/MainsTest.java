@@ -50,7 +50,7 @@ class MainsTest {
     }
 
     @Test
-    void each_program_is_on_the_page() throws IOException {
+    void the_go_migration_guide_links_to_every_program() throws IOException {
         String page = Files.readString(Path.of("../../docs/migrating/go.md"));
 
         assertThat(programs()).hasSizeGreaterThan(15).allSatisfy(name -> assertThat(page).contains("gobyexample/" + name + ".java"));

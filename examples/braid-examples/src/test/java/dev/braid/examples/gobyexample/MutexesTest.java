@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class MutexesTest {
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         Map<String, Integer> count(List<String> guests, UnaryOperator<String> wish) throws InterruptedException;
@@ -24,7 +24,7 @@ class MutexesTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void each_guest_counts_once(Version version) throws InterruptedException {
+    void concurrent_counting_loses_no_updates(Version version) throws InterruptedException {
         List<String> guests = IntStream.range(0, 600).mapToObj(i -> i % 3 == 0 ? "coffee" : "tea").toList();
 
         for (int round = 0; round < 50; round++) {

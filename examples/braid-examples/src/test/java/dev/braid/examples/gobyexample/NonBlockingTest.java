@@ -11,7 +11,7 @@ class NonBlockingTest {
     private final Channel<String> shelf = Channel.buffered(1);
 
     @Test
-    void a_note_is_left_if_there_is_room() {
+    void trySend_succeeds_only_if_the_channel_has_room() {
         assertThat(NonBlocking.leave(desk, "a")).isEqualTo("left a");
         assertThat(NonBlocking.leave(desk, "b")).isEqualTo("no room for b");
         assertThat(desk.tryReceive()).contains("a");
@@ -19,7 +19,7 @@ class NonBlockingTest {
     }
 
     @Test
-    void a_note_is_taken_if_there_is_one() throws InterruptedException {
+    void tryReceive_returns_an_element_only_if_one_is_available() throws InterruptedException {
         assertThat(NonBlocking.look(desk)).isEqualTo("nothing there");
         desk.send("a");
         assertThat(NonBlocking.look(desk)).isEqualTo("found a");
@@ -27,7 +27,7 @@ class NonBlockingTest {
     }
 
     @Test
-    void a_note_is_taken_from_the_place_that_has_one() throws InterruptedException {
+    void a_select_receives_from_a_ready_channel_or_takes_the_default_case() throws InterruptedException {
         assertThat(NonBlocking.lookAt(desk, shelf)).isEqualTo("nothing on either");
         desk.send("a");
         assertThat(NonBlocking.lookAt(desk, shelf)).isEqualTo("found a on the desk");

@@ -16,7 +16,7 @@ class RangeOverChannelsTest {
 
     private final Channel<String> queue = Channel.buffered(2);
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         List<String> all(Receiver<String> queue) throws InterruptedException;
@@ -28,7 +28,7 @@ class RangeOverChannelsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void elements_sent_before_the_close_are_received_after_it(Version version) throws InterruptedException {
+    void buffered_elements_can_still_be_received_after_the_channel_is_closed(Version version) throws InterruptedException {
         queue.send("a");
         queue.send("b");
         queue.close();
@@ -38,29 +38,29 @@ class RangeOverChannelsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void the_receiver_waits_for_elements_until_the_close(Version version) throws Exception {
+    void the_receiver_waits_for_elements_until_the_channel_is_closed(Version version) throws Exception {
         BackgroundCall<List<String>> all = BackgroundCall.start(() -> version.all(queue)).awaitWaiting();
         queue.send("a");
         queue.send("b");
         queue.send("c");
         queue.close();
 
-        assertThat(all.end()).containsExactly("a", "b", "c");
+        assertThat(all.join()).containsExactly("a", "b", "c");
     }
 
     @Test
-    void an_interrupt_ends_the_loop_with_an_unchecked_exception() {
+    void a_for_loop_throws_CancellationException_when_interrupted() {
         BackgroundCall<List<String>> all = BackgroundCall.start(() -> RangeOverChannels.byLoop(queue)).awaitWaiting();
         all.interrupt();
 
-        assertThatThrownBy(all::end).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(all::join).isInstanceOf(CancellationException.class);
     }
 
     @Test
-    void an_interrupt_ends_receiveEach_with_an_InterruptedException() {
+    void receiveEach_throws_InterruptedException_when_interrupted() {
         BackgroundCall<List<String>> all = BackgroundCall.start(() -> RangeOverChannels.byReceiveEach(queue)).awaitWaiting();
         all.interrupt();
 
-        assertThatThrownBy(all::end).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(all::join).isInstanceOf(InterruptedException.class);
     }
 }

@@ -16,7 +16,7 @@ class RateLimitingTest {
 
     private static final List<String> GUESTS = List.of("a", "b", "c", "d", "e");
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         void serve(List<String> guests, Duration period, int burst, Consumer<String> serve) throws InterruptedException;
@@ -28,14 +28,14 @@ class RateLimitingTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void one_guest_is_served_in_each_period(Version version) throws InterruptedException {
+    void one_request_is_served_per_period(Version version) throws InterruptedException {
         VirtualTime.explore(20, () -> assertThat(served(version, 1))
                 .containsExactly("a at PT0S", "b at PT1M", "c at PT2M", "d at PT3M", "e at PT4M"));
     }
 
     @ParameterizedTest
     @MethodSource("versions")
-    void a_burst_is_served_at_once_and_then_one_guest_in_each_period(Version version) throws InterruptedException {
+    void an_initial_burst_is_served_immediately_and_later_requests_are_throttled(Version version) throws InterruptedException {
         VirtualTime.explore(20, () -> assertThat(served(version, 3))
                 .containsExactly("a at PT0S", "b at PT0S", "c at PT0S", "d at PT1M", "e at PT2M"));
     }

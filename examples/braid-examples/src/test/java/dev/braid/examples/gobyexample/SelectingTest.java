@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SelectingTest {
 
     @Test
-    void messages_are_read_in_the_order_of_their_arrival() throws InterruptedException {
+    void messages_are_received_in_arrival_order() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             assertThat(Selecting.news(ofHours(2), ofHours(1)))
                     .containsExactly("telegram: send money", "letter: all is well");
@@ -40,7 +40,7 @@ class SelectingTest {
     }
 
     @Test
-    void an_empty_channel_does_not_delay_the_other() throws InterruptedException {
+    void an_empty_channel_does_not_block_receiving_from_a_ready_channel() throws InterruptedException {
         Channel<String> post = Channel.buffered(2);
         post.send("a");
         post.send("b");

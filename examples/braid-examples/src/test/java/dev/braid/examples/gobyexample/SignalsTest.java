@@ -25,17 +25,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class SignalsTest {
 
-    /** The exit status after SIGTERM: 128 plus the number of the signal. */
+    /** The exit status after SIGTERM, which is 128 plus the signal number. */
     private static final int ENDED_BY_TERM = 143;
 
     @ParameterizedTest
     @CsvSource({"channel, served guest 1, swept up", "context, stall 1 closed; stall 2 closed, swept up"})
-    void after_SIGTERM_a_program_cleans_up_before_it_ends(String how, String before, String last) throws Exception {
+    void the_program_cleans_up_before_exiting_on_SIGTERM(String how, String before, String last) throws Exception {
         Process program = ChildJvm.shortLived().command(Signals.class, how).start();
         try (BufferedReader output = program.inputReader()) {
             List<String> lines = new ArrayList<>();
-            lines.add(output.readLine()); // the program is running
-            program.toHandle().destroy(); // sends SIGTERM; Process.destroy() would also close the output
+            lines.add(output.readLine()); // waits until the program is running
+            program.toHandle().destroy(); // sends SIGTERM without closing the output stream, unlike Process.destroy()
             output.lines().forEach(lines::add);
 
             assertThat(program.waitFor(5, TimeUnit.MINUTES)).isTrue();
@@ -47,7 +47,7 @@ class SignalsTest {
     }
 
     @Test
-    void guests_are_served_until_the_channel_is_closed() throws InterruptedException {
+    void the_serving_loop_runs_until_the_channel_is_closed() throws InterruptedException {
         Channel<String> closing = Channel.rendezvous();
         List<String> said = new ArrayList<>();
 
@@ -62,18 +62,18 @@ class SignalsTest {
     }
 
     @Test
-    void a_close_ends_a_long_pause() throws Exception {
+    void closing_the_channel_stops_the_loop_even_during_a_long_pause() throws Exception {
         Channel<String> closing = Channel.rendezvous();
         List<String> said = new ArrayList<>();
         BackgroundCall<Boolean> shop = BackgroundCall.startRun(() -> Signals.byChannel(closing, ofDays(1), said::add)).awaitWaiting();
         closing.close();
-        shop.end();
+        shop.join();
 
         assertThat(said).containsExactly("swept up");
     }
 
     @Test
-    void a_cancel_closes_all_stalls_before_the_clean_up() throws InterruptedException {
+    void cancellation_stops_all_tasks_before_the_cleanup_runs() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             CancellableContext day = Context.current().withCancel();
             List<String> said = new ArrayList<>();

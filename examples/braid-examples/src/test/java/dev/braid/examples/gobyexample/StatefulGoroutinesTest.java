@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class StatefulGoroutinesTest {
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         List<String> owners(List<Wish> wishes) throws InterruptedException;
@@ -26,13 +26,13 @@ class StatefulGoroutinesTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void each_seat_has_one_owner_whom_all_guests_get_as_answer(Version version) throws InterruptedException {
+    void concurrent_requests_for_a_seat_all_see_the_same_owner(Version version) throws InterruptedException {
         checkOwners(version, 1000, 10);
     }
 
     @ParameterizedTest
     @MethodSource("versions")
-    void each_seat_has_one_owner_in_any_order_of_the_guests(Version version) throws InterruptedException {
+    void each_seat_gets_exactly_one_owner_regardless_of_scheduling(Version version) throws InterruptedException {
         VirtualTime.explore(50, () -> checkOwners(version, 12, 3));
     }
 

@@ -2,7 +2,7 @@ package dev.braid.examples.gobyexample;
 
 import java.util.concurrent.CountDownLatch;
 
-/** A barrier that lets tasks continue only when all have reached it. So all must run at once, each on a thread of its own. */
+/** A barrier that blocks tasks until all of them have arrived, which forces them to run concurrently on separate threads. */
 final class TaskBarrier {
 
     private final CountDownLatch missing;

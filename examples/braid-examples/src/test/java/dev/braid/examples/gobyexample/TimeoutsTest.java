@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class TimeoutsTest {
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
-        String ask(TaskCallable<String, RuntimeException> oracle, Duration patience) throws InterruptedException;
+        String ask(TaskCallable<String, RuntimeException> oracle, Duration timeout) throws InterruptedException;
     }
 
     static Stream<Version> versions() {
@@ -31,17 +31,17 @@ class TimeoutsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void an_answer_in_time_is_returned_at_once(Version version) throws Exception {
-        assertThat(BackgroundCall.start(() -> version.ask(() -> "yes", ofDays(1))).end()).isEqualTo("yes");
+    void a_fast_call_returns_without_waiting_for_the_timeout(Version version) throws Exception {
+        assertThat(BackgroundCall.start(() -> version.ask(() -> "yes", ofDays(1))).join()).isEqualTo("yes");
     }
 
     @ParameterizedTest
     @MethodSource("versions")
-    void after_a_time_out_no_task_is_left_running(Version version) throws InterruptedException {
+    void no_task_is_left_running_after_a_timeout(Version version) throws InterruptedException {
         var started = new AtomicBoolean();
         var ended = new AtomicBoolean();
 
-        String answer = version.ask(
+        String result = version.ask(
                 () -> {
                     started.set(true);
                     try {
@@ -53,15 +53,15 @@ class TimeoutsTest {
                 },
                 ofMillis(50));
 
-        assertThat(answer).isEqualTo(Timeouts.NOTHING);
-        assertThat(ended.get()).isEqualTo(started.get()); // on a busy machine it may not even start
+        assertThat(result).isEqualTo(Timeouts.NOTHING);
+        assertThat(ended.get()).isEqualTo(started.get()); // on a busy machine, the task may never start
     }
 
     @Test
-    void the_fan_out_stops_the_oracle_at_the_time_out() throws InterruptedException {
+    void the_fan_out_cancels_its_task_when_the_timeout_expires() throws InterruptedException {
         VirtualTime.run(() -> {
             var ended = new AtomicBoolean();
-            String answer = Timeouts.byFanOut(
+            String result = Timeouts.byFanOut(
                     () -> {
                         try {
                             Context.sleep(ofHours(2));
@@ -72,15 +72,15 @@ class TimeoutsTest {
                     },
                     ofHours(1));
 
-            assertThat(answer).isEqualTo(Timeouts.NOTHING);
+            assertThat(result).isEqualTo(Timeouts.NOTHING);
             assertThat(ended).isTrue();
             assertThat(VirtualTime.elapsed()).isEqualTo(ofHours(1));
         });
     }
 
     @Test
-    void the_fan_out_throws_a_failure_of_the_oracle_at_once() {
-        assertThatThrownBy(() -> BackgroundCall.start(() -> Timeouts.byFanOut(TimeoutsTest::fail, ofDays(1))).end())
+    void the_fan_out_throws_a_task_failure_without_waiting_for_the_timeout() {
+        assertThatThrownBy(() -> BackgroundCall.start(() -> Timeouts.byFanOut(TimeoutsTest::fail, ofDays(1))).join())
                 .hasMessage("hoarse");
     }
 

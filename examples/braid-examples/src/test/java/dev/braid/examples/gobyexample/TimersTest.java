@@ -18,20 +18,20 @@ class TimersTest {
     private final Channel<String> off = Channel.buffered(1);
 
     @Test
-    void an_alarm_rings_unless_it_is_switched_off() throws InterruptedException {
+    void a_select_based_timer_fires_after_its_delay() throws InterruptedException {
         assertThat(Timers.bySelect(ofMillis(1), off)).isEqualTo("rings");
     }
 
     @Test
-    void an_alarm_that_is_switched_off_does_not_ring() throws Exception {
+    void a_select_based_timer_does_not_fire_once_stopped() throws Exception {
         BackgroundCall<String> alarm = BackgroundCall.start(() -> Timers.bySelect(ofDays(1), off)).awaitWaiting();
         off.send("awake");
 
-        assertThat(alarm.end()).isEqualTo("off: awake");
+        assertThat(alarm.join()).isEqualTo("off: awake");
     }
 
     @Test
-    void a_fork_rings_after_its_time() throws InterruptedException {
+    void a_fork_based_timer_fires_after_its_delay() throws InterruptedException {
         VirtualTime.run(() -> {
             List<Duration> rung = new ArrayList<>();
 
@@ -43,7 +43,7 @@ class TimersTest {
     }
 
     @Test
-    void a_cancelled_fork_does_not_ring_and_delays_nothing() throws InterruptedException {
+    void a_cancelled_timer_neither_fires_nor_delays_the_caller() throws InterruptedException {
         VirtualTime.run(() -> {
             List<Duration> rung = new ArrayList<>();
 

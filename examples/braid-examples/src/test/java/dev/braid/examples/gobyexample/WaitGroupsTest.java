@@ -17,7 +17,7 @@ class WaitGroupsTest {
 
     private static final List<String> PLANTS = List.of("fern", "ivy", "moss");
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
         void water(List<String> plants, Consumer<String> water) throws InterruptedException;
@@ -29,7 +29,7 @@ class WaitGroupsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void the_call_returns_only_after_the_last_task(Version version) throws Exception {
+    void the_call_blocks_until_all_tasks_have_finished(Version version) throws Exception {
         var others = new CountDownLatch(2);
         var ivy = new CountDownLatch(1);
         Queue<String> watered = new ConcurrentLinkedQueue<>();
@@ -43,16 +43,16 @@ class WaitGroupsTest {
 
         others.await();
         all.awaitWaiting();
-        assertThat(all.isOver()).isFalse();
+        assertThat(all.isDone()).isFalse();
         assertThat(watered).containsExactlyInAnyOrder("fern", "moss");
 
         ivy.countDown();
-        all.end();
+        all.join();
         assertThat(watered).containsExactlyInAnyOrderElementsOf(PLANTS);
     }
 
     @Test
-    void the_fan_out_throws_the_first_failure_and_stops_the_rest() {
+    void the_fan_out_throws_the_first_failure_and_cancels_the_other_tasks() {
         var never = new CountDownLatch(1);
         Queue<String> watered = new ConcurrentLinkedQueue<>();
 

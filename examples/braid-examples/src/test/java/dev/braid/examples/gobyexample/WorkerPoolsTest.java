@@ -18,10 +18,10 @@ class WorkerPoolsTest {
 
     private static final List<String> SHIRTS = IntStream.range(0, 7).mapToObj(Integer::toString).toList();
 
-    /** A version of the example. */
+    /** One of the example's alternative implementations. */
     @FunctionalInterface
     interface Version {
-        List<String> iron(int irons, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
+        List<String> iron(int workers, List<String> shirts, TaskFunction<String, String, RuntimeException> iron)
                 throws InterruptedException;
     }
 
@@ -31,7 +31,7 @@ class WorkerPoolsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void three_irons_take_three_hours_for_seven_shirts(Version version) throws InterruptedException {
+    void three_workers_process_seven_tasks_in_three_rounds(Version version) throws InterruptedException {
         VirtualTime.explore(20, () -> {
             List<String> ironed = version.iron(3, SHIRTS, shirt -> {
                 Context.sleep(ofHours(1));
@@ -45,13 +45,13 @@ class WorkerPoolsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void no_shirts_take_no_time(Version version) throws InterruptedException {
+    void an_empty_input_produces_no_results(Version version) throws InterruptedException {
         assertThat(version.iron(3, List.of(), shirt -> shirt)).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("versions")
-    void a_burnt_shirt_stops_all(Version version) {
+    void a_failed_task_fails_the_whole_call(Version version) {
         assertThatThrownBy(() -> version.iron(3, SHIRTS, shirt -> {
             if (shirt.equals("1")) {
                 throw new IllegalStateException("burnt");
@@ -61,7 +61,7 @@ class WorkerPoolsTest {
     }
 
     @Test
-    void channels_return_results_as_completed_and_a_fan_out_in_order() throws InterruptedException {
+    void channels_return_results_in_completion_order_while_a_fan_out_keeps_input_order() throws InterruptedException {
         VirtualTime.run(() -> {
             assertThat(WorkerPools.byChannels(2, List.of("3", "1", "1"), WorkerPoolsTest::iron)).containsExactly("1", "1", "3");
             assertThat(WorkerPools.byFanOut(2, List.of("3", "1", "1"), WorkerPoolsTest::iron)).containsExactly("3", "1", "1");

@@ -13,27 +13,27 @@ import org.junit.jupiter.api.io.TempDir;
 class SplitLogTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void each_host_gets_a_file_with_its_lines_in_order() throws IOException, InterruptedException {
         List<String> lines = IntStream.range(0, 2_000).mapToObj(i -> "10.0.0." + i % 100 + " GET /" + i).toList();
-        Path log = Files.write(folder.resolve("all"), lines);
+        Path log = Files.write(directory.resolve("all"), lines);
 
-        assertThat(SplitLog.split(log, folder)).isEqualTo(2_000);
+        assertThat(SplitLog.split(log, directory)).isEqualTo(2_000);
 
         for (int host = 0; host < 100; host++) {
             String prefix = "10.0.0." + host + " ";
-            assertThat(Files.readAllLines(folder.resolve(prefix.strip() + ".log")))
+            assertThat(Files.readAllLines(directory.resolve(prefix.strip() + ".log")))
                     .isEqualTo(lines.stream().filter(line -> line.startsWith(prefix)).toList());
         }
     }
 
     @Test
-    void a_host_cannot_name_a_file_in_another_folder() throws IOException, InterruptedException {
-        Path inner = Files.createDirectory(folder.resolve("inner"));
+    void a_host_name_cannot_escape_the_output_directory() throws IOException, InterruptedException {
+        Path inner = Files.createDirectory(directory.resolve("inner"));
 
-        SplitLog.split(Files.writeString(folder.resolve("all"), "../x GET /\n.. GET /\n"), inner);
+        SplitLog.split(Files.writeString(directory.resolve("all"), "../x GET /\n.. GET /\n"), inner);
 
         try (var files = Files.list(inner)) {
             assertThat(files).hasSize(2);

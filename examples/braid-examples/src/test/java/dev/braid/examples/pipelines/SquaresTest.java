@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SquaresTest {
 
     @Test
-    void two_stages_square_twice_in_order() throws InterruptedException {
+    void two_chained_stages_square_each_number_twice_and_preserve_order() throws InterruptedException {
         var printed = new ByteArrayOutputStream();
 
         Square.print(new PrintStream(printed, true, StandardCharsets.UTF_8));
@@ -27,7 +27,7 @@ class SquaresTest {
     }
 
     @Test
-    void two_branches_together_square_all_numbers() throws InterruptedException {
+    void the_merged_branches_emit_the_square_of_every_number() throws InterruptedException {
         Integer[] numbers = IntStream.range(0, 10_000).boxed().toArray(Integer[]::new);
 
         assertThat(SquareMerged.squares(numbers).toList())
@@ -36,7 +36,7 @@ class SquaresTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 1000})
-    void nothing_is_left_running_after_the_first_square(int times) throws Exception {
+    void taking_only_the_first_result_leaves_nothing_running(int times) throws Exception {
         assertNothingLeaks(() -> {
             for (int i = 0; i < times; i++) {
                 assertThat(SquareFirst.first(Square.gen(2, 3)).orElseThrow()).isIn(4, 9);
@@ -45,7 +45,7 @@ class SquaresTest {
     }
 
     @Test
-    void the_first_square_of_an_endless_source_pulls_only_as_many_elements_as_the_lanes_hold() throws Exception {
+    void taking_the_first_result_reads_a_bounded_number_of_elements_from_an_infinite_source() throws Exception {
         var pulled = new AtomicInteger();
         Pipeline<Integer> endless = Pipeline.unfold(
                 2, n -> Optional.of(new Unfolded<>(n, n + 1)));

@@ -25,35 +25,35 @@ import org.junit.jupiter.api.io.TempDir;
 class WordCountsTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void words_of_all_files_are_counted_whatever_their_case() throws Exception {
-        Path deep = Files.createDirectories(folder.resolve("a/b"));
-        Files.writeString(folder.resolve("one"), "The river braids,\nthe river rejoins.\n");
+    void words_are_counted_case_insensitively_across_all_files() throws Exception {
+        Path deep = Files.createDirectories(directory.resolve("a/b"));
+        Files.writeString(directory.resolve("one"), "The river braids,\nthe river rejoins.\n");
         Files.writeString(deep.resolve("two"), "THE RIVER");
         Files.writeString(deep.resolve("none"), "");
 
-        assertThat(WordCounts.of(folder).byWord())
+        assertThat(WordCounts.of(directory).byWord())
                 .isEqualTo(Map.of("the", 3L, "river", 3L, "braids", 1L, "rejoins", 1L));
     }
 
     @Test
-    void a_tree_without_words_has_none() throws Exception {
-        Files.writeString(folder.resolve("numbers"), "1 2 3\n\n--\n");
+    void the_result_is_empty_if_no_file_contains_a_word() throws Exception {
+        Files.writeString(directory.resolve("numbers"), "1 2 3\n\n--\n");
 
-        assertThat(WordCounts.of(folder).byWord()).isEmpty();
+        assertThat(WordCounts.of(directory).byWord()).isEmpty();
     }
 
     @Test
-    void large_trees_have_the_counts_of_a_serial_count() throws Exception {
+    void the_counts_for_a_large_directory_tree_match_a_sequential_count() throws Exception {
         Map<String, Long> expected = new HashMap<>();
         var random = RandomGenerator.of("L64X128MixRandom");
         for (int i = 0; i < 60; i++) {
-            writeWords(Files.createDirectories(folder.resolve("" + i % 7)).resolve("file" + i), random, expected);
+            writeWords(Files.createDirectories(directory.resolve("" + i % 7)).resolve("file" + i), random, expected);
         }
 
-        assertNothingLeaks(() -> assertThat(WordCounts.of(folder).byWord()).isEqualTo(expected));
+        assertNothingLeaks(() -> assertThat(WordCounts.of(directory).byWord()).isEqualTo(expected));
     }
 
     private static void writeWords(Path file, RandomGenerator random, Map<String, Long> expected) throws IOException {
@@ -71,19 +71,22 @@ class WordCountsTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void a_tree_larger_than_the_heap_can_be_counted() throws Exception {
-        writeWords(folder.resolve("file"), RandomGenerator.of("L64X128MixRandom"), new HashMap<>());
-        Path large = folder.resolve("large");
+    void the_input_can_be_larger_than_the_heap() throws Exception {
+        writeWords(directory.resolve("file"), RandomGenerator.of("L64X128MixRandom"), new HashMap<>());
+        Path large = directory.resolve("large");
         try (OutputStream out = Files.newOutputStream(large)) {
-            for (long written = 0; written < 8_000_000; written += Files.size(folder.resolve("file"))) {
-                Files.copy(folder.resolve("file"), out);
+            for (long written = 0; written < 8_000_000; written += Files.size(directory.resolve("file"))) {
+                Files.copy(directory.resolve("file"), out);
             }
         }
-        Files.delete(folder.resolve("file"));
+        Files.delete(directory.resolve("file"));
         for (int i = 0; i < 8; i++) {
-            Files.createLink(folder.resolve("again" + i), large);
+            Files.createLink(directory.resolve("again" + i), large);
         }
-        Process program = ChildJvm.standard().options("-Xmx64m", "-XX:+UseSerialGC").command(WordCounts.class, folder.toString(), "1").start();
+        Process program = ChildJvm.standard()
+                .options("-Xmx64m", "-XX:+UseSerialGC")
+                .command(WordCounts.class, directory.toString(), "1")
+                .start();
 
         try {
             assertThat(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).matches("\\s*\\d+ \\w+\\s*");
@@ -94,26 +97,26 @@ class WordCountsTest {
     }
 
     @Test
-    void binary_files_do_not_end_the_count() throws Exception {
-        Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, 'a', 'b', (byte) 0xc3, 0, 'c'});
-        Files.writeString(folder.resolve("text"), "words");
+    void a_binary_file_does_not_fail_the_pipeline() throws Exception {
+        Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, 'a', 'b', (byte) 0xc3, 0, 'c'});
+        Files.writeString(directory.resolve("text"), "words");
 
-        assertThat(WordCounts.of(folder).byWord()).containsEntry("words", 1L).containsEntry("ab", 1L);
+        assertThat(WordCounts.of(directory).byWord()).containsEntry("words", 1L).containsEntry("ab", 1L);
     }
 
     @Test
     void the_most_frequent_words_come_first() throws Exception {
-        Files.writeString(folder.resolve("text"), "b a c b c b d");
+        Files.writeString(directory.resolve("text"), "b a c b c b d");
         var printed = new ByteArrayOutputStream();
 
-        WordCounts.print(folder, 3, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        WordCounts.print(directory, 3, new PrintStream(printed, true, StandardCharsets.UTF_8));
 
         assertThat(printed.toString(StandardCharsets.UTF_8)).isEqualTo("      3 b%n      2 c%n      1 a%n".formatted());
     }
 
     @Test
-    void a_missing_tree_is_named() throws Exception {
-        assertNothingLeaks(() -> assertThatThrownBy(() -> WordCounts.of(folder.resolve("nowhere")))
+    void the_error_for_a_missing_directory_includes_its_path() throws Exception {
+        assertNothingLeaks(() -> assertThatThrownBy(() -> WordCounts.of(directory.resolve("nowhere")))
                 .hasCauseInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining("nowhere"));
     }

@@ -18,7 +18,7 @@ class PoliteFetcherTest {
     private final List<Long> startMillis = new ArrayList<>();
 
     @Test
-    void all_hosts_proceed_at_their_own_pace_even_if_the_urls_are_sorted() throws Exception {
+    void hosts_are_fetched_concurrently_even_if_the_urls_are_sorted_by_host() throws Exception {
         VirtualTime.run(() -> {
             assertThat(Outcomes.successes(new PoliteFetcher(_ -> respondAfter(200)).fetchAll(urls(10, 300)))).hasSize(3000);
 
@@ -34,7 +34,7 @@ class PoliteFetcherTest {
     }
 
     @Test
-    void retries_and_later_calls_keep_the_pace() throws Exception {
+    void the_rate_limit_also_applies_to_retries_and_later_calls() throws Exception {
         var fetcher = new PoliteFetcher(_ -> {
             throw new IOException(respondAfter(10));
         });

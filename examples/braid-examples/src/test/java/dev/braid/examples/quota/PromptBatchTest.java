@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class PromptBatchTest {
 
-    /** A token bucket of 30,000 tokens per minute. The answer to a prompt has as many tokens as its text has characters. */
+    /** A fake provider with a token bucket of 30,000 tokens per minute. Each answer uses one output token per character of the prompt. */
     private static final class Provider implements Model {
 
         double tokens = 30_000;
@@ -52,7 +52,7 @@ class PromptBatchTest {
         }
     }
 
-    /** For remote tasks, which cannot capture it. */
+    /** The provider for remote tasks. It is static because tasks are serialized and cannot capture a provider. */
     private static Provider providerOfMembers = new Provider();
 
     private final Provider provider = new Provider();
@@ -68,8 +68,8 @@ class PromptBatchTest {
     }
 
     @Test
-    void after_a_429_nothing_is_sent_until_the_provider_reopens() throws Exception {
-        provider.closedUntil = ofMinutes(2); // longer than the task timeout and all backoffs
+    void a_429_pauses_all_requests_for_the_retry_after_delay() throws Exception {
+        provider.closedUntil = ofMinutes(2); // outlasts the task timeout and all backoff delays
 
         answerAll();
 

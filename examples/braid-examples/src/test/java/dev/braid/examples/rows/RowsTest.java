@@ -18,7 +18,7 @@ class RowsTest {
 
     private static final FanOut POLICY = FanOut.limit(4);
 
-    /** Stands for a transaction that is bound to its thread. */
+    /** Simulates a thread-bound transaction. */
     private final ThreadLocal<String> transaction = new ThreadLocal<>();
 
     private Stream<Integer> rows(int count) {
@@ -54,15 +54,15 @@ class RowsTest {
     }
 
     @Test
-    void a_gatherer_lets_the_caller_read_too() {
+    void a_pipeline_gatherer_also_reads_rows_on_the_calling_thread() {
         List<Integer> all = rows(2_500).gather(Pipeline.gatherer(in -> in.parallel(POLICY, row -> row))).toList();
 
         assertThat(all).hasSize(2_500);
     }
 
-    /** The reason for {@link Rows}. */
+    /** Demonstrates the problem that {@link Rows} solves. */
     @Test
-    void a_stream_that_is_passed_to_a_policy_is_read_by_its_threads() {
+    void a_stream_passed_directly_to_a_fan_out_is_read_on_other_threads() {
         assertThatThrownBy(() -> POLICY.forEach(rows(10), row -> {})).hasMessage("no transaction");
         assertThatThrownBy(() -> Pipeline.from(rows(10)).parallel(POLICY, row -> row).toList()).hasMessage("no transaction");
     }

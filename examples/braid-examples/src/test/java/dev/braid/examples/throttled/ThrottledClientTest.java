@@ -24,21 +24,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The client waits as long as a busy server asks, unless its deadline comes first. The server is real, the clock is not. */
+/** Tests that the client honors Retry-After unless the delay would exceed its deadline. Uses a real server and a manual clock. */
 class ThrottledClientTest {
 
-    /** An answer of the server. */
-    private record Answer(int status, String retryAfter) {}
+    /** A canned response for the server to send. */
+    private record Response(int status, String retryAfter) {}
 
     private final StoppedClock clock = new StoppedClock();
-    private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
     }
 
@@ -48,14 +48,14 @@ class ThrottledClientTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
-        Answer next = answers.remove();
+    private void respond(HttpExchange exchange) throws IOException {
+        Response next = responses.remove();
         exchange.getResponseHeaders().add("Retry-After", next.retryAfter);
         exchange.sendResponseHeaders(next.status, -1);
         exchange.close();
     }
 
-    /** Starts a call and returns the future status of its answer. */
+    /** Starts a call in the background and returns a future for its response status. */
     private FutureTask<Integer> startCall() {
         URI uri = URI.create("http://" + InetAddress.getLoopbackAddress().getHostAddress() + ":" + server.getAddress().getPort() + "/");
         var call = new FutureTask<>(() -> clock.call(() -> new ThrottledClient(http).get(uri).statusCode()));
@@ -64,23 +64,23 @@ class ThrottledClientTest {
     }
 
     @Test
-    void the_call_is_repeated_after_the_delay_that_the_server_asks_for() throws Exception {
-        answers.addAll(List.of(
-                new Answer(503, "3"), new Answer(429, "Thu, 01 Jan 1970 00:00:07 GMT"), new Answer(503, ""), new Answer(200, "")));
+    void the_client_retries_after_the_delay_that_the_server_requests() throws Exception {
+        responses.addAll(List.of(
+                new Response(503, "3"), new Response(429, "Thu, 01 Jan 1970 00:00:07 GMT"), new Response(503, ""), new Response(200, "")));
 
         FutureTask<Integer> status = startCall();
 
-        clock.advanceToNext(ofMillis(3_600)); // up to 20% longer than asked for
+        clock.advanceToNext(ofMillis(3_600)); // jitter adds up to 20% to the requested delay
         assertThat(clock.now()).isAfterOrEqualTo(Instant.ofEpochSecond(3));
         clock.advanceToNext(ofMillis(4_800));
         assertThat(clock.now()).isAfterOrEqualTo(Instant.ofEpochSecond(7));
-        clock.advanceToNext(ofMillis(480)); // the third delay of the back-off
+        clock.advanceToNext(ofMillis(480)); // Retry-After is empty, so the third backoff delay applies
         assertThat(status.get(1, TimeUnit.MINUTES)).isEqualTo(200);
     }
 
     @Test
-    void a_delay_beyond_the_deadline_fails_the_call_at_once() {
-        answers.add(new Answer(503, "3600"));
+    void the_call_fails_immediately_if_the_retry_delay_would_exceed_the_deadline() {
+        responses.add(new Response(503, "3600"));
 
         assertThatThrownBy(() -> startCall().get(1, TimeUnit.MINUTES))
                 .cause()

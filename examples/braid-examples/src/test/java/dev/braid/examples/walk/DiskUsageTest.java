@@ -35,19 +35,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskUsageTest {
 
-    /** Many more than the limit, so that few of them are started before the walk ends. */
+    /** Far exceeds the concurrency limit, so that most directories are still queued when the walk fails. */
     private static final int DIRECTORIES = 200;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path tempDir = Path.of("");
 
     private Path file(String name, int bytes) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = tempDir.resolve(name);
         Files.createDirectories(file.getParent());
         return Files.write(file, new byte[bytes]);
     }
 
-    /** Computes the same as {@link DiskUsage} with one thread. */
+    /** Computes the expected disk usage with a sequential walk. */
     private static SortedMap<Path, Usage> plain(Path root) throws IOException {
         SortedMap<Path, Usage> usage = new TreeMap<>(Map.of(root, Usage.NONE));
         try (Stream<Path> tree = Files.walk(root)) {
@@ -70,71 +70,71 @@ class DiskUsageTest {
     }
 
     @Test
-    void a_small_tree_has_the_known_sums() throws Exception {
+    void files_and_bytes_are_totaled_per_top_level_directory() throws Exception {
         file("here", 5);
         file("a/one", 10);
         file("a/deep/er/two", 200);
         file("b/three", 3_000);
-        Files.createDirectories(folder.resolve("empty/emptier"));
+        Files.createDirectories(tempDir.resolve("empty/emptier"));
 
-        assertThat(usage(folder))
+        assertThat(usage(tempDir))
                 .isEqualTo(Map.of(
-                        folder, new Usage(1, 5),
-                        folder.resolve("a"), new Usage(2, 210),
-                        folder.resolve("b"), new Usage(1, 3_000),
-                        folder.resolve("empty"), Usage.NONE));
+                        tempDir, new Usage(1, 5),
+                        tempDir.resolve("a"), new Usage(2, 210),
+                        tempDir.resolve("b"), new Usage(1, 3_000),
+                        tempDir.resolve("empty"), Usage.NONE));
     }
 
     @Test
-    void thousands_of_deep_and_wide_directories_have_the_sums_of_a_serial_walk() throws Exception {
+    void the_totals_for_a_deep_and_wide_tree_match_a_sequential_walk() throws Exception {
         file("deep/" + "d/".repeat(300) + "bottom", 7);
         for (int i = 0; i < 2_000; i++) {
-            Files.createDirectories(folder.resolve("wide/" + i % 40 + "/" + i));
+            Files.createDirectories(tempDir.resolve("wide/" + i % 40 + "/" + i));
         }
         for (int i = 0; i < 500; i++) {
             file("wide/" + i % 40 + "/" + i + "/file", i);
         }
         file("here", 1);
 
-        SortedMap<Path, Usage> usage = usage(folder);
+        SortedMap<Path, Usage> usage = usage(tempDir);
 
         assertThat(usage)
-                .isEqualTo(plain(folder))
-                .containsEntry(folder.resolve("deep"), new Usage(1, 7))
-                .containsEntry(folder.resolve("wide"), new Usage(500, 499 * 500 / 2));
+                .isEqualTo(plain(tempDir))
+                .containsEntry(tempDir.resolve("deep"), new Usage(1, 7))
+                .containsEntry(tempDir.resolve("wide"), new Usage(500, 499 * 500 / 2));
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
-    void links_are_not_followed() throws Exception {
-        Path inner = folder.resolve("tree/a");
+    void symbolic_links_are_not_followed() throws Exception {
+        Path inner = tempDir.resolve("tree/a");
         file("tree/a/file", 10);
-        Files.createSymbolicLink(inner.resolve("up"), folder.resolve("tree"));
-        Files.createSymbolicLink(inner.resolve("out"), folder);
+        Files.createSymbolicLink(inner.resolve("up"), tempDir.resolve("tree"));
+        Files.createSymbolicLink(inner.resolve("out"), tempDir);
         Files.createSymbolicLink(inner.resolve("twin"), inner.resolve("file"));
-        Files.createSymbolicLink(inner.resolve("dangling"), folder.resolve("nowhere"));
+        Files.createSymbolicLink(inner.resolve("dangling"), tempDir.resolve("nowhere"));
         file("outside", 99);
 
-        assertThat(usage(folder.resolve("tree")))
-                .isEqualTo(Map.of(folder.resolve("tree"), Usage.NONE, inner, new Usage(1, 10)));
+        assertThat(usage(tempDir.resolve("tree")))
+                .isEqualTo(Map.of(tempDir.resolve("tree"), Usage.NONE, inner, new Usage(1, 10)));
     }
 
     @Test
-    void P2_P3_the_first_directory_that_cannot_be_read_ends_the_walk() throws Exception {
+    void P2_P3_the_first_unreadable_directory_aborts_the_walk() throws Exception {
         for (int i = 0; i < DIRECTORIES; i++) {
-            Files.createDirectory(folder.resolve("d" + i));
+            Files.createDirectory(tempDir.resolve("d" + i));
         }
         var remover = new DirectoryRemover();
         FanOut policy = DiskUsage.WALK.withLimit(4).withObserver(remover);
 
-        assertNothingLeaks(() -> assertThatThrownBy(() -> DiskUsage.of(folder, policy))
+        assertNothingLeaks(() -> assertThatThrownBy(() -> DiskUsage.of(tempDir, policy))
                 .isInstanceOf(NoSuchFileException.class)
-                .hasMessageStartingWith(folder.resolve("d").toString()));
+                .hasMessageStartingWith(tempDir.resolve("d").toString()));
 
-        assertThat(remover.begun).as("the root and the tasks that run at once").hasValueBetween(2, 1 + 4);
+        assertThat(remover.begun).as("started tasks (the root plus at most four subdirectories)").hasValueBetween(2, 1 + 4);
     }
 
-    /** Removes all directories after the root has been read and before any of them is. */
+    /** Deletes all subdirectories after the walk has listed them, but before it can read them. */
     private final class DirectoryRemover implements Observer {
 
         private final AtomicInteger begun = new AtomicInteger();
@@ -157,7 +157,7 @@ class DiskUsageTest {
             if (task.index() == 0) {
                 try {
                     for (int i = 0; i < DIRECTORIES; i++) {
-                        Files.delete(folder.resolve("d" + i));
+                        Files.delete(tempDir.resolve("d" + i));
                     }
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
@@ -170,52 +170,52 @@ class DiskUsageTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-    void a_directory_that_cannot_be_read_is_named() throws Exception {
-        Path secret = folder.resolve("a/secret");
+    void the_error_for_an_unreadable_directory_includes_its_path() throws Exception {
+        Path secret = tempDir.resolve("a/secret");
         file("a/secret/file", 10);
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("---------"));
         try {
-            assumeFalse(Files.isReadable(secret), "the user root can read everything");
+            assumeFalse(Files.isReadable(secret), "the root user can read everything");
 
-            assertThat(errorOf(folder.toString())).startsWith("walk: " + secret + " cannot be read: ");
+            assertThat(errorOf(tempDir.toString())).startsWith("walk: " + secret + " cannot be read: ");
         } finally {
             Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rwx------"));
         }
     }
 
     @Test
-    void a_missing_root_is_named() throws InterruptedException {
-        Path missing = folder.resolve("nowhere");
+    void the_error_for_a_missing_root_includes_its_path() throws InterruptedException {
+        Path missing = tempDir.resolve("nowhere");
 
         assertThat(errorOf(missing.toString())).isEqualTo("walk: " + missing + ": there is no such file or directory\n");
     }
 
     @Test
-    void a_root_that_is_a_file_is_named() throws Exception {
+    void the_program_prints_an_error_if_the_root_is_not_a_directory() throws Exception {
         Path file = file("file", 1);
 
         assertThat(errorOf(file.toString())).isEqualTo("walk: " + file + " is not a directory\n");
     }
 
     @Test
-    void wrong_arguments_print_the_usage() throws InterruptedException {
+    void the_program_prints_a_usage_message_for_invalid_arguments() throws InterruptedException {
         assertThat(errorOf()).isEqualTo("usage: walk DIR\n");
         assertThat(errorOf("a", "b")).isEqualTo("usage: walk DIR\n");
     }
 
     @Test
-    void the_usage_of_each_directory_is_printed() throws Exception {
+    void the_program_prints_the_disk_usage_of_each_directory() throws Exception {
         file("here", 5);
         file("a/one", 1_000);
         file("a/two", 234);
         var out = new ByteArrayOutputStream();
 
-        int status = DiskUsage.run(new String[] {folder.toString()}, new PrintStream(out), System.err);
+        int status = DiskUsage.run(new String[] {tempDir.toString()}, new PrintStream(out), System.err);
 
         assertThat(status).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly(
-                "                 5          1  " + folder,
-                "             1,234          2  " + folder.resolve("a"),
+                "                 5          1  " + tempDir,
+                "             1,234          2  " + tempDir.resolve("a"),
                 "             1,239          3  total");
     }
 

@@ -39,9 +39,9 @@ class LogsToDatabaseTest {
     private static final String URL = "jdbc:h2:mem:logs;LOCK_TIMEOUT=20";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    /** A second connection. It keeps the database in memory until the end of the test. */
+    /** A second connection, which keeps the in-memory database alive until the test finishes. */
     private final Connection witness = open();
 
     private final List<String> leftOut = Collections.synchronizedList(new ArrayList<>());
@@ -62,7 +62,7 @@ class LogsToDatabaseTest {
         }
         if (OS.LINUX.isCurrentOs()) {
             try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-                assertThat(open.map(LogsToDatabaseTest::target)).noneMatch(file -> file.startsWith(folder.toString()));
+                assertThat(open.map(LogsToDatabaseTest::target)).noneMatch(file -> file.startsWith(directory.toString()));
             }
         }
     }
@@ -86,7 +86,7 @@ class LogsToDatabaseTest {
     }
 
     private void write(String file, List<String> lines) throws IOException {
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve(file)))) {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve(file)))) {
             out.write(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
         }
     }
@@ -107,18 +107,18 @@ class LogsToDatabaseTest {
 
     private long load() throws Exception {
         try (HitTable table = HitTable.open(URL)) {
-            return LogsToDatabase.load(folder, table::store, bad -> leftOut.add(bad.getMessage()));
+            return LogsToDatabase.load(directory, table::store, bad -> leftOut.add(bad.getMessage()));
         }
     }
 
     @Test
-    void hits_of_all_files_and_hosts_are_stored() throws Exception {
+    void hits_from_all_files_and_hosts_are_stored() throws Exception {
         for (int file = 0; file < 9; file++) {
             List<String> lines = new ArrayList<>(hits("common", 250));
             lines.addAll(hits("host" + file, 130));
             write(file + ".gz", lines);
         }
-        Files.writeString(folder.resolve("readme.txt"), "no log");
+        Files.writeString(directory.resolve("readme.txt"), "no log");
 
         assertNothingLeaks(() -> assertThat(load()).isEqualTo(9 * 380));
 
@@ -130,7 +130,7 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void more_hosts_than_open_groups_are_all_stored() throws Exception {
+    void no_hits_are_lost_when_there_are_more_hosts_than_the_group_limit() throws Exception {
         write("hosts.gz", IntStream.range(0, 3000).mapToObj(i -> hit("host" + i % 300, i, 200)).toList());
 
         assertThat(load()).isEqualTo(3000);
@@ -138,7 +138,7 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void a_bad_line_is_reported_and_left_out() throws Exception {
+    void a_malformed_line_is_reported_and_skipped() throws Exception {
         write("a.gz", with(hits("a", 500), 249, "no hit at all"));
         write("b.gz", with(hits("b", 500), 0, ""));
 
@@ -154,13 +154,14 @@ class LogsToDatabaseTest {
         write("a.gz", hits("a", 250));
         HitTable.open(URL).close();
         witness.setAutoCommit(false);
-        try (Statement statement = witness.createStatement()) { // locks line 150 until an insert has failed once
+        // Lock the row for line 150 until an insert has failed once.
+        try (Statement statement = witness.createStatement()) {
             statement.execute("INSERT INTO hit VALUES ('a.gz', 150, CURRENT_TIMESTAMP, 'a', '/page', 200)");
         }
         List<SQLException> failed = new ArrayList<>();
 
         try (HitTable table = HitTable.open(URL)) {
-            long stored = LogsToDatabase.load(folder, hits -> {
+            long stored = LogsToDatabase.load(directory, hits -> {
                 try {
                     return table.store(hits);
                 } catch (SQLException e) {
@@ -177,12 +178,12 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void an_insert_that_fails_permanently_leaves_only_the_batches_before_it() throws Exception {
+    void a_permanent_insert_failure_leaves_only_the_earlier_batches_in_the_table() throws Exception {
         write("a.gz", with(hits("a", 1000), 749, hit("a", 749, 999)));
         List<Integer> tried = new ArrayList<>();
 
         try (HitTable table = HitTable.open(URL)) {
-            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(folder, hits -> {
+            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(directory, hits -> {
                         tried.add(hits.size());
                         return table.store(hits);
                     }, bad -> leftOut.add(bad.getMessage())))
@@ -195,7 +196,7 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void after_a_failure_with_many_hosts_the_table_has_only_whole_batches() throws Exception {
+    void a_failed_import_of_many_hosts_leaves_no_partial_batches() throws Exception {
         for (int file = 0; file < 9; file++) {
             List<String> lines = hits("host" + file, 1000);
             write(file + ".gz", file == 5 ? with(lines, 749, hit("host5", 749, 999)) : lines);
@@ -203,18 +204,19 @@ class LogsToDatabaseTest {
 
         assertNothingLeaks(() -> assertThatThrownBy(this::load).hasCauseInstanceOf(SQLIntegrityConstraintViolationException.class));
 
-        assertThat(numbers("SELECT COUNT(*) FROM hit GROUP BY host")).allSatisfy(count -> assertThat(count % LogsToDatabase.BATCH).isZero());
+        assertThat(numbers("SELECT COUNT(*) FROM hit GROUP BY host"))
+                .allSatisfy(count -> assertThat(count % LogsToDatabase.BATCH).isZero());
         assertThat(numbers("SELECT COUNT(*) FROM hit WHERE host = 'host5'")).containsExactly(700L);
     }
 
     @Test
-    void an_interrupt_leaves_whole_batches_and_a_usable_database_on_disk() throws Exception {
+    void an_interrupt_leaves_a_file_based_database_usable_and_without_partial_batches() throws Exception {
         write("a.gz", hits("a", 5000));
         Thread caller = Thread.currentThread();
         var batches = new AtomicInteger();
 
-        try (HitTable table = HitTable.open("jdbc:h2:file:" + folder.resolve("hits").toAbsolutePath())) {
-            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(folder, hits -> {
+        try (HitTable table = HitTable.open("jdbc:h2:file:" + directory.resolve("hits").toAbsolutePath())) {
+            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(directory, hits -> {
                         if (batches.incrementAndGet() == 3) {
                             caller.interrupt();
                             awaitCancel();
@@ -225,7 +227,7 @@ class LogsToDatabaseTest {
 
             assertThat(batches).hasValue(3);
             assertThat(table.count()).isEqualTo(300); // the third batch was stored completely
-            assertThat(LogsToDatabase.load(folder, table::store, bad -> leftOut.add(bad.getMessage()))).isEqualTo(5000);
+            assertThat(LogsToDatabase.load(directory, table::store, bad -> leftOut.add(bad.getMessage()))).isEqualTo(5000);
             assertThat(table.count()).isEqualTo(5000);
         }
     }
@@ -251,10 +253,10 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void lines_before_a_damaged_part_are_stored_and_the_damage_is_reported() throws Exception {
+    void a_truncated_file_is_reported_and_its_readable_lines_are_stored() throws Exception {
         write("a.gz", hits("a", 20_000));
-        byte[] whole = Files.readAllBytes(folder.resolve("a.gz"));
-        Files.write(folder.resolve("a.gz"), Arrays.copyOf(whole, whole.length / 2));
+        byte[] whole = Files.readAllBytes(directory.resolve("a.gz"));
+        Files.write(directory.resolve("a.gz"), Arrays.copyOf(whole, whole.length / 2));
 
         assertNothingLeaks(this::load);
 
@@ -265,8 +267,8 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void a_file_that_is_not_compressed_is_reported_and_left_out() throws Exception {
-        Files.writeString(folder.resolve("plain.gz"), hit("a", 0, 200));
+    void an_uncompressed_file_is_reported_and_skipped() throws Exception {
+        Files.writeString(directory.resolve("plain.gz"), hit("a", 0, 200));
         write("a.gz", hits("a", 500));
 
         assertNothingLeaks(() -> assertThat(load()).isEqualTo(500));
@@ -278,7 +280,7 @@ class LogsToDatabaseTest {
     void the_program_prints_the_number_of_stored_hits() throws Exception {
         write("a.gz", with(hits("a", 500), 249, "no hit at all"));
 
-        assertThat(run(folder.toString(), URL)).isEqualTo("""
+        assertThat(run(directory.toString(), URL)).isEqualTo("""
                 0
                 left out: a.gz:250: not TIME HOST PATH STATUS: no hit at all
                 stored 499
@@ -286,13 +288,13 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void the_program_prints_an_error_and_the_number_of_hits_in_the_table() throws Exception {
+    void a_failed_import_prints_the_error_and_the_number_of_stored_hits() throws Exception {
         write("a.gz", with(hits("a", 1000), 749, hit("a", 749, 999)));
 
-        assertThat(run(folder.toString(), URL))
+        assertThat(run(directory.toString(), URL))
                 .startsWith("1\nlogs: org.h2.jdbc.JdbcSQLIntegrityConstraintViolationException: Check constraint violation")
                 .endsWith("; hits in the table: 700\n");
-        assertThat(run(folder.toString())).startsWith("2\nusage: ");
+        assertThat(run(directory.toString())).startsWith("2\nusage: ");
     }
 
     private static String run(String... args) throws Exception {
