@@ -1,4 +1,4 @@
-// For the Javadoc only: the jar is an automatic module.
+// This descriptor is used only to generate Javadoc. The jar is an automatic module.
 
 /** Integrates Braid with Spring Boot. */
 module dev.braid.spring {

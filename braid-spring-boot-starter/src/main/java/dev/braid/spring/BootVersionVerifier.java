@@ -12,7 +12,10 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationStartingEvent;
 import org.springframework.context.ApplicationListener;
 
-/** Rejects a Spring Boot that is too old, before it fails with a linkage error. May only use types that Spring Boot 3 has too. */
+/**
+ * Rejects an outdated Spring Boot version before it causes a linkage error. This class must use only types that also exist in Spring Boot
+ * 3.
+ */
 final class BootVersionVerifier implements ApplicationListener<ApplicationStartingEvent> {
 
     private static final Pattern TOO_OLD = Pattern.compile("[1-3]\\.");
@@ -22,7 +25,8 @@ final class BootVersionVerifier implements ApplicationListener<ApplicationStarti
     public void onApplicationEvent(ApplicationStartingEvent event) {
         verify(SpringBootVersion.getVersion());
 
-        // With platform(...), Gradle upgrades Boot's core to the version in our POM. The application's own starters keep their version.
+        // Check the starter jar too. If an application uses platform(...), Gradle upgrades Spring Boot's core to the version in our POM,
+        // but leaves the application's starters at their old version.
         event.getSpringApplication().getClassLoader().resources(JarFile.MANIFEST_NAME)
                 .filter(manifest -> STARTER_JAR.matcher(manifest.getPath()).find())
                 .forEach(manifest -> bootVersion(manifest).ifPresent(BootVersionVerifier::verify));
@@ -35,14 +39,14 @@ final class BootVersionVerifier implements ApplicationListener<ApplicationStarti
         }
     }
 
-    /** Returns the version in a manifest, unless it belongs to another project's artifact with the name {@code spring-boot-starter}. */
+    /** Returns the version in the manifest, or empty if the jar is a third-party artifact also named {@code spring-boot-starter}. */
     private static Optional<String> bootVersion(URL manifest) {
         try (InputStream in = manifest.openStream()) {
             Attributes attributes = new Manifest(in).getMainAttributes();
             return Optional.ofNullable(attributes.getValue(Attributes.Name.IMPLEMENTATION_VERSION))
                     .filter(_ -> "spring.boot.starter".equals(attributes.getValue("Automatic-Module-Name")));
         } catch (IOException _) {
-            return Optional.empty(); // an unreadable manifest is no reason to stop the application
+            return Optional.empty(); // an unreadable manifest should not prevent startup
         }
     }
 }

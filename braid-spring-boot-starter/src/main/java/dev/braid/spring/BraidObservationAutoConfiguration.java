@@ -15,7 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Traces and measures all policies and permits, in an application that traces or measures. */
+/** Adds tracing and metrics to all policies, and metrics to all permit pools, if the application has a tracer or a meter registry. */
 @AutoConfiguration(
         afterName = {
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
@@ -40,7 +40,7 @@ class BraidObservationAutoConfiguration {
         return (_, policy) -> policy.withObserver(tracing);
     }
 
-    /** For another tracer than OpenTelemetry's, such as Brave. */
+    /** Traces through Micrometer observations if the application uses a tracer other than OpenTelemetry, such as Brave. */
     @Bean
     @ConditionalOnBean(value = ObservationRegistry.class, type = "io.micrometer.tracing.Tracer")
     @ConditionalOnMissingBean({Tracing.class, MicrometerObservations.class})

@@ -23,7 +23,10 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Gives tasks the caller's MDC, its locale, and all that Micrometer's context propagation knows, such as Spring Security's user. */
+/**
+ * Propagates the caller's MDC, locale and request attributes to tasks, along with every thread-local that is registered with Micrometer,
+ * such as Spring Security's user.
+ */
 @AutoConfiguration(after = BraidObservationAutoConfiguration.class)
 class BraidPropagationAutoConfiguration {
 
@@ -41,11 +44,11 @@ class BraidPropagationAutoConfiguration {
     }
 
     /**
-     * Propagates thread-locals with an accessor. Each part is made with its first call, because other beans may register accessors while the
-     * application starts.
+     * Propagates the thread-locals that have a Micrometer accessor. The delegates are created on first use, because other beans may still
+     * register accessors during startup.
      *
-     * @param all what tasks have that end with the request
-     * @param lasting what tasks have that may outlast the request
+     * @param all the delegate for tasks that finish within the request
+     * @param lasting the delegate for tasks that may outlive the request
      */
     private record ThreadLocalPropagator(SingletonSupplier<Propagator> all, SingletonSupplier<Propagator> lasting) implements Propagator {
 
@@ -69,7 +72,7 @@ class BraidPropagationAutoConfiguration {
         ContextRegistry known = new ContextRegistry();
         ContextRegistry.getInstance().getThreadLocalAccessors().forEach(known::registerThreadLocalAccessor);
         if (traced) {
-            // Micrometer would put the spans of calls below the caller's observation, beside the span of their task.
+            // Propagating the caller's observation would make the spans created in a task siblings of the task's span, not its children.
             known.removeThreadLocalAccessor(ObservationThreadLocalAccessor.KEY);
         }
         if (withRequest && ClassUtils.isPresent("org.springframework.web.context.request.RequestAttributesThreadLocalAccessor", null)) {
@@ -99,7 +102,10 @@ class BraidPropagationAutoConfiguration {
         }
     }
 
-    /** Comes first, so that the application's interceptors, which finish in reverse order, can still use request beans. */
+    /**
+     * Registers Braid's interceptor first. Interceptors finish in reverse order, so the application's interceptors can still use request
+     * beans before Braid destroys them.
+     */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(WebMvcConfigurer.class)
     static class CallableConfiguration {

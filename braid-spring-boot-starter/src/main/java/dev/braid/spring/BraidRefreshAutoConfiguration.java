@@ -7,7 +7,7 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Follows changes of properties at run time, with Spring Cloud. */
+/** Resizes permit pools when Spring Cloud refreshes the properties at runtime. */
 @AutoConfiguration
 @ConditionalOnClass(EnvironmentChangeEvent.class)
 class BraidRefreshAutoConfiguration {

@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Passes {@code braid.element-text=false} on to the system property of the same name, before any bean can run tasks. The setting applies to
- * the whole process and outlives the application context, so that errors during shutdown show no text either.
+ * Copies {@code braid.element-text=false} to the system property of the same name before any bean can run tasks. The setting applies to the
+ * whole process and outlives the application context, so element text also stays hidden in errors during shutdown.
  */
 final class ElementTextSwitch implements BeanFactoryPostProcessor {
 

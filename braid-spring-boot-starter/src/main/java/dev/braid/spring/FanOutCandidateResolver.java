@@ -15,11 +15,12 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
 /**
- * Finds the policy, permits or rate for a parameter whose name no bean has: {@code linkcheck} for {@code linkCheck}, if an environment
- * variable has defined it, or else the policy {@value FanOutRegistrar#DEFAULT}.
+ * Chooses the policy, permit pool or rate limit to inject when no bean matches the parameter name exactly. It tries the lowercase name,
+ * because a bean defined by an environment variable is named {@code linkcheck} rather than {@code linkCheck}. If that fails too, a policy
+ * parameter receives {@value FanOutRegistrar#DEFAULT}.
  *
- * <p>Rejects {@code @Lazy} at a {@link FanOut}: Spring would inject a proxy that does not implement it, because the interface is sealed, and
- * fail with a message about something else.
+ * <p>This resolver also rejects {@code @Lazy} on a {@link FanOut}. A lazy proxy cannot implement the sealed interface, so Spring would fail
+ * with a misleading message.
  */
 final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateResolver {
 
@@ -49,7 +50,7 @@ final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateRe
         return FanOutRegistrar.DEFAULT;
     }
 
-    /** Says that the parameter gets the default, because its name may be a mistake, unless there is no choice. */
+    /** Warns that the parameter receives the default policy although other policies exist, because its name may be misspelled. */
     private void warnOfOthers(ConfigurableListableBeanFactory beans, String parameter, DependencyDescriptor place) {
         String[] policies = beans.getBeanNamesForType(FanOut.class, true, false);
         boolean hasPrimary = Stream.of(policies)

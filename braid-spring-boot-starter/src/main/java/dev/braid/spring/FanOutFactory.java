@@ -18,7 +18,7 @@ import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
-/** Makes policies, permits and rates from their properties. The bean definitions of {@link FanOutRegistrar} name its methods. */
+/** Creates policies, permit pools and rate limits from their properties. {@link FanOutRegistrar} refers to the factory methods by name. */
 final class FanOutFactory {
 
     static final String POLICY_METHOD = "policy";
@@ -35,9 +35,10 @@ final class FanOutFactory {
         this.beans = beans;
     }
 
-    /** Returns the permits with this name. */
+    /** Returns the permit pool with this name. */
     public Permits permits(String name) {
-        int total = properties.permits().getOrDefault(name, 0); // none if the value is empty, which is refused like zero
+        // An empty property value has no map entry. It is treated as zero, which is then rejected.
+        int total = properties.permits().getOrDefault(name, 0);
         return valid(BraidProperties.PERMITS + "." + name, total, Permits::of).withName(name);
     }
 
@@ -47,7 +48,7 @@ final class FanOutFactory {
         return required(prefix + "attempts", properties.rates().get(name), given -> rate(prefix, given));
     }
 
-    /** Returns the policy with this name, with all customizers applied; without a limit if there are no properties for it. */
+    /** Returns the policy with this name, with all customizers applied. A policy that has no properties is unlimited. */
     public FanOut policy(String name) {
         String prefix = BraidProperties.FAN_OUT + "." + name + ".";
         FanOutProperties given = properties.fanOut().get(name);
@@ -125,7 +126,7 @@ final class FanOutFactory {
                     : before.backoff(first, given.factor(), given.longestBackoff()));
         }
         retry = set(retry, prefix + "jitter", given.jitter(), Retry::jitter);
-        // Spring's HTTP clients wrap an IOException in an exception of their own, so causes count, too.
+        // Match causes too, because Spring's HTTP clients wrap an IOException in their own exception types.
         for (Class<? extends Throwable> type : given.on()) {
             retry = retry.onCause(type);
         }
@@ -168,7 +169,7 @@ final class FanOutFactory {
         return valid(property, value, setter);
     }
 
-    /** Returns the result of {@code setter}, whose complaint about the value is thrown with the name of the property. */
+    /** Applies {@code setter} to the value. If the setter rejects the value, throws an exception that includes the property name. */
     private static <P, V> P valid(String property, V value, Function<V, P> setter) {
         try {
             return setter.apply(value);

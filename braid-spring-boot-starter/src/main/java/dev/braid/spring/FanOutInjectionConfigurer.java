@@ -9,7 +9,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
-/** Lets parameters find their policies, and rejects proxies of a {@link FanOut}, which do not implement it, because the interface is sealed. */
+/**
+ * Installs the {@link FanOutCandidateResolver}, and rejects AOP proxies of a {@link FanOut} because they cannot implement the sealed
+ * interface.
+ */
 final class FanOutInjectionConfigurer implements BeanFactoryPostProcessor, BeanPostProcessor {
 
     @Override
@@ -19,8 +22,9 @@ final class FanOutInjectionConfigurer implements BeanFactoryPostProcessor, BeanP
             factory.setAutowireCandidateResolver(new FanOutCandidateResolver());
         }
         for (String name : beans.getBeanNamesForType(FanOut.class, true, false)) {
-            if (beans.containsBeanDefinition(name)) { // not for a singleton that was registered as an object
-                // Else Spring Boot's proxies extend the class, and fail with "Cannot subclass final class" before this can say why.
+            if (beans.containsBeanDefinition(name)) { // a singleton registered as an instance has no definition
+                // Force an interface proxy. Spring Boot's default class proxy would fail with "Cannot subclass final class" before
+                // postProcessAfterInitialization could report the real problem.
                 beans.getBeanDefinition(name).setAttribute(AutoProxyUtils.EXPOSED_INTERFACES_ATTRIBUTE, FanOut.class);
             }
         }

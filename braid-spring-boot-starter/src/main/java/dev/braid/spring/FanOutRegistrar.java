@@ -19,7 +19,7 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
-/** Registers a bean for each policy, permit pool and rate limit that has properties, and a policy without any, {@value #DEFAULT}. */
+/** Registers a bean for each configured policy, permit pool and rate limit, plus the default policy {@value #DEFAULT}. */
 final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
 
     static final String DEFAULT = "fanOut";
@@ -36,7 +36,8 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
             register(registry, BraidProperties.FAN_OUT, name, FanOut.class, FanOutFactory.POLICY_METHOD);
         }
         if (!registry.isBeanNameInUse(DEFAULT)) {
-            // No fallback: that would give way to a single other bean even where a parameter has its name.
+            // Do not mark this as a fallback bean. If there were exactly one other policy, Spring would inject that policy even into a
+            // parameter named fanOut.
             register(registry, BraidProperties.FAN_OUT, DEFAULT, FanOut.class, FanOutFactory.POLICY_METHOD);
         }
         for (String name : withoutVariables(bind(environment, BraidProperties.PERMITS, Integer.class).keySet())) {
@@ -47,20 +48,20 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
         }
     }
 
-    /** Returns the properties of all policies by their names. */
+    /** Returns the properties of all policies, keyed by policy name. */
     static Map<String, FanOutProperties> policies(Environment environment) {
         return bind(environment, BraidProperties.FAN_OUT, FanOutProperties.class);
     }
 
-    /** Returns the properties of all beans with this prefix, of which none may be unknown. */
+    /** Binds the properties under this prefix, keyed by bean name. An unknown property causes an exception. */
     private static <T> Map<String, T> bind(Environment environment, String prefix, Class<T> type) {
         var strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
         return Binder.get(environment, strict).bind(prefix, Bindable.mapOf(String.class, type)).orElse(Map.of());
     }
 
     /**
-     * Returns the names without those that only an environment variable has spelt differently: {@code BRAID_FANOUT_LINKCHECK_LIMIT} is a
-     * property of {@code link-check}, if there is one, and not of a policy {@code linkcheck}.
+     * Removes the duplicate names that environment variables introduce. For example, if the policy {@code link-check} exists,
+     * {@code BRAID_FANOUT_LINKCHECK_LIMIT} configures it and must not create a second policy named {@code linkcheck}.
      */
     private static Set<String> withoutVariables(Set<String> names) {
         Set<String> asVariables = names.stream()
@@ -76,7 +77,8 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
 
     private static void register(BeanDefinitionRegistry registry, String property, String name, Class<?> type, String method) {
         RootBeanDefinition bean = new RootBeanDefinition();
-        bean.setResourceDescription(property + "." + name); // for messages about several beans that fit, or that have the same name
+        // Spring shows this description in errors about ambiguous or duplicate beans.
+        bean.setResourceDescription(property + "." + name);
         bean.setTargetType(type);
         bean.setFactoryBeanName(BraidAutoConfiguration.FACTORY);
         bean.setFactoryMethodName(method);
@@ -88,7 +90,7 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
         }
     }
 
-    /** Returns the name as a Java parameter can have it, by which Spring chooses among beans: {@code linkCheck} for {@code link-check}. */
+    /** Converts a name such as {@code link-check} to {@code linkCheck}, so that Spring can match it to a Java parameter name. */
     private static String parameterName(String name) {
         StringBuilder joined = new StringBuilder();
         for (String word : name.split("-")) {

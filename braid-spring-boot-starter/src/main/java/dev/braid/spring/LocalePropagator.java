@@ -11,8 +11,8 @@ import org.springframework.context.i18n.SimpleTimeZoneAwareLocaleContext;
 import org.springframework.context.i18n.TimeZoneAwareLocaleContext;
 
 /**
- * Gives tasks the caller's locale and time zone, which are read in the caller's thread: Spring MVC's own {@link LocaleContext} reads the
- * request at each use, but a request is not thread-safe, and cannot be read after its end.
+ * Propagates the caller's locale and time zone to tasks. The values are copied on the caller's thread, because Spring MVC's
+ * {@link LocaleContext} reads the request on every access. A request is not thread-safe, and cannot be read after it has completed.
  */
 final class LocalePropagator implements Propagator {
 
@@ -23,9 +23,9 @@ final class LocalePropagator implements Propagator {
     }
 
     /**
-     * The locale and time zone of one thread. They also go along to other machines.
+     * A thread's locale and time zone. The snapshot is serializable, so it also propagates to other cluster members.
      *
-     * @param known whether the thread had any
+     * @param known whether the thread had a locale context
      */
     private record LocaleSnapshot(boolean known, @Nullable Locale locale, @Nullable TimeZone timeZone) implements Snapshot, Serializable {
 

@@ -11,7 +11,7 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
-/** Gives the pools of permits their new sizes when the properties of a running application have changed. */
+/** Resizes permit pools when their properties change at runtime. */
 final class PermitResizer implements ApplicationListener<EnvironmentChangeEvent> {
 
     private static final Log LOG = LogFactory.getLog(PermitResizer.class);
@@ -32,7 +32,8 @@ final class PermitResizer implements ApplicationListener<EnvironmentChangeEvent>
                 Binder.get(environment)
                         .bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(Integer.class))
                         .ifBound(beans.getBean(name, Permits.class)::resize);
-            } catch (RuntimeException e) { // the other listeners must hear of the change
+            } catch (RuntimeException e) {
+                // Rethrowing would prevent the remaining listeners from receiving the event.
                 LOG.error(property + "=" + environment.getProperty(property) + ": the pool was not resized: " + e.getMessage());
             }
         }

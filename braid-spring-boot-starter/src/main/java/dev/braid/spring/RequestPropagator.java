@@ -12,14 +12,14 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 
 /**
- * Gives tasks the attributes of their caller's request, unless they may outlast it.
+ * Propagates the caller's request attributes to tasks, except to tasks that may outlive the request.
  *
  * <p>Spring MVC never completes the attributes that it binds for a returned {@code Callable} or {@code StreamingResponseBody}, so request
  * beans created there are never destroyed. As an interceptor, this class completes them if the callable has started a run.
  */
 final class RequestPropagator implements Propagator, CallableProcessingInterceptor {
 
-    /** Whether the thread's callable has started a run; unset outside callables. */
+    /** Whether the {@code Callable} on this thread has started a run. Unset if the thread is not running a {@code Callable}. */
     private static final ThreadLocal<Boolean> STARTED_RUN = new ThreadLocal<>();
 
     @Override

@@ -10,12 +10,12 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.reactive.function.client.WebClientResponseException;
 
-/** Takes the delay before a retry from the answer of a service, as the exceptions of Spring's HTTP clients have it. */
+/** Reads retry delays from the {@code Retry-After} header in exceptions thrown by Spring's HTTP clients. */
 final class RetryAfterDelays {
 
     private RetryAfterDelays() {}
 
-    /** Returns the rule with these delays; throws if the application has none of these clients. */
+    /** Returns a copy of {@code retry} that honors {@code Retry-After}. Throws if no Spring HTTP client is on the class path. */
     static Retry addTo(Retry retry) {
         if (!isPresent("org.springframework.web.client.RestClientResponseException")) {
             throw new IllegalArgumentException("the header is read from the exceptions of Spring's HTTP clients, which are not on the"
@@ -35,19 +35,19 @@ final class RetryAfterDelays {
         return Optional.ofNullable(headers).map(all -> all.getFirst(HttpHeaders.RETRY_AFTER)).flatMap(RetryAfterHeader::parse);
     }
 
-    // Classes of their own, because an application may lack either client.
+    // Each HTTP client is accessed through a separate class, because either client may be missing from the class path.
 
     private static final class OfRestClient {
 
         static Retry addTo(Retry retry) {
-            return retry.delayFrom(RestClientResponseException.class, answer -> delay(answer.getResponseHeaders()));
+            return retry.delayFrom(RestClientResponseException.class, failure -> delay(failure.getResponseHeaders()));
         }
     }
 
     private static final class OfWebClient {
 
         static Retry addTo(Retry retry) {
-            return retry.delayFrom(WebClientResponseException.class, answer -> delay(answer.getHeaders()));
+            return retry.delayFrom(WebClientResponseException.class, failure -> delay(failure.getHeaders()));
         }
     }
 }

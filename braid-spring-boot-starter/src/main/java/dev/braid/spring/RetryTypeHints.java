@@ -8,7 +8,7 @@ import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcess
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
-/** Lets a native image find the exception classes that the retries of policies name. */
+/** Registers the exception classes listed in {@code retry.on} and {@code retry.unless} for reflection in a native image. */
 final class RetryTypeHints implements BeanFactoryInitializationAotProcessor {
 
     @Override

@@ -12,12 +12,13 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * The view of a request's attributes that its tasks share.
+ * A thread-safe view of a request's attributes, shared by the request's tasks.
  *
- * <p>Spring assumes one thread per request, so creating a scoped bean or a session is not atomic. The first run of a
- * request therefore stores two locks in it. The monitor guards each single access to the request. The creation lock is held while a bean
- * is created, by a task or by the caller. The constructor sees a view with a new creation lock, so tasks that it forks exclude each other
- * but do not wait for it. A lock per bean would deadlock with Spring's session mutex when request and session beans use each other.
+ * <p>Spring assumes one thread per request, so creating a scoped bean or a session is not atomic. The request's first run therefore stores
+ * two locks in the request. The monitor guards each individual access to the request. The creation lock is held while a task or the caller
+ * creates a bean. The bean's constructor gets a view with a new creation lock, so any tasks that it forks can create other beans, one at a
+ * time, without waiting for the constructor. A lock per bean would deadlock with Spring's session mutex when request and session beans
+ * depend on each other.
  */
 final class SharedRequestAttributes extends ServletRequestAttributes {
 
@@ -27,7 +28,10 @@ final class SharedRequestAttributes extends ServletRequestAttributes {
 
     private final ServletRequestAttributes callers;
 
-    /** Reads through to the caller's attributes, and from a copy once the dispatch has finished. It drops destruction callbacks. */
+    /**
+     * Reads the caller's attributes, or a copy of them once the dispatch has finished. It ignores destruction callbacks, so they must be
+     * registered with {@link #callers}.
+     */
     private final RequestAttributes snapshot;
 
     private final Locks locks;
@@ -51,7 +55,7 @@ final class SharedRequestAttributes extends ServletRequestAttributes {
         }
     }
 
-    /** Returns whether the request has started a run, and the bean {@code name} does not exist yet. */
+    /** Returns true if the request has started a run and the bean {@code name} does not exist yet. */
     static boolean mayRaceToCreate(ServletRequestAttributes attributes, String name, int scope) {
         try {
             Object found = attributes instanceof SharedRequestAttributes view ? view.locks : attributes.getAttribute(LOCKS, SCOPE_REQUEST);
@@ -81,7 +85,7 @@ final class SharedRequestAttributes extends ServletRequestAttributes {
         return created;
     }
 
-    /** Calls {@code lookup}, which may create the bean {@code name}, while no other thread of the request creates a bean. */
+    /** Calls {@code lookup} while holding the request's creation lock, because the lookup may create the bean {@code name}. */
     Object lookUpExclusively(String name, Supplier<Object> lookup) {
         lockCreation(name);
         RequestAttributes before = RequestContextHolder.getRequestAttributes();
@@ -97,7 +101,8 @@ final class SharedRequestAttributes extends ServletRequestAttributes {
 
     private void lockCreation(String name) {
         try {
-            if (!locks.creation.tryLock()) { // a pending interrupt must not fail a lookup that does not have to wait
+            // Call tryLock first, because lockInterruptibly throws on an interrupted thread even if the lock is free.
+            if (!locks.creation.tryLock()) {
                 locks.creation.lockInterruptibly();
             }
         } catch (InterruptedException e) {

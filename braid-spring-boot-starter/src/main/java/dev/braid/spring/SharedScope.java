@@ -12,9 +12,10 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.context.request.SessionScope;
 
 /**
- * Makes bean creation in the request or session scope atomic, once the request has started a run. Other requests pass straight through.
+ * Makes bean creation in the request or session scope atomic once the request has started a run. Requests that start no runs use the
+ * delegate without locking.
  *
- * @param attributeScope where {@code delegate} stores its beans: a constant of {@link RequestAttributes}
+ * @param attributeScope the {@link RequestAttributes} scope in which {@code delegate} stores its beans
  */
 record SharedScope(Scope delegate, int attributeScope) implements Scope {
 

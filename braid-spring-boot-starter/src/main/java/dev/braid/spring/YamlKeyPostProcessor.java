@@ -9,7 +9,7 @@ import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
-/** Lets people write the property {@code retry.on} in YAML without quotes, where {@code on} means {@code true}. */
+/** Restores the property name {@code retry.on} in YAML files, because YAML parses an unquoted {@code on} key as {@code true}. */
 final class YamlKeyPostProcessor implements EnvironmentPostProcessor {
 
     private static final Pattern TRUE = Pattern.compile("(" + Pattern.quote(BraidProperties.FAN_OUT) + "\\..+\\.retry)\\[true]");

@@ -24,12 +24,12 @@
  *
  * <h2>Abandoned transactions</h2>
  *
- * <p>If a cancelled task or block leaves a {@code @Transactional} method with an {@code InterruptedException}, and none of the method's own
- * rules matches, the starter rolls back a transaction or savepoint that the method started. It leaves the decision to Spring, which
- * commits, if the transaction has written in a shield or since the cancellation, has unflushed changes or synchronizations, or uses any
- * resource other than wrapped connections and a Hibernate session of its own. A compensating write in a {@code REQUIRES_NEW} method does
- * not prevent the rollback, so declare {@code noRollbackFor} if it relies on the commit. The rule does not apply to the methods of Spring
- * Data repositories, to returned futures, or in AspectJ mode.
+ * <p>If a cancelled task or block throws an {@code InterruptedException} out of a {@code @Transactional} method, and none of the method's
+ * own rules matches, the starter rolls back the transaction or savepoint that the method started. However, Spring commits as usual if the
+ * transaction has written in a shield or since the cancellation, has unflushed changes or synchronizations, or uses any resource other than
+ * wrapped connections and its own Hibernate session. A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback,
+ * so declare {@code noRollbackFor} if that write relies on the commit. The rule does not apply to the methods of Spring Data repositories,
+ * to returned futures, or in AspectJ mode.
  *
  * <h2>Error pages</h2>
  *
@@ -37,8 +37,8 @@
  * {@code braid.web.timeout}.
  *
  * <p>In WebFlux, the error page receives a {@code ResponseStatusException} with a fixed message and no cause. If the application replaces
- * or excludes Spring Boot's {@code ErrorWebExceptionHandler}, the starter answers only after all other handlers have passed the exception
- * on, and sends Problem Details to browsers too.
+ * or excludes Spring Boot's {@code ErrorWebExceptionHandler}, the starter responds only if no other handler does, and sends Problem Details
+ * to browsers too.
  *
  * <h2>Shutdown and restart</h2>
  *

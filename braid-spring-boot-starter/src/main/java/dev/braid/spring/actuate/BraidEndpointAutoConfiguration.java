@@ -5,7 +5,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** Makes the endpoint {@code fanout}, if Actuator is there and exposes it. */
+/** Registers the {@code fanout} endpoint if Actuator is on the class path and the endpoint is exposed. */
 @AutoConfiguration
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 class BraidEndpointAutoConfiguration {

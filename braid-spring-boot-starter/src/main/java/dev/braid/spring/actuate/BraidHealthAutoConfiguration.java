@@ -5,7 +5,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** Makes the health indicator {@code fanOut}, if Spring Boot's health support is there. */
+/** Registers the {@code fanOut} health indicator if Spring Boot's health module is on the class path. */
 @AutoConfiguration
 @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
 class BraidHealthAutoConfiguration {

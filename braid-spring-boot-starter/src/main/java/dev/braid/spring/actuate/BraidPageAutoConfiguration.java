@@ -8,7 +8,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
-/** Makes the endpoint {@code fanoutpage}, if Actuator and {@code braid-view} are there and it is exposed. Only then are runs recorded. */
+/**
+ * Registers the {@code fanoutpage} endpoint and records runs for its live dashboard. Applies only if the endpoint is exposed, and both
+ * Actuator and {@code braid-view} are on the class path.
+ */
 @AutoConfiguration
 @ConditionalOnClass({ConditionalOnAvailableEndpoint.class, EmbeddedPage.class})
 @ConditionalOnAvailableEndpoint(endpoint = FanOutPageEndpoint.class)

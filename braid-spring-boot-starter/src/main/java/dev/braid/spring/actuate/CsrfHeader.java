@@ -6,7 +6,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** The header by which Spring Security recognises requests of the application's own pages. */
+/** Looks up the CSRF token header that the live dashboard must send for Spring Security to accept its requests. */
 final class CsrfHeader {
 
     private static final boolean IS_SECURED = isPresent("org.springframework.security.web.csrf.CsrfToken")
@@ -18,12 +18,12 @@ final class CsrfHeader {
         return ClassUtils.isPresent(type, CsrfHeader.class.getClassLoader());
     }
 
-    /** Returns the header for the user of the current request; empty if the application protects none. */
+    /** Returns the CSRF header name and token for the current request, or an empty map if the request has no token. */
     static Map<String, String> ofCurrentRequest() {
         return IS_SECURED ? Finder.find() : Map.of();
     }
 
-    /** A class of its own, because an application may lack Spring Security. */
+    /** Isolates the references to Spring Security, which may be missing from the class path. */
     private static final class Finder {
 
         static Map<String, String> find() {

@@ -7,14 +7,14 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** Shows the runs in progress with their running tasks and these threads' stacks: as JSON, or as text like a thread dump. */
+/** Lists the runs in progress, with the stack trace of each running task, as JSON or as text that resembles a thread dump. */
 @Endpoint(id = "fanout")
 final class FanOutEndpoint {
 
     /**
      * The runs in progress.
      *
-     * @param runs the oldest first
+     * @param runs the runs, oldest first
      */
     record Runs(List<RunView> runs) implements OperationResponseBody {}
 

@@ -5,7 +5,10 @@ import dev.braid.observe.RunsMXBean;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Shows how much is running. Always UP: tasks that are slow are no reason to restart an application or to take it out of service. */
+/**
+ * Reports the number of runs and running tasks. The status is always UP, because slow tasks do not justify restarting an application or
+ * taking it out of service.
+ */
 final class FanOutHealthIndicator implements HealthIndicator {
 
     @Override

@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
-/** Shows runs in a browser while they are in progress. */
+/** Serves the live dashboard, which shows the runs in progress. */
 @Endpoint(id = "fanoutpage")
 final class FanOutPageEndpoint {
 
@@ -23,13 +23,13 @@ final class FanOutPageEndpoint {
     }
 
     /**
-     * Returns what the page asks for.
+     * Returns the events that the dashboard has not yet received, as lines of text. The dashboard polls this operation.
      *
-     * @param part always {@code lines}
+     * @param part the last path segment, which must be {@code lines}
      */
     @ReadOperation(produces = "text/plain;charset=UTF-8")
     public @Nullable String lines(@Selector String part, long after) {
-        return part.equals("lines") ? page.linesAfter(after) : null; // null: not found
+        return part.equals("lines") ? page.linesAfter(after) : null; // Actuator turns null into a 404
     }
 
     @DeleteOperation

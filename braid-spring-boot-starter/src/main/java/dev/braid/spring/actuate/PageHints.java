@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Takes the sources of the page into a native image. */
+/** Includes the live dashboard's resources in a native image. */
 final class PageHints implements RuntimeHintsRegistrar {
 
     @Override

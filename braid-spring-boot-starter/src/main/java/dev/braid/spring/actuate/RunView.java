@@ -8,13 +8,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run in progress as it appears in JSON; see {@link RunInfo}. What is null is left out.
+ * The JSON representation of a {@link RunInfo}. Null components are omitted.
  *
- * @param limit null if unlimited
- * @param waiting null if unknown
- * @param cause why the run was cancelled, if it was
- * @param around the id of the enclosing run, if any
- * @param pull the stack of the thread that is taking the next task, if that blocks
+ * @param limit the concurrency limit, or null if unlimited
+ * @param waiting the number of tasks that have not started, or null if unknown
+ * @param cause the cause of the cancellation, or null if the run is not cancelled
+ * @param around the ID of the enclosing run, if any
+ * @param pull the stack of the thread that is blocked reading the next input element, if any
  */
 record RunView(
         long id,
@@ -31,7 +31,7 @@ record RunView(
         List<TaskView> tasks,
         @Nullable List<String> pull) {
 
-    /** A running task; see {@link TaskInfo}. */
+    /** The JSON representation of a {@link TaskInfo}. */
     record TaskView(String name, long ageMillis, boolean cancelled, @Nullable String waitingFor, long thread, List<String> stack) {
 
         private static TaskView of(TaskInfo task) {
@@ -62,7 +62,7 @@ record RunView(
                 run.pull().map(pull -> frames(pull.toString())).orElse(null));
     }
 
-    /** Returns the frames from the text of a task, which leaves out those that all tasks have in common. */
+    /** Extracts the stack frames from a task's {@code toString()}, which already omits the frames common to all tasks. */
     private static List<String> frames(String text) {
         return text.lines().skip(1).map(String::strip).toList();
     }

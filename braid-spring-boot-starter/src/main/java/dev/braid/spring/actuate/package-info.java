@@ -1,4 +1,4 @@
-/** The runs in progress for monitoring: a health indicator and an endpoint of Spring Boot's Actuator. */
+/** Exposes the runs in progress through Spring Boot Actuator endpoints and a health indicator. */
 @NullMarked
 package dev.braid.spring.actuate;
 

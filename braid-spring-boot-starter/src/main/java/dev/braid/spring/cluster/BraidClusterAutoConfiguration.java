@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Makes an engine of the application's {@link HazelcastInstance}, if there is one and {@code braid-hazelcast} is on the class path. */
+/** Creates an engine for the application's {@link HazelcastInstance} bean if {@code braid-hazelcast} is on the class path. */
 @AutoConfiguration(afterName = "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration")
 @ConditionalOnClass({HazelcastInstance.class, HazelcastEngine.class})
 @ConditionalOnSingleCandidate(HazelcastInstance.class)
@@ -21,7 +21,8 @@ class BraidClusterAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(Engine.class)
     HazelcastEngine braidCluster(HazelcastInstance hazelcast, ClusterProperties properties, ClusterSecretPostProcessor secrets) {
-        secrets.verify(hazelcast, hazelcast.getName()); // post-processors never see a singleton that was registered ready-made
+        // Verify the secret here too, because a singleton that was registered as an instance bypasses post-processors.
+        secrets.verify(hazelcast, hazelcast.getName());
         return hazelcast.getLocalEndpoint() instanceof Member
                 ? HazelcastEngine.of(hazelcast, properties.profile())
                 : secrets.secret().map(secret -> HazelcastEngine.of(hazelcast, secret)).orElseGet(() -> HazelcastEngine.of(hazelcast));

@@ -16,7 +16,10 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass({HazelcastInstance.class, HazelcastEngine.class})
 class BraidClusterSecretAutoConfiguration {
 
-    /** Not conditional on the property: AOT processing evaluates conditions at build time, and would ignore a secret set in production. */
+    /**
+     * Registers the post-processor even if no secret is configured. AOT processing evaluates conditions at build time, so a condition would
+     * miss a secret that is set only in production.
+     */
     @Bean
     static ClusterSecretPostProcessor braidClusterSecretPostProcessor(Environment environment) {
         return new ClusterSecretPostProcessor(environment);
@@ -29,7 +32,7 @@ class BraidClusterSecretAutoConfiguration {
                 ClusterSecretPostProcessor.PROPERTY + " was set when the application was built, so set it at runtime too"));
     }
 
-    /** The configuration that Boot loads from {@code hazelcast.yaml} is not a bean. */
+    /** Adds the secret to a configuration loaded from {@code hazelcast.yaml}, which is not a bean and so is not post-processed. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HazelcastConfigCustomizer.class)
     static class ConfigFileConfiguration {

@@ -16,7 +16,10 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 
-/** Adds the cluster secret to {@link Config} beans, and fails the startup if a member bean lacks it. Does nothing without a secret. */
+/**
+ * Adds the cluster secret to {@link Config} beans, and fails startup if a member bean was started without it. Does nothing if no secret is
+ * configured.
+ */
 final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrdered {
 
     static final String PROPERTY = "braid.cluster.secret-file";
@@ -49,7 +52,10 @@ final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrd
         }
     }
 
-    /** Registers this early, for members that other post-processors need. */
+    /**
+     * The value is arbitrary. Implementing {@link PriorityOrdered} registers this post-processor early enough to see members that other
+     * post-processors depend on.
+     */
     @Override
     public int getOrder() {
         return LOWEST_PRECEDENCE;
@@ -65,7 +71,7 @@ final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrd
         return bean;
     }
 
-    /** Shuts down a member that started without the secret, and throws. */
+    /** Checks that a member was started with the configured secret. If it was not, shuts the member down and throws. */
     void verify(HazelcastInstance hazelcast, String name) {
         if (secret == null || !(hazelcast.getLocalEndpoint() instanceof Member)) {
             return;

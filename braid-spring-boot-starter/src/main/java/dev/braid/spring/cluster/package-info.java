@@ -1,4 +1,4 @@
-/** Gives the application an engine for its Hazelcast cluster. */
+/** Configures an engine that runs tasks on the application's Hazelcast cluster. */
 @NullMarked
 package dev.braid.spring.cluster;
 

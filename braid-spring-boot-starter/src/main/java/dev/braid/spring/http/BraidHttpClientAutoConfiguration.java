@@ -10,7 +10,10 @@ import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Lets the HTTP clients that Spring Boot builds, and the HTTP interfaces that use them, end with the context of the calling code. */
+/**
+ * Aborts HTTP calls when the caller's context is cancelled. This applies to the clients that Spring Boot builds, and to the HTTP interfaces
+ * that use them.
+ */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "braid.http-clients.enabled", matchIfMissing = true)
 class BraidHttpClientAutoConfiguration {

@@ -6,20 +6,21 @@ import dev.braid.spring.web.RequestContexts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 
-/** Runs the parts of an exchange that may block such that they end with the context of the calling code. */
+/** Runs the blocking steps of an HTTP exchange so that cancelling the caller's context interrupts them. */
 final class ContextExchange {
 
     private ContextExchange() {}
 
-    /** Runs a part in the calling thread. */
+    /** Runs one step of the exchange on the calling thread. */
     static <R> R call(TaskCallable<R, IOException> part) throws IOException {
         Context context = RequestContexts.ignoringDisconnect();
         TaskCallable<R, IOException> interruptible = () -> Context.callInterruptibly(part);
         try {
-            // Entering the current context again would cost a run even in a task, or outside all contexts.
+            // Avoid reentering the current context, which would make callInterruptibly start an unnecessary run when the caller is a task
+            // or has no context.
             return context.equals(Context.current()) ? interruptible.call() : context.call(interruptible);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // an exchange declares none
+            Thread.currentThread().interrupt(); // Spring's HTTP client API cannot throw InterruptedException
             var interrupted = new InterruptedIOException("interrupted");
             interrupted.initCause(e);
             throw interrupted;

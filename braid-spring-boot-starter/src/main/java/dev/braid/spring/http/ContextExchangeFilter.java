@@ -10,9 +10,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Ends an exchange of a {@code WebClient} with the context of the thread that blocks until its end, as {@code Mono.block()} does. An exchange
- * to which a thread only subscribes may outlast that context. So may one that other subscribers share, as through {@code cache()}, because
- * they would all get the first one's cancellation.
+ * Aborts a {@code WebClient} exchange when the caller's context is cancelled, provided that the caller blocks for the result, as in
+ * {@code Mono.block()}. If the caller only subscribes, the exchange may outlive the context. Shared exchanges, such as those behind
+ * {@code cache()}, are not aborted either, because cancelling the first subscriber would make all the others fail.
  */
 final class ContextExchangeFilter implements ExchangeFilterFunction {
 
@@ -32,7 +32,7 @@ final class ContextExchangeFilter implements ExchangeFilterFunction {
                 .map(response -> response.mutate().body(body -> body.takeUntilOther(cancel)).build());
     }
 
-    /** Whether the calling thread subscribes in order to wait for the result, and only for itself. */
+    /** Returns whether the calling thread will block for the result, and does not share its subscription with other subscribers. */
     private static boolean isBlocking() {
         return !Schedulers.isInNonBlockingThread() && WALKER.walk(frames -> frames
                 .filter(frame -> frame.getClassName().startsWith(OPERATORS))
@@ -40,7 +40,10 @@ final class ContextExchangeFilter implements ExchangeFilterFunction {
                 .anyMatch(frame -> frame.getMethodName().startsWith("block")));
     }
 
-    /** Recognizes {@code cache} and {@code share} of a {@code Mono}, connectable fluxes, and the futures of asynchronous caches. */
+    /**
+     * Returns whether the frame belongs to an operator that shares a subscription: {@code Mono.cache}, {@code Mono.share}, a connectable
+     * flux, or {@code toFuture}, which asynchronous caches use.
+     */
     private static boolean sharesSubscription(StackWalker.StackFrame frame) {
         return frame.getClassName().startsWith(OPERATORS + "MonoCache")
                 || frame.getClassName().equals(OPERATORS + "NextProcessor")
@@ -48,7 +51,7 @@ final class ContextExchangeFilter implements ExchangeFilterFunction {
                 || frame.getMethodName().equals("toFuture");
     }
 
-    /** Returns an error that comes when the context is cancelled. */
+    /** Returns a {@code Mono} that fails when the context is cancelled. */
     private static Mono<Object> cancelOf(Context context) {
         return Mono.create(sink -> {
             Context.Registration registration = context.onCancel(_ -> {

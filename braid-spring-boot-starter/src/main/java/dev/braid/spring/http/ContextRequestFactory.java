@@ -13,7 +13,10 @@ import org.springframework.http.client.ClientHttpRequest;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 
-/** Makes requests that end with the context in which they are sent. No interceptor, because those make Spring hold each body in memory. */
+/**
+ * Creates HTTP requests that are aborted when the sender's context is cancelled. An interceptor is not used, because it would make Spring
+ * buffer every request body in memory.
+ */
 final class ContextRequestFactory extends AbstractClientHttpRequestFactoryWrapper {
 
     ContextRequestFactory(ClientHttpRequestFactory factory) {
@@ -29,7 +32,7 @@ final class ContextRequestFactory extends AbstractClientHttpRequestFactoryWrappe
 
         private final ClientHttpRequest request;
 
-        /** Written to a request that takes no streamed one; null if there is none. */
+        /** The body to write in {@link #execute} if the wrapped request does not support streaming; otherwise null. */
         private @Nullable Body body;
 
         Request(ClientHttpRequest request) {
@@ -43,7 +46,7 @@ final class ContextRequestFactory extends AbstractClientHttpRequestFactoryWrappe
                     body.writeTo(request.getBody());
                 }
                 ClientHttpResponse response = request.execute();
-                response.getStatusCode(); // some clients wait for it only now
+                response.getStatusCode(); // some clients do not wait for the response until its status is read
                 return new ContextResponse(response);
             });
         }

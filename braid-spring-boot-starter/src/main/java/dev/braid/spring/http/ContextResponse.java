@@ -7,7 +7,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 
-/** A response whose body can be read until the context of the reading code is cancelled. */
+/** An HTTP response that aborts a blocked read of its body when the reader's context is cancelled. */
 record ContextResponse(ClientHttpResponse response) implements ClientHttpResponse {
 
     @Override
@@ -60,8 +60,8 @@ record ContextResponse(ClientHttpResponse response) implements ClientHttpRespons
     }
 
     /**
-     * Clients read the rest of the body here, to use the connection again. If the context is cancelled, there is no time for that, and an
-     * interrupt ends it.
+     * Closes the response. HTTP clients normally drain the rest of the body first, so that they can reuse the connection. If the context is
+     * cancelled, this method temporarily interrupts the thread to skip that wait.
      */
     @Override
     public void close() {

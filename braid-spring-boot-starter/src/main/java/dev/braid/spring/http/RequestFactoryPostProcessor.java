@@ -7,8 +7,8 @@ import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 
-/** Wraps the request factories of {@code RestClient}s and HTTP interfaces, which all come from one bean. */
-@SuppressWarnings("removal") // Spring Boot's own tests still use the RestTemplateBuilder
+/** Wraps the builder bean that creates the request factories for all {@code RestClient}s and HTTP interfaces. */
+@SuppressWarnings("removal") // Spring Boot's test support still uses RestTemplateBuilder
 record RequestFactoryPostProcessor(ConfigurableListableBeanFactory beans) implements BeanPostProcessor {
 
     private record Builder(ClientHttpRequestFactoryBuilder<?> wrapped) implements ClientHttpRequestFactoryBuilder<ContextRequestFactory> {
@@ -23,14 +23,14 @@ record RequestFactoryPostProcessor(ConfigurableListableBeanFactory beans) implem
     public Object postProcessAfterInitialization(Object bean, String name) {
         return switch (bean) {
             case ClientHttpRequestFactoryBuilder<?> builder when isReplaceable(name) -> new Builder(builder);
-            // A TestRestTemplate changes its client by the class of the builder.
+            // Restore the original builder, because TestRestTemplate inspects the builder's class to configure its client.
             case RestTemplateBuilder templates when templates.requestFactoryBuilder() instanceof Builder(var builder) ->
                 templates.requestFactoryBuilder(builder);
             default -> bean;
         };
     }
 
-    /** Whether the bean was declared as any such builder, so that nothing needs its class. */
+    /** Returns whether the bean is declared by its interface type, so that no injection point relies on its concrete class. */
     private boolean isReplaceable(String name) {
         return beans.containsBeanDefinition(name)
                 && beans.getMergedBeanDefinition(name).getResolvableType().resolve() == ClientHttpRequestFactoryBuilder.class;

@@ -1,4 +1,4 @@
-/** The deadline of the calling code in Spring's HTTP clients. */
+/** Applies the caller's deadline and cancellation to Spring's HTTP clients. */
 @NullMarked
 package dev.braid.spring.http;
 

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Schedulers;
 
-/** Warns when an event loop blocks, and of properties that have no effect in WebFlux. */
+/** Warns about calls that block an event loop, and about properties that have no effect in WebFlux. */
 @AutoConfiguration
 @ConditionalOnClass(Schedulers.class)
 class BraidReactiveAutoConfiguration {

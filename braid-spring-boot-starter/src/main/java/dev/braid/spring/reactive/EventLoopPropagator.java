@@ -7,7 +7,10 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import reactor.core.scheduler.Schedulers;
 
-/** Propagates nothing, but sees the thread of each caller, and warns once if that is an event loop, which must not block. */
+/**
+ * Logs a warning the first time a call to a policy blocks an event loop. It implements {@link Propagator} only to be invoked on the
+ * caller's thread, and propagates nothing.
+ */
 final class EventLoopPropagator implements Propagator {
 
     private static final Log LOG = LogFactory.getLog(EventLoopPropagator.class);
@@ -30,12 +33,12 @@ final class EventLoopPropagator implements Propagator {
         return Snapshot.NOTHING;
     }
 
-    /** Whether the caller only subscribes to the publisher of a pipeline, which does not block. */
+    /** Returns whether the caller is subscribing to a pipeline's publisher, which is a nonblocking operation. */
     private static boolean isSubscribing() {
         return WALKER.walk(frames -> frames.anyMatch(frame -> Flow.Publisher.class.isAssignableFrom(frame.getDeclaringClass())));
     }
 
-    /** Submitting to an executor does not block. */
+    /** Does not warn, because submitting a task to an executor does not block. */
     @Override
     public Snapshot captureDetached() {
         return Snapshot.NOTHING;

@@ -1,4 +1,4 @@
-/** Warns where an application with WebFlux would expect what only Spring MVC has. */
+/** Warns WebFlux applications about blocked event loops and about properties that apply only to Spring MVC. */
 @NullMarked
 package dev.braid.spring.reactive;
 

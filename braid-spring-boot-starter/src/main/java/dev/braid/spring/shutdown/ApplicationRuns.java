@@ -10,45 +10,49 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** The contexts of all runs of one application. Another application in the same JVM has its own. */
+/** Holds the parent contexts of an application's runs. Each application in a JVM has its own instance. */
 public final class ApplicationRuns {
 
     private static final String REASON = "the application is shutting down";
     private static final int STRIPES = 64;
 
-    /** Around everything; replaced when a stopped application starts again. */
+    /** The root context of all the application's runs. It is replaced when a stopped application restarts. */
     private volatile CancellableContext all = Context.detached().withCancel();
 
-    /** For calls from outside requests and jobs: {@link #all} or, from the beginning of the shutdown, a cancelled context. */
+    /** The context for calls made outside requests and jobs. It is {@link #all} until shutdown replaces it with a cancelled context. */
     private volatile Context base = all;
 
-    /** Children of {@link #all}, replaced with it. Each call locks its request's parent twice, so requests are spread over several. */
+    /**
+     * The parent contexts for requests. Each call locks its request's parent twice, so using several parents reduces contention. They are
+     * children of {@link #all}, and are replaced on restart.
+     */
     private volatile List<Context> stripes = stripesOf(all);
 
-    /** Counts active WebFlux requests. They have no thread of their own, so any of Reactor's may be working for one. */
+    /** The number of active WebFlux requests. They are not tied to threads, so any Reactor thread may be serving one of them. */
     private final AtomicInteger reactiveRequests = new AtomicInteger();
 
     /**
-     * Returns the context around requests that the calling thread handles. Shutdown cancels it when the time of all requests is over. A
-     * thread that has a context already keeps that: with MockMvc, the thread of the test handles the request, perhaps in virtual time or with
-     * all tasks in the caller's thread.
+     * Returns the parent context for a request on the calling thread. Shutdown cancels this context when it stops waiting for requests. If
+     * the thread already has a context, that context is returned instead. This matters with MockMvc, where the test thread handles the
+     * request and may be using virtual time or {@code @InCallerThread}.
      */
     public Context aroundRequests() {
         return Context.currentOr(stripes.get((int) (Thread.currentThread().threadId() % STRIPES)));
     }
 
-    /** Returns the context for calls from code that is in none. It is cancelled from the beginning of the shutdown. */
+    /** Returns the context for callers that have no context of their own. Once shutdown starts, this returns a cancelled context. */
     Context base() {
         return base;
     }
 
-    /** As {@link #base()}, but requests, tasks and Spring's jobs are not refused before the cancellation. */
+    /** Like {@link #base()}, but lets requests, tasks and Spring jobs keep starting runs until shutdown cancels all runs. */
     Context baseForCaller(JobDetector jobs) {
         Context current = base;
         if (!current.isCancelled()) {
             return current;
         }
-        boolean hasContext = !Context.currentOr(current).equals(current); // such code asks for the base when it creates an executor
+        // A request or task already has a context, but still needs the base context when it creates an executor.
+        boolean hasContext = !Context.currentOr(current).equals(current);
         return hasContext || jobs.isInJob() || (reactiveRequests.get() > 0 && JobDetector.isInReactor()) ? all : current;
     }
 
@@ -70,13 +74,13 @@ public final class ApplicationRuns {
         cancellation().run();
     }
 
-    /** Returns an action that cancels the current runs. It does not affect those that start after a later {@link #reopen}. */
+    /** Returns an action that cancels the current runs. Runs that start after the next {@link #reopen} are not affected. */
     Runnable cancellation() {
         CancellableContext current = all;
         return () -> current.cancel(new CancelledException(REASON));
     }
 
-    /** Waits until all runs have ended; returns those that are left after {@code timeout}. */
+    /** Waits up to {@code timeout} for all runs to finish, and returns the runs that are still in progress. */
     List<RunInfo> join(Duration timeout) throws InterruptedException {
         return FanOut.joinRuns(all, timeout);
     }
@@ -89,7 +93,8 @@ public final class ApplicationRuns {
 
     private static List<Context> stripesOf(Context parent) {
         List<Context> children = Stream.<Context>generate(parent::withCancel).limit(STRIPES).toList();
-        children.forEach(child -> child.onCancel(_ -> {})); // a listener keeps the child linked, so that calls need not lock the parent
+        // A no-op listener keeps each child registered with the parent, so that calls do not have to lock the parent.
+        children.forEach(child -> child.onCancel(_ -> {}));
         return children;
     }
 }

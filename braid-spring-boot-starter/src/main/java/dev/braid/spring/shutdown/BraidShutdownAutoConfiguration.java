@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Gives the application's runs a context, and ends them when it shuts down. */
+/** Gives the application's runs a common parent context, so that shutdown can wait for them and cancel them. */
 @AutoConfiguration(afterName = "dev.braid.spring.cluster.BraidClusterAutoConfiguration")
 @EnableConfigurationProperties({ShutdownProperties.class, LifecycleProperties.class})
 public class BraidShutdownAutoConfiguration {
@@ -49,7 +49,8 @@ public class BraidShutdownAutoConfiguration {
             LifecycleProperties phases,
             Environment environment) {
         Duration phase = phases.getTimeoutPerShutdownPhase();
-        boolean immediate = "immediate".equalsIgnoreCase(environment.getProperty("server.shutdown")); // the server waits for no request
+        // In an immediate shutdown, the web server does not wait for requests, so runs are cancelled immediately too.
+        boolean immediate = "immediate".equalsIgnoreCase(environment.getProperty("server.shutdown"));
         var lifecycle = new ShutdownLifecycle(
                 runs, member.getIfAvailable(() -> MemberDrain.NONE), phase, immediate ? Duration.ZERO : properties.cancelAfter(phase));
         finisher.follow(lifecycle);

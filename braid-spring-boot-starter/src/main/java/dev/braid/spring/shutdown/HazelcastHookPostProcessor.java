@@ -9,24 +9,28 @@ import org.springframework.beans.factory.config.InstantiationAwareBeanPostProces
 import org.springframework.core.PriorityOrdered;
 
 /**
- * Switches Hazelcast's shutdown hook off for members that are beans. On SIGTERM the hook would end a member and its tasks while Spring
- * drains it; Spring shuts the member down itself, when it destroys the bean.
+ * Disables Hazelcast's shutdown hook for members that are beans. On SIGTERM, the hook would terminate a member and its tasks while Spring
+ * is still draining it. The hook is not needed, because Spring shuts the member down when it destroys the bean.
  */
 final class HazelcastHookPostProcessor implements InstantiationAwareBeanPostProcessor, PriorityOrdered, DisposableBean {
 
-    // A member registers its hook when it starts, and a bean method may start it from a Config that nobody else sees. Only the system
-    // property reaches that, and it yields to a value in the configuration. It is set only while such a bean is created, so that other
-    // members in the JVM keep their hooks. Then the value is copied into the new member's configuration, where Braid looks to warn.
+    // A member registers its hook when it starts. A bean method may start it from a Config that we cannot access, so the only way to
+    // disable the hook is this system property. An explicit value in the Config still takes precedence. The property is set only while a
+    // member bean is being created, so other members in the JVM keep their hooks. Afterward, the value is copied to the new member's
+    // Config, which Braid checks before it warns about an enabled hook.
 
     private static final String HOOK = "hazelcast.shutdownhook.enabled";
 
-    /** The bean for which the system property is set; null if this has not set it. Guarded by this. */
+    /** The name of the member bean being created, or null if this class has not set the system property. Guarded by {@code this}. */
     private @Nullable String starting;
 
-    /** The members that were there before that bean. Guarded by this. */
+    /** The members that already existed when the system property was set. Guarded by {@code this}. */
     private Set<HazelcastInstance> earlier = Set.of();
 
-    /** Early, for members that other post-processors need. */
+    /**
+     * The value is arbitrary. Implementing {@link PriorityOrdered} registers this post-processor early enough to see members that other
+     * post-processors depend on.
+     */
     @Override
     public int getOrder() {
         return LOWEST_PRECEDENCE;
@@ -55,7 +59,7 @@ final class HazelcastHookPostProcessor implements InstantiationAwareBeanPostProc
         return bean;
     }
 
-    /** The property is still set if the bean could not be created. */
+    /** Clears the system property, which is still set if creating a member bean failed. */
     @Override
     public synchronized void destroy() {
         if (starting != null) {

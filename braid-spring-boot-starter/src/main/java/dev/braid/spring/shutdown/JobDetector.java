@@ -7,9 +7,9 @@ import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.util.CustomizableThreadCreator;
 
 /**
- * Recognizes threads that run a Spring job: an {@code @Async} or {@code @Scheduled} method on any executor, or any task of a Spring
- * executor bean. It inspects the thread, and only during shutdown. Marking jobs with a {@code TaskDecorator} instead would miss the
- * application's own executors, and would affect jobs that never use Braid.
+ * Detects whether the current thread is running a Spring job: an {@code @Async} or {@code @Scheduled} method on any executor, or any task
+ * on a Spring executor bean. It inspects the thread's stack and name, and is used only during shutdown. Marking jobs with a
+ * {@code TaskDecorator} instead would miss the application's own executors, and would affect jobs that never use Braid.
  */
 record JobDetector(SingletonBeanRegistry beans) {
 
@@ -20,7 +20,7 @@ record JobDetector(SingletonBeanRegistry beans) {
         return hasFrameOf(JOB_CLASS_PREFIXES) || isOnExecutorThread();
     }
 
-    /** Returns whether an operator or a scheduler of Reactor has called the current code. */
+    /** Returns whether the current code was called by a Reactor operator or scheduler. */
     static boolean isInReactor() {
         return hasFrameOf(List.of("reactor.core."));
     }
@@ -30,7 +30,7 @@ record JobDetector(SingletonBeanRegistry beans) {
                 frame -> classPrefixes.stream().anyMatch(frame.getClassName()::startsWith)));
     }
 
-    /** A task that is passed directly to a thread pool has no Spring frame on its stack. */
+    /** Checks the thread name, because a task submitted directly to a thread pool has no Spring frame on its stack. */
     private boolean isOnExecutorThread() {
         String thread = Thread.currentThread().getName();
         return Stream.of(beans.getSingletonNames())

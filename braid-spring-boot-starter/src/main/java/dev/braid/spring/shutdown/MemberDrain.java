@@ -2,10 +2,10 @@ package dev.braid.spring.shutdown;
 
 import java.time.Duration;
 
-/** Lets the tasks that this application runs for others in its cluster end. */
+/** Drains the tasks that this application runs for other cluster nodes. */
 interface MemberDrain {
 
-    /** For an application that is no member. */
+    /** A no-op implementation for applications that are not cluster members. */
     MemberDrain NONE = new MemberDrain() {
         @Override
         public void drain(Duration timeout) {}
@@ -14,9 +14,9 @@ interface MemberDrain {
         public void resume() {}
     };
 
-    /** Blocks until the tasks have ended. Those that have not after {@code timeout} are cancelled, and run elsewhere. */
+    /** Blocks until the tasks have finished. Tasks still running after {@code timeout} are cancelled and rerun on another member. */
     void drain(Duration timeout) throws InterruptedException;
 
-    /** Takes tasks again after a drain. */
+    /** Resumes accepting tasks after a drain. */
     void resume();
 }

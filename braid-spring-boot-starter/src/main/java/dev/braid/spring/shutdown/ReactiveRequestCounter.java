@@ -6,7 +6,10 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Reports active WebFlux requests, so that a graceful shutdown does not reject their runs. Comes first, to cover the other filters. */
+/**
+ * Counts active WebFlux requests, so that a graceful shutdown does not reject their runs. This filter is ordered first, so it also covers
+ * runs started by other filters.
+ */
 record ReactiveRequestCounter(ApplicationRuns runs) implements WebFilter, Ordered {
 
     @Override

@@ -7,13 +7,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Handles the runs that jobs start after the phase of {@link ShutdownLifecycle}. Spring waits for some executors in a later phase, so this
- * bean joins the runs again in the last one. Spring waits for others only when it destroys them, so the final cancellation must come after
- * that. Being a bean factory post-processor makes this bean one of the first to be created, and so one of the last to be destroyed.
+ * Waits for and cancels runs that jobs start after {@link ShutdownLifecycle} has stopped. Spring waits for some executors in a later phase,
+ * so this bean waits for runs again in the last phase. Spring waits for other executors only while destroying them, so this bean cancels
+ * the remaining runs only when it is itself destroyed. It implements {@link BeanFactoryPostProcessor} in order to be created early, and
+ * therefore destroyed late.
  */
 final class ShutdownFinisher implements BeanFactoryPostProcessor, SmartLifecycle, DisposableBean {
 
-    /** Set during startup; it cannot be injected, because its properties are bound after this bean is created. */
+    /** Set during startup. The lifecycle cannot be injected, because it needs properties that are bound after this bean is created. */
     private volatile @Nullable ShutdownLifecycle shutdown;
 
     /** Written by the thread that starts or stops the application. */

@@ -11,13 +11,16 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Ends an application's runs in the phase in which the web server waits for its requests, so before beans such as connection pools are
- * destroyed. Calls from outside requests and jobs are refused at once; runs in progress, and tasks that run here for others in a cluster,
- * have some time to end before they are cancelled.
+ * Shuts down an application's runs gracefully. This happens while the web server waits for its requests, before beans such as connection
+ * pools are destroyed. New calls outside requests and jobs are rejected immediately. Runs in progress and tasks from other cluster nodes
+ * get time to finish before they are cancelled.
  */
 final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
 
-    /** That of Spring Boot's WebServerGracefulShutdownLifecycle, which is missing in applications without a web server. */
+    /**
+     * The phase of Spring Boot's {@code WebServerGracefulShutdownLifecycle}. The value is duplicated here, because that class is absent
+     * from applications without a web server.
+     */
     static final int PHASE = DEFAULT_PHASE - 1024;
 
     private static final Log LOG = LogFactory.getLog(ShutdownLifecycle.class);
@@ -32,17 +35,17 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     /** The {@link System#nanoTime()} at which the latest shutdown started; written by the thread that stops the application. */
     private volatile long stoppedAt;
 
-    /** Whether the member was told to drain, and has not resumed. Guarded by this. */
+    /** Whether the member has been told to drain and has not yet resumed. Guarded by {@code this}. */
     private boolean isMemberDrained;
 
-    /** Cancels the remaining runs in time. Guarded by this. */
+    /** The timer that cancels the remaining runs after {@link #cancelAfter}. Guarded by {@code this}. */
     private Context.Registration timer = () -> false;
 
     /**
-     * Creates the end of {@code runs}, and of what {@code member} runs for others.
+     * Creates a lifecycle that shuts down {@code runs} and drains {@code member}.
      *
-     * @param phaseTimeout how long the phase may take
-     * @param cancelAfter how long after the beginning of the phase the remaining runs are cancelled
+     * @param phaseTimeout the maximum duration of the shutdown phase
+     * @param cancelAfter the delay from the start of the phase until the remaining runs are cancelled
      */
     ShutdownLifecycle(ApplicationRuns runs, MemberDrain member, Duration phaseTimeout, Duration cancelAfter) {
         this.runs = runs;
@@ -78,7 +81,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         }
     }
 
-    /** Accepts runs again if the application was stopped. Called in the first phase, because other beans may need runs to start. */
+    /** Resumes accepting runs after a stop. This is called in the first startup phase, because other beans may run tasks as they start. */
     void reopen() {
         Runnable cancelOldRuns = () -> {};
         try {
@@ -90,7 +93,8 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
                 }
             }
         } finally {
-            cancelOldRuns.run(); // outside the monitor, because it runs users' onCancel actions
+            // Cancel outside the monitor, because cancellation runs user-supplied onCancel actions.
+            cancelOldRuns.run();
         }
     }
 
@@ -108,7 +112,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         if (cancelAfter.isZero()) {
             start(this::cancelRest);
         } else {
-            // Also if all runs end before: a request that is still in flight may start one.
+            // The timer stays active even if all current runs finish early, because an in-flight request may start another run.
             timer = Context.detached().withTimeout(cancelAfter).onCancel(_ -> cancelRest());
         }
         start(() -> {
@@ -125,30 +129,31 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     private void drainMember() {
         try {
             member.drain(cancelAfter);
-        } catch (InterruptedException e) { // as below
+        } catch (InterruptedException e) { // treat the interrupt as a request to stop waiting
             Thread.currentThread().interrupt();
         }
     }
 
     private void cancelRest() {
         runs.cancel();
-        List<RunInfo> left = join(phaseTimeout.minus(cancelAfter).multipliedBy(3).dividedBy(4)); // then there is still time for the log
+        // Wait for only three quarters of the remaining time, so that the warning is logged before the phase times out.
+        List<RunInfo> left = join(phaseTimeout.minus(cancelAfter).multipliedBy(3).dividedBy(4));
         if (!left.isEmpty()) {
             LOG.warn("These runs were cancelled for shutdown but have not finished, so they may use destroyed beans:\n"
                     + left.stream().map(RunInfo::toString).collect(Collectors.joining("\n")));
         }
     }
 
-    private List<RunInfo> join(Duration atMost) {
+    private List<RunInfo> join(Duration timeout) {
         try {
-            return runs.join(atMost);
-        } catch (InterruptedException e) { // whoever interrupts this thread does not want to wait
+            return runs.join(timeout);
+        } catch (InterruptedException e) { // treat the interrupt as a request to stop waiting
             Thread.currentThread().interrupt();
             return List.of();
         }
     }
 
-    /** Waits for runs that started after this bean's phase, for whatever is left of that phase's timeout. */
+    /** Waits for runs that started after this bean's shutdown phase. The wait is limited to the unused part of the phase timeout. */
     void joinLateRuns() {
         Duration left = phaseTimeout.minusNanos(System.nanoTime() - stoppedAt);
         if (runs.base().isCancelled() && left.isPositive()) {
@@ -156,7 +161,10 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         }
     }
 
-    /** After a regular stop, the timer or {@link ShutdownFinisher} cancels instead, because Spring may still wait for jobs. */
+    /**
+     * Cancels all runs if this bean was never stopped. After a normal stop, Spring may still be waiting for jobs, so cancellation is left
+     * to the timer or {@link ShutdownFinisher}.
+     */
     @Override
     public void destroy() {
         if (!runs.base().isCancelled()) {
@@ -168,6 +176,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         synchronized (this) {
             timer.remove();
         }
-        runs.cancel(); // outside the monitor, because it runs users' onCancel actions
+        // Cancel outside the monitor, because cancellation runs user-supplied onCancel actions.
+        runs.cancel();
     }
 }

@@ -26,7 +26,7 @@ record ShutdownProperties(@DefaultValue("true") boolean enabled, @Nullable Durat
         }
     }
 
-    /** Returns how long after the beginning of a phase of this length the remaining runs are cancelled. */
+    /** Returns how long to wait before cancelling the remaining runs, given the timeout of the shutdown phase. */
     Duration cancelAfter(Duration phase) {
         Duration half = phase.dividedBy(2);
         Duration before = timeToCancel != null ? timeToCancel : half.compareTo(DEFAULT) < 0 ? half : DEFAULT;

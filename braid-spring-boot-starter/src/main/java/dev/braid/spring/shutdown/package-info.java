@@ -1,4 +1,4 @@
-/** The runs of an application, and their end when it shuts down. */
+/** Tracks an application's runs and shuts them down gracefully. */
 @NullMarked
 package dev.braid.spring.shutdown;
 

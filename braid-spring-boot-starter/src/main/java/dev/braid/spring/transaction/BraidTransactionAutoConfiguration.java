@@ -22,8 +22,8 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Cancels JDBC statements with their tasks, rolls back the transactions that cancelled tasks abandon, and warns when tasks use their
- * caller's session or the data source of its transaction.
+ * Cancels the JDBC statements of cancelled tasks, and rolls back the transactions that they abandon. Also warns when tasks use their
+ * caller's Hibernate session or transactional data source.
  */
 @AutoConfiguration
 @ConditionalOnClass(DataSource.class)

@@ -15,12 +15,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Rolls back when a cancelled task leaves a transactional method with an {@link InterruptedException}. Spring commits on a checked
- * exception, which would store the first half of the method's work.
+ * Rolls back the transaction when a cancelled task throws an {@link InterruptedException} out of a transactional method. By default, Spring
+ * commits on a checked exception, which would store the method's partial work.
  *
- * <p>Programs rely on that commit for a status that they write in {@code catch} or in a shield. So the rule matches only if a rollback
- * cannot lose such a write. Nothing shows when an entity was modified or a synchronization was registered, so both count as written after
- * the cancellation. The rule also leaves a joined transaction to the method that started it, whose {@code catch} block has yet to run.
+ * <p>Some applications rely on that commit to store a status that they write in a {@code catch} block or a shield, so the rule matches only
+ * if a rollback cannot lose such a write. There is no way to tell when an entity was modified or a synchronization was registered, so both
+ * are treated as writes made after the cancellation. If the method joined an existing transaction, the decision is deferred to the method
+ * that started it, whose {@code catch} block has not run yet.
  */
 final class CancellationRollbackRule extends RollbackRuleAttribute {
 
@@ -35,7 +36,7 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
             isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     CancellationRollbackRule() {
-        super("InterruptedException in a cancelled task"); // only for Spring's log
+        super("InterruptedException in a cancelled task"); // this pattern is used only in Spring's log messages
     }
 
     @Override
@@ -56,7 +57,10 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         return isAbandoned() ? WEAKEST_MATCH : NO_MATCH;
     }
 
-    /** Spring also asks about a failed future that a method returns, but by then it has restored the caller's transaction status. */
+    /**
+     * Returns whether the transactional method threw the exception, as opposed to returning a failed future. Spring consults rollback rules
+     * for futures too, but by then the current transaction status belongs to the method's caller.
+     */
     private static boolean isThrown() {
         return StackWalker.getInstance().walk(frames -> frames
                 .filter(frame -> frame.getClassName().equals(TransactionAspectSupport.class.getName()))
@@ -86,7 +90,10 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
                 : HIBERNATE && Sessions.isClean(resource) && ownsSession(status);
     }
 
-    /** A rollback detaches the entities of a session that outlives the transaction, as in open-in-view, so later changes would be lost. */
+    /**
+     * Returns whether the transaction opened its own session. If the session outlives the transaction, as with open-in-view, a rollback
+     * would detach its entities, and later changes to them would be lost.
+     */
     private static boolean ownsSession(TransactionStatus status) {
         var transaction = new DirectFieldAccessor(((DefaultTransactionStatus) status).getTransaction());
         return Boolean.TRUE.equals(transaction.getPropertyValue("newEntityManagerHolder"));
@@ -96,7 +103,7 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         return ClassUtils.isPresent(type, CancellationRollbackRule.class.getClassLoader());
     }
 
-    /** Loaded only if the application has Hibernate. */
+    /** Isolates the references to Hibernate, which may be missing from the class path. */
     private static final class Sessions {
 
         static boolean isClean(Object resource) {
@@ -105,7 +112,10 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
                     && !session.isDirty();
         }
 
-        /** Flushes as the commit would. The dirty check does not cascade, so it misses a new entity that only another one refers to. */
+        /**
+         * Flushes the session as a commit would. This reveals new entities that are persisted only by cascading, which Hibernate's dirty
+         * check misses.
+         */
         static void flush(Object resource) {
             Session session = ((EntityManagerHolder) resource).getEntityManager().unwrap(Session.class);
             if (session.isJoinedToTransaction() && session.getHibernateFlushMode() != FlushMode.MANUAL) {

@@ -22,8 +22,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes the connections of a data source cancellable, and reports them to the transaction warning. As a record, it makes two proxies of
- * the same data source equal, so they share a transaction.
+ * Makes a data source's connections cancellable, and reports each connection request to {@link ResourcePropagator}. This class is a record
+ * so that two proxies of the same data source are equal, and therefore share a transaction.
  */
 record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) implements MethodInterceptor {
 
@@ -39,7 +39,7 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
             .filter(method -> method.getName().equals("getConnection") || method.getName().equals("createConnectionBuilder"))
             .toList();
 
-    /** Returns the method of {@link DataSource} that {@code method} implements, if it provides connections; otherwise null. */
+    /** Returns the corresponding {@link DataSource} method if {@code method} obtains a connection or connection builder, or else null. */
     static @Nullable Method asConnecting(Method method) {
         for (Method standard : CONNECTING) {
             if (standard.getName().equals(method.getName()) && Arrays.equals(standard.getParameterTypes(), method.getParameterTypes())) {
@@ -68,7 +68,10 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
         }
     }
 
-    /** Methods such as {@code evictConnection} and {@code shouldClose} recognize only the data source's own connections. */
+    /**
+     * Unwraps connection arguments, because methods such as {@code evictConnection} and {@code shouldClose} recognize only the data
+     * source's own connections.
+     */
     private static void unwrapConnections(@Nullable Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i] instanceof Connection connection) {
@@ -89,18 +92,22 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
     }
 
     /**
-     * A connection that is taken outside tasks may be passed to one, but it may also be cast to its driver's class by code that knows
-     * nothing of Braid. So it is wrapped only if its class is of no use to callers. In a native image, wrapping would hide interfaces too.
+     * Returns whether a connection obtained outside a task is safe to wrap. Wrapping helps if the connection is later passed to a task, but
+     * breaks code that casts it to the driver's class. Only dynamic proxies and HikariCP handles qualify, because callers have no reason to
+     * cast to those classes. In a native image, no connection qualifies, because the wrapper would also hide its interfaces.
      */
     private static boolean isOpaqueHandle(Connection connection) {
         return (connection instanceof Proxy || connection.getClass().getName().startsWith("com.zaxxer.hikari."))
                 && !NativeDetector.inNativeImage();
     }
 
-    /** Loaded only if the application has spring-jdbc. */
+    /** Isolates the references to spring-jdbc, which may be missing from the class path. */
     private static final class SpringJdbc {
 
-        /** A transaction manager bypasses a transaction-aware proxy, so it would not learn what a second wrapper there had rejected. */
+        /**
+         * Returns whether {@code source} is a transaction-aware proxy whose current connection is already wrapped. Wrapping it again would
+         * be unsafe: the transaction manager bypasses the proxy, so it could commit after the second wrapper had rejected a statement.
+         */
         static boolean lendsWrappedConnection(DataSource source) {
             DataSource target = source instanceof TransactionAwareDataSourceProxy aware ? aware.getTargetDataSource() : null;
             if (target != null

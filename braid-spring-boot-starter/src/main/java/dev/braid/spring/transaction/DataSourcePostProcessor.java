@@ -14,8 +14,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 
 /**
- * Replaces each data source bean with a proxy, and logs a warning where it cannot. It is not ordered, so that ordered post-processors see
- * the original. A routing or delegating data source gets a proxy too, because its targets need not be beans.
+ * Replaces each data source bean with a proxy, or logs a warning if that is impossible. This post-processor is unordered, so that ordered
+ * post-processors see the original bean. Routing and delegating data sources are proxied too, because their targets might not be beans.
  */
 final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton {
 
@@ -25,7 +25,7 @@ final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostPr
     private final Set<Feature> features;
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
-    /** The beans that got their proxy before initialization, because of a circular reference. */
+    /** The names of the beans that were proxied before initialization because of a circular reference. */
     private final Set<String> proxiedEarly = ConcurrentHashMap.newKeySet();
 
     DataSourcePostProcessor(ConfigurableListableBeanFactory beans, Set<Feature> features) {
@@ -67,7 +67,7 @@ final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostPr
         }
         try {
             return DataSourceProxies.create(source, features);
-        } catch (RuntimeException | LinkageError e) { // reflection fails if a method mentions an optional class that is absent
+        } catch (RuntimeException | LinkageError e) { // reflection fails if a method signature uses a missing optional class
             if (first) {
                 warn(source, name, e instanceof AopConfigException ? String.valueOf(e.getMessage()) : e.toString());
             }
@@ -75,7 +75,7 @@ final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostPr
         }
     }
 
-    /** The targets of a scoped proxy are beans, and get their own proxies. */
+    /** Skips scoped proxies, because their targets are beans and are proxied separately. */
     private boolean needsProxy(DataSource source) {
         return !features.isEmpty() && !(source instanceof ScopedObject) && !DataSourceProxies.isProxy(source);
     }

@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Creates proxies that can replace a data source wherever it is injected or cast. They are Spring AOP proxies, because JMX export, property
- * rebinding and Spring's test support know how to see through those.
+ * rebinding and Spring's test support know how to unwrap those.
  */
 final class DataSourceProxies {
 
@@ -30,7 +30,7 @@ final class DataSourceProxies {
                 && Stream.of(proxy.getAdvisors()).anyMatch(advisor -> advisor.getAdvice() instanceof DataSourceInterceptor);
     }
 
-    /** Returns a proxy, or throws an {@link AopConfigException} that says why none would behave like {@code source}. */
+    /** Returns a proxy for {@code source}. Throws an {@link AopConfigException} with the reason if it cannot be proxied safely. */
     static Object create(DataSource source, Set<Feature> features) {
         ProxyFactory factory = factoryFor(source.getClass(), features);
         factory.setTarget(source);
@@ -50,8 +50,9 @@ final class DataSourceProxies {
     }
 
     /**
-     * Makes {@code unwrap(DataSource.class)} reach the original, whose class {@code DataSourceBuilder.derivedFrom} instantiates in Spring
-     * Boot 4.0. Advice cannot do this: if it returns the target, a class proxy returns itself instead.
+     * Makes {@code unwrap(DataSource.class)} return the original data source. In Spring Boot 4.0, {@code DataSourceBuilder.derivedFrom}
+     * relies on this to find the class to instantiate. Ordinary advice would not work, because Spring substitutes the proxy whenever advice
+     * returns the target.
      */
     private static void exposeThroughUnwrap(Factory proxy, DataSource source) {
         if (proxy.getCallback(0) instanceof MethodInterceptor advice) {
@@ -63,7 +64,7 @@ final class DataSourceProxies {
         }
     }
 
-    /** The loader of a pool from JNDI cannot see Spring. */
+    /** Returns the type's class loader, or the default loader if the type's loader cannot see Spring, as with a pool from JNDI. */
     private static @Nullable ClassLoader loaderFor(Class<?> type) {
         return ClassUtils.isVisible(Advised.class, type.getClassLoader()) ? type.getClassLoader() : ClassUtils.getDefaultClassLoader();
     }
@@ -87,12 +88,15 @@ final class DataSourceProxies {
         return factory;
     }
 
-    /** Spring's embedded databases have a private class, for example. */
+    /** Returns whether callers can refer to the type only through its interfaces, as with Spring's private embedded database class. */
     private static boolean isKnownOnlyByInterfaces(Class<?> type) {
         return Proxy.isProxyClass(type) || (Modifier.isPrivate(type.getModifiers()) && type.getSuperclass() == Object.class);
     }
 
-    /** Final methods and field accesses are not forwarded, and would see the proxy's own fields, which are all null. */
+    /**
+     * Throws if a subclass proxy would not work for this type. A proxy cannot forward final methods or direct field access, so they would
+     * read the proxy's own uninitialized fields.
+     */
     private static void checkSubclassable(Class<?> type) {
         if (Modifier.isFinal(type.getModifiers())) {
             throw new AopConfigException("its class is final");

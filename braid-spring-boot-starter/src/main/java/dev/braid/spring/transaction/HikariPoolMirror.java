@@ -9,7 +9,7 @@ import org.springframework.util.ReflectionUtils;
  * field by reflection for {@code jdbc.connections.active} and {@code .idle}, and does not unwrap a proxy that has the pool's class. A
  * {@code DataSourcePoolMetadataProvider} would not help applications that create a {@code HikariDataSourcePoolMetadata} themselves.
  *
- * @param field null for other data sources
+ * @param field the {@code pool} field, or null if the data source is not a {@code HikariDataSource}
  */
 record HikariPoolMirror(@Nullable Field field) {
 
@@ -25,7 +25,10 @@ record HikariPoolMirror(@Nullable Field field) {
         return new HikariPoolMirror(field != null && field.trySetAccessible() ? field : null);
     }
 
-    /** Hikari sets the field once, in its constructor or when the first connection is requested. */
+    /**
+     * Copies the field if the proxy does not have it yet. HikariCP sets it only once, in the constructor or on the first connection
+     * request.
+     */
     void copy(Object source, Object proxy) {
         if (field != null && ReflectionUtils.getField(field, proxy) == null) {
             Object pool = ReflectionUtils.getField(field, source);

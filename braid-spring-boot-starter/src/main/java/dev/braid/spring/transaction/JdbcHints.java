@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Registers the proxies and the reflection that statement cancellation needs in a native image. */
+/** Registers the proxy and reflection hints that statement cancellation needs in a native image. */
 final class JdbcHints implements RuntimeHintsRegistrar {
 
     @Override

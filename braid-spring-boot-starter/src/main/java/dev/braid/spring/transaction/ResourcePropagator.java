@@ -14,14 +14,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * Tells tasks which data sources and which session their caller's thread uses, so that the log can say where a task relies on them. It does
- * not give them to the tasks: a connection and a session serve one thread at a time.
+ * Records the caller's data sources and Hibernate sessions, and logs a warning if a task uses them too. The resources themselves are not
+ * propagated, because connections and sessions are not thread-safe.
  */
 final class ResourcePropagator implements Propagator {
 
     private static final Log LOG = LogFactory.getLog(ResourcePropagator.class);
 
-    /** What the caller of the current task uses, if anything. */
+    /** The resources held by the current task's caller, or null if there are none. */
     private static final ThreadLocal<@Nullable CallerResources> CALLER = new ThreadLocal<>();
 
     private final String policy;
@@ -34,25 +34,25 @@ final class ResourcePropagator implements Propagator {
         this.sessions = sessions;
     }
 
-    /** Finds the session of a persistence unit in a resource that Spring has bound to a thread. */
+    /** Finds the Hibernate session in a resource that Spring has bound to a thread. */
     interface SessionFinder {
 
-        /** Returns the open session that belongs to the entry; null if there is none. */
+        /** Returns the open session in {@code resource}, or null if there is none. */
         @Nullable OpenSession find(Object key, Object resource);
     }
 
     /**
-     * A session of a caller.
+     * A caller's open Hibernate session.
      *
-     * @param connected the data source from which it holds a connection; null if it holds none
+     * @param connected the data source of the session's connection, or null if the session holds no connection
      */
     record OpenSession(Object session, @Nullable DataSource connected) {}
 
     /**
-     * What the thread of a caller uses.
+     * The database resources bound to a caller's thread.
      *
-     * @param sources the data sources from which it holds a connection
-     * @param transaction whether it is in a transaction, and not just in a session
+     * @param sources the data sources from which the caller holds a connection
+     * @param transaction whether the caller has an active transaction, rather than just an open session
      */
     private record CallerResources(ResourcePropagator propagator, Thread thread, Set<Object> sources, boolean transaction, Set<Object> sessions) {}
 
@@ -64,7 +64,8 @@ final class ResourcePropagator implements Propagator {
             return Snapshot.NOTHING;
         }
         CallerResources caller = resources.isEmpty() && outer != null ? outer : resourcesOf(resources);
-        return () -> Thread.currentThread() == caller.thread ? Restore.NOTHING : set(caller); // a test may run all tasks in their caller's thread
+        // Tests may run tasks on the caller's thread, where it is safe to use the caller's resources.
+        return () -> Thread.currentThread() == caller.thread ? Restore.NOTHING : set(caller);
     }
 
     private CallerResources resourcesOf(Map<Object, Object> resources) {
@@ -76,7 +77,8 @@ final class ResourcePropagator implements Propagator {
             if (session != null) {
                 open.add(session.session);
                 Optional.ofNullable(session.connected)
-                        .map(TransactionSynchronizationUtils::unwrapResourceIfNecessary) // a scoped proxy's target is what is watched
+                        // Unwrap a scoped proxy, because onConnection is called with the target data source.
+                        .map(TransactionSynchronizationUtils::unwrapResourceIfNecessary)
                         .ifPresent(sources::add);
             }
         });
@@ -95,13 +97,13 @@ final class ResourcePropagator implements Propagator {
         };
     }
 
-    /** Nobody expects a task that outlasts its caller's transaction to belong to it. */
+    /** Captures nothing, because a task that may outlive its caller's transaction is not expected to join it. */
     @Override
     public Snapshot captureDetached() {
         return Snapshot.NOTHING;
     }
 
-    /** Warns, once for each policy, if the calling code is a task whose caller holds a connection from {@code source}. */
+    /** Logs a warning, once per policy, if the current task's caller already holds a connection from {@code source}. */
     static void onConnection(DataSource source) {
         CallerResources caller = CALLER.get();
         if (caller != null && caller.sources.contains(source) && caller.propagator.warnedOfConnection.compareAndSet(false, true)) {
@@ -115,10 +117,10 @@ final class ResourcePropagator implements Propagator {
     }
 
     /**
-     * Warns, once for each policy, if the calling code is a task that loads something by its caller's session.
+     * Logs a warning, once per policy, if the current task loads data through its caller's session.
      *
-     * @param entity names what is loaded
-     * @param session what loads it
+     * @param entity the name of the entity or collection being loaded
+     * @param session the session that is loading it
      */
     static void onLoad(String entity, Object session) {
         CallerResources caller = CALLER.get();

@@ -5,8 +5,9 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 
 /**
- * Adds the {@link CancellationRollbackRule} to the application's attribute source, which Spring Data repositories do not use. It has
- * priority because Spring may create and query that source while it is still registering the other post-processors.
+ * Adds the {@link CancellationRollbackRule} to the application's transaction attribute source. Spring Data repositories do not use that
+ * source, so they are unaffected. This class is {@link PriorityOrdered} because Spring may create and query the source while it is still
+ * registering the other post-processors.
  */
 final class RollbackRuleRegistrar implements BeanPostProcessor, PriorityOrdered {
 

@@ -17,14 +17,14 @@ import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 
 /**
- * Detects lazy loading in a Hibernate session. It starts listening to a session factory when a policy is first called in one of its
- * sessions. Doing so at startup would block until a background bootstrap has finished.
+ * Detects lazy loading in Hibernate sessions. Listeners are added to a session factory the first time a policy is called with an open
+ * session. Adding them at startup would block until a background JPA bootstrap had finished.
  */
 final class SessionWatcher implements SessionFinder, InitializeCollectionEventListener, LoadEventListener {
 
     private static final long serialVersionUID = 1;
 
-    /** A map rather than a set, so that concurrent first callers wait until the listeners are registered. */
+    /** The session factories being watched. Using {@code computeIfAbsent} makes concurrent callers wait until the listeners are added. */
     private final transient Map<SessionFactoryImplementor, Boolean> watched = new ConcurrentHashMap<>();
 
     @Override
@@ -45,7 +45,8 @@ final class SessionWatcher implements SessionFinder, InitializeCollectionEventLi
             factory.getEventListenerRegistry().prependListeners(EventType.LOAD, this);
             return true;
         } catch (EventListenerRegistrationException duplicate) {
-            return false; // the watcher of a parent or child context is listening, and reports for this one too
+            // A parent or child application context has already registered its watcher, which covers this context too.
+            return false;
         }
     }
 

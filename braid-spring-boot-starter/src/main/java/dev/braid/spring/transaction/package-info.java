@@ -1,4 +1,4 @@
-/** Cancels JDBC statements with their tasks, and warns where tasks would be expected to belong to their caller's transaction. */
+/** Cancels the JDBC statements of cancelled tasks, and warns about tasks that appear to rely on their caller's transaction. */
 @NullMarked
 package dev.braid.spring.transaction;
 

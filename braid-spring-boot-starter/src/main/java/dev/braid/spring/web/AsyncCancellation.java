@@ -4,7 +4,7 @@ import dev.braid.CancelledException;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 
-/** Cancels a request's context when the request times out or its client disconnects while no thread of the container handles it. */
+/** Cancels the context of an asynchronous request when the request times out or its client disconnects. */
 record AsyncCancellation(RequestContexts contexts) implements AsyncListener {
 
     @Override

@@ -9,13 +9,13 @@ import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Lets Spring MVC run what a controller returns, such as a {@code Callable}, in the request's context. Other users of the same executor,
- * such as {@code @Async}, are not affected.
+ * Makes Spring MVC run a controller's asynchronous return value, such as a {@code Callable}, in the request's context. Other work on the
+ * same executor, such as {@code @Async} methods, is not affected.
  */
 @Order(AsyncContextConfigurer.ORDER)
 record AsyncContextConfigurer(BeanFactory beans) implements WebMvcConfigurer {
 
-    /** After Spring Boot's configurer, which sets the executor itself, and before those of the application. */
+    /** Orders this configurer after Spring Boot's, which also sets the executor, and before the application's configurers. */
     static final int ORDER = 1;
 
     @Override
@@ -37,7 +37,7 @@ record AsyncContextConfigurer(BeanFactory beans) implements WebMvcConfigurer {
         try {
             context.run(task::run);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // a Runnable declares none
+            Thread.currentThread().interrupt(); // a Runnable cannot throw InterruptedException
         }
     }
 }

@@ -15,7 +15,7 @@ import org.springframework.core.Ordered;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Gives requests a context with a deadline, and answers those that were cancelled. */
+/** Gives each Spring MVC request a context with a deadline, and sends error responses for cancelled requests. */
 @AutoConfiguration(after = BraidShutdownAutoConfiguration.class)
 @ConditionalOnBean(ApplicationRuns.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -23,7 +23,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @EnableConfigurationProperties(WebProperties.class)
 public class BraidWebAutoConfiguration {
 
-    /** Inside of the filters that observe requests, and around all that may run tasks. */
+    /** Places the filter after the observation filters, but before any filter that may run tasks. */
     private static final int FILTER_ORDER = Ordered.HIGHEST_PRECEDENCE + 10;
 
     @Bean

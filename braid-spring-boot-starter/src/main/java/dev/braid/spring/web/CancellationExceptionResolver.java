@@ -10,12 +10,15 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.handler.AbstractHandlerExceptionResolver;
 
 /**
- * Answers requests that timed out, were cancelled or were shed, unless the application handles these exceptions itself. The client
- * learns no more than that; the log has the exception's message, which names the tasks.
+ * Sends an error response when a request times out, is cancelled or is rejected by load shedding, unless the application handles the
+ * exception itself. The client gets a generic message. The exception's message contains task names, so it is only logged.
  */
 final class CancellationExceptionResolver extends AbstractHandlerExceptionResolver {
 
-    /** Where Spring Boot keeps the exception for the error page, which may be configured to show its stack trace and message. */
+    /**
+     * The request attribute that passes the exception to Spring Boot's error page. It is removed, because the page may be configured to
+     * show the message and stack trace.
+     */
     private static final String BOOT_ERROR_ATTRIBUTE = "org.springframework.boot.webmvc.error.DefaultErrorAttributes.ERROR";
 
     private final ErrorProperties statuses;
@@ -33,10 +36,10 @@ final class CancellationExceptionResolver extends AbstractHandlerExceptionResolv
             return null;
         }
         if (MappedFailure.causalChain(failure.reason()).anyMatch(DisconnectedClientException.class::isInstance)) {
-            return new ModelAndView(); // nobody reads an answer
+            return new ModelAndView(); // the client has disconnected, so no response is needed
         }
         if (response.isCommitted()) {
-            return null; // the container ends the response so that the client can see that it is incomplete
+            return null; // let the container abort the response, so that the client can tell it is incomplete
         }
         logger.warn(request.getMethod() + " " + request.getRequestURI() + ": " + failure.reason());
         request.removeAttribute(BOOT_ERROR_ATTRIBUTE);

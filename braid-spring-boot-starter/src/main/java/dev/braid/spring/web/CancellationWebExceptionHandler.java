@@ -20,11 +20,12 @@ import org.springframework.web.server.WebExceptionHandler;
 import reactor.core.publisher.Mono;
 
 /**
- * Answers WebFlux requests that timed out, were cancelled or were shed, unless the application handles these exceptions itself.
+ * Sends an error response when a WebFlux request times out, is cancelled or is rejected by load shedding, unless the application handles
+ * the exception itself.
  *
- * <p>This handler must follow the application's handlers, but precede Spring Boot's default handler, which answers every exception. It
- * therefore has the same order as the default handler and is registered just before it. A lower order would overtake an application's
- * handler that has this order too. If the default handler is replaced or excluded, handlers of any order can be reached, so this one is
+ * <p>This handler must run after the application's handlers, but before Spring Boot's default handler, which handles every exception. It
+ * therefore uses the default handler's order, -1, and is registered just before it. A lower value would put it ahead of application
+ * handlers that also use -1. If the default handler is replaced or excluded, application handlers may have any order, so this handler runs
  * last.
  */
 final class CancellationWebExceptionHandler implements WebExceptionHandler, Ordered {
@@ -53,7 +54,7 @@ final class CancellationWebExceptionHandler implements WebExceptionHandler, Orde
         if (failure == null || exchange.getResponse().isCommitted()) {
             return Mono.error(thrown); // the server aborts a committed response
         }
-        // Spring MVC finds an explicit status in a cause too, but the default handler in WebFlux does not.
+        // Unwrap a cause that has an explicit status. Unlike Spring MVC, the default WebFlux handler does not inspect causes.
         Throwable explicit = MappedFailure.causalChain(thrown).filter(CancellationWebExceptionHandler::hasStatus).findFirst().orElse(null);
         if (explicit != null) {
             return Mono.error(explicit);
@@ -63,7 +64,7 @@ final class CancellationWebExceptionHandler implements WebExceptionHandler, Orde
         return send(request, exchange.getResponse(), failure.problem());
     }
 
-    /** A subclass of the default handler does not count, because it may handle Braid's exceptions. */
+    /** Returns whether Spring Boot's default handler is in use. Subclasses do not count, because they may handle Braid's exceptions. */
     private boolean hasDefaultHandler() {
         return beans.getBeansOfType(WebExceptionHandler.class).values().stream()
                 .anyMatch(handler -> AopUtils.getTargetClass(handler).getName().equals(DEFAULT_HANDLER));
@@ -77,7 +78,7 @@ final class CancellationWebExceptionHandler implements WebExceptionHandler, Orde
         HttpStatusCode status = HttpStatusCode.valueOf(problem.status());
         response.getHeaders().clearContentHeaders();
         if (Problem.prefersHtml(request.getHeaders().getOrEmpty(HttpHeaders.ACCEPT)) && hasDefaultHandler()) {
-            // The exception has no cause, because the error page may be configured to show the stack trace.
+            // Omit the cause, because the error page may be configured to show the stack trace.
             return Mono.error(new ResponseStatusException(status, problem.detail()));
         }
         response.setStatusCode(status);

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 
-/** A response that cancels its request's context when the client cannot be written to. */
+/** A response that cancels the request's context when a write to the client fails. */
 final class CancellingResponse extends HttpServletResponseWrapper {
 
     private final RequestContexts contexts;

@@ -3,7 +3,7 @@ package dev.braid.spring.web;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Why a request's context was cancelled: nobody waits for the answer. */
+/** Indicates that a request was cancelled because its client disconnected. */
 final class DisconnectedClientException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -15,7 +15,7 @@ final class DisconnectedClientException extends IOException {
         this.request = request;
     }
 
-    /** Returns the contexts of the client's request; null in a deserialized exception. */
+    /** Returns the contexts of the cancelled request, or null if this exception was deserialized. */
     @Nullable RequestContexts request() {
         return request;
     }

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 /**
  * One of Braid's exceptions and the error response that it maps to, in Spring MVC or WebFlux.
  *
- * @param reason the exception, which is only for the log because its message contains task names
+ * @param reason the exception, which is logged but never sent to the client, because its message contains task names
  * @param problem the response for the client
  */
 record MappedFailure(Throwable reason, Problem problem) {
 
-    /** Stops the search in a circular chain of causes. */
+    /** Bounds the search in case the chain of causes is circular. */
     private static final int MAX_CAUSES = 32;
 
-    /** Returns the first of {@code thrown} and its causes that maps to an error response. */
+    /** Searches {@code thrown} and its causes for the first exception that maps to an error response. */
     static Optional<MappedFailure> find(Throwable thrown, ErrorProperties statuses) {
         return causalChain(thrown)
                 .flatMap(cause -> problemFor(cause, statuses).map(problem -> new MappedFailure(cause, problem)).stream())

@@ -9,7 +9,7 @@ import org.springframework.http.MediaType;
  * The content of an error response, in Spring MVC or WebFlux.
  *
  * @param status the HTTP status
- * @param detail the message for the client, which must need no escapes in JSON
+ * @param detail the message for the client, which must not contain characters that require JSON escaping
  */
 record Problem(int status, String detail) {
 
@@ -23,7 +23,7 @@ record Problem(int status, String detail) {
         return "{" + title + "\"status\":" + status + ",\"detail\":\"" + detail + "\"}";
     }
 
-    /** Returns whether the client ranks HTML above JSON; with equal quality values, the first type wins. */
+    /** Returns whether the client prefers HTML to JSON. If their quality values are equal, the type listed first wins. */
     static boolean prefersHtml(List<String> acceptHeaders) {
         try {
             return MediaType.parseMediaTypes(acceptHeaders).stream()

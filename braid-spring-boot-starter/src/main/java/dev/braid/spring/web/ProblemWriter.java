@@ -16,7 +16,8 @@ final class ProblemWriter {
 
     /** Sends {@code problem}. The response must not be committed. */
     static void write(HttpServletRequest request, HttpServletResponse response, Problem problem) throws IOException {
-        if (request.getDispatcherType() != DispatcherType.ERROR // a failed error page gets no second one
+        // If the error page itself failed, do not dispatch to it again.
+        if (request.getDispatcherType() != DispatcherType.ERROR
                 && Problem.prefersHtml(Collections.list(request.getHeaders(HttpHeaders.ACCEPT)))) {
             response.sendError(problem.status(), problem.detail());
             return;
@@ -25,11 +26,11 @@ final class ProblemWriter {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-        response.setContentLength(bytes.length); // the handler may have announced the length of its own response
+        response.setContentLength(bytes.length); // the handler may already have set a different Content-Length
         try {
             response.getOutputStream().write(bytes);
         } catch (IllegalStateException e) {
-            response.getWriter().write(body); // the handler had begun to use the writer
+            response.getWriter().write(body); // the handler already called getWriter(), so the output stream is unavailable
         }
     }
 }

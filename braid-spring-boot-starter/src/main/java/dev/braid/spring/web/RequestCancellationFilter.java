@@ -11,8 +11,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Runs each request in a context of its own, with its deadline. The context is cancelled when a write to the client fails, and when an
- * asynchronous request ends with an error or times out. While a controller blocks, no container reports that the client has disconnected.
+ * Runs each request in its own context, which carries the request's deadline. The context is cancelled when a write to the client fails, or
+ * when an asynchronous request fails or times out. Servlet containers do not report a client disconnect while a controller is blocked.
  */
 final class RequestCancellationFilter extends OncePerRequestFilter {
 
@@ -53,7 +53,7 @@ final class RequestCancellationFilter extends OncePerRequestFilter {
         } catch (IOException | ServletException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new ServletException(e); // a chain declares no other exceptions
+            throw new ServletException(e); // FilterChain declares no other checked exceptions
         }
         if (request.isAsyncStarted()) {
             request.getAsyncContext().addListener(new AsyncCancellation(contexts));
@@ -61,7 +61,7 @@ final class RequestCancellationFilter extends OncePerRequestFilter {
     }
 
     private RequestContexts contextsOf(HttpServletRequest request) throws TimeoutHeaderException {
-        // The error page of a cancelled request gets new contexts, or its own runs and HTTP calls would fail at once.
+        // The error page of a cancelled request needs new contexts. Otherwise, its runs and HTTP calls would fail immediately.
         if (request.getAttribute(CONTEXT) instanceof RequestContexts earlier
                 && !(request.getDispatcherType() == DispatcherType.ERROR && earlier.isCancelledIgnoringDisconnect())) {
             return earlier;

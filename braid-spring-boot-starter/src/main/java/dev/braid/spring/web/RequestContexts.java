@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * The two contexts of a request. The deadline, the async timeout and the shutdown cancel the outer one. The request runs in its child,
- * which a client disconnect cancels too. One context would not do: it keeps only its first cause, so it would miss a later deadline.
+ * The two nested contexts of a request. The outer context is cancelled by the deadline, the async timeout or shutdown. The request runs in
+ * the inner context, which is also cancelled by a client disconnect. Two are needed because a context records only its first cancellation,
+ * so a single context would miss a deadline that passes after a disconnect.
  */
 public final class RequestContexts {
 
@@ -28,19 +29,21 @@ public final class RequestContexts {
     }
 
     /**
-     * Returns the current context or, for code that runs directly in a request's context, the one that ignores a client disconnect. Tasks
-     * and contexts that the application derived keep their own. Code that runs directly in a gRPC handler ignores the RPC's context.
+     * Returns the context for outgoing HTTP calls. For code that runs directly in a request, this is the outer context, which ignores a
+     * client disconnect. Similarly, code that runs directly in a gRPC handler ignores the RPC's context. In a task, or in a context that
+     * the application derived, this is simply the current context.
      */
     public static Context ignoringDisconnect() {
         Context current = HAS_INCOMING_GRPC ? IncomingGrpc.contextForClients() : Context.current();
         RequestContexts request = CURRENT.isBound() ? CURRENT.get() : null;
         if (current.cause().orElse(null) instanceof DisconnectedClientException disconnect) {
-            request = disconnect.request(); // also works on a thread that was handed only the context
+            // CURRENT is unbound if the application passed the context to another thread, so get the request from the exception.
+            request = disconnect.request();
         }
         return request != null && request.inner.equals(current) ? request.outer : current;
     }
 
-    /** Returns a task that runs {@code task} as part of the calling thread's request, if there is one. */
+    /** Wraps {@code task} so that it runs as part of the calling thread's request, if there is one. */
     static Runnable propagateTo(Runnable task) {
         if (!CURRENT.isBound()) {
             return task;

@@ -12,14 +12,14 @@ import org.springframework.web.util.ServletRequestPathUtils;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/** Decides on the deadline of a request, by its path and its headers. */
+/** Determines a request's deadline from its path and headers. */
 final class RequestDeadlines {
 
     private final Duration timeout;
     private final @Nullable String header;
     private final List<PathTimeout> paths;
 
-    /** A time-out, zero for none, for the requests whose path matches. */
+    /** The timeout for requests that match a path pattern. Zero means no timeout. */
     private record PathTimeout(PathPattern pattern, Duration timeout) {}
 
     RequestDeadlines(WebProperties properties) {
@@ -27,19 +27,20 @@ final class RequestDeadlines {
         this.header = properties.timeoutHeader();
         this.paths = properties.pathTimeouts().entrySet().stream()
                 .map(path -> new PathTimeout(PathPatternParser.defaultInstance.parse(path.getKey()), path.getValue()))
-                .sorted(Comparator.comparing(PathTimeout::pattern)) // the most specific first
+                .sorted(Comparator.comparing(PathTimeout::pattern)) // sorts the most specific pattern first
                 .toList();
     }
 
-    /** Returns a context below {@code context} with the request's deadline; throws if its header cannot be read. */
+    /** Returns {@code context} with the request's deadline applied. Throws if the timeout header is invalid. */
     Context apply(Context context, HttpServletRequest request) throws TimeoutHeaderException {
         Duration configured = configured(request);
         Context result = configured.isZero() ? context : context.withTimeout(configured);
-        if (header == null || request.getDispatcherType() == DispatcherType.ERROR) { // the header may have caused the error
+        // Ignore the header when rendering the error page, because the header may have caused the error.
+        if (header == null || request.getDispatcherType() == DispatcherType.ERROR) {
             return result;
         }
         String given = request.getHeader(header);
-        return given == null ? result : result.withTimeout(TimeoutHeader.parse(header, given)); // the sooner deadline holds
+        return given == null ? result : result.withTimeout(TimeoutHeader.parse(header, given)); // the earlier deadline wins
     }
 
     private Duration configured(HttpServletRequest request) {

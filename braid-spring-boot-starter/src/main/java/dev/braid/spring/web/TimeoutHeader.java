@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * Reads the time-out that a client sends in a header: a number of milliseconds, as Envoy sends it, or a duration such as {@code 2s} or
- * {@code PT2S}. {@code grpc-timeout} has the format of gRPC, whose units differ: there {@code 2m} are milliseconds.
+ * Parses a timeout header. The value is either a number of milliseconds, as sent by Envoy, or a duration such as {@code 2s} or
+ * {@code PT2S}. The {@code grpc-timeout} header uses the gRPC format instead, in which {@code 2m} means two milliseconds.
  */
 final class TimeoutHeader {
 
@@ -24,7 +24,7 @@ final class TimeoutHeader {
 
     private TimeoutHeader() {}
 
-    /** Returns the time-out; throws if it is none that is longer than zero. */
+    /** Returns the timeout, or throws if the value is malformed or not positive. */
     static Duration parse(String header, String value) throws TimeoutHeaderException {
         boolean grpc = header.equalsIgnoreCase("grpc-timeout");
         try {
@@ -33,7 +33,7 @@ final class TimeoutHeader {
                 return timeout;
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
-            // answered below
+            // Fall through to the exception below, which describes the expected format.
         }
         throw new TimeoutHeaderException("The header " + header + " must be a positive timeout: "
                 + (grpc ? "up to 8 digits and a gRPC unit, such as 500m or 2S" : "a number of milliseconds, or a duration such as 2s"));

@@ -1,6 +1,6 @@
 package dev.braid.spring.web;
 
-/** A header with a time-out cannot be read. The message is for the client. */
+/** Thrown when a request's timeout header is invalid. The message is sent to the client. */
 final class TimeoutHeaderException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** Requests with a deadline, whose end cancels the runs that they started; and the answers to cancelled requests. */
+/** Gives web requests a deadline that cancels their runs, and sends error responses for cancelled requests. */
 @NullMarked
 package dev.braid.spring.web;
 
