@@ -17,7 +17,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The whole module belongs to the slow tier. -->
+    <!-- All tests in this module belong to the slow test tier. -->
     <test.tags>${all.tags}</test.tags>
   </properties>
 
@@ -66,19 +66,19 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
-    <!-- Spring reads its annotations when the application starts. -->
+    <!-- Spring reads the JSpecify annotations at startup, so they are needed at runtime. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>compile</scope>
     </dependency>
-    <!-- For the page without Braid. -->
+    <!-- Used by FuturePageController, which implements the product page without Braid. -->
     <dependency>
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-all</artifactId>
       <version>2.4.0</version>
     </dependency>
-    <!-- Only for the compiler, which warns if it does not find the annotations of Resilience4j. -->
+    <!-- Resilience4j uses these annotations, and the compiler warns if they are missing. -->
     <dependency>
       <groupId>com.google.code.findbugs</groupId>
       <artifactId>jsr305</artifactId>
@@ -141,7 +141,7 @@
         <version>${spring-boot.version}</version>
         <executions>
           <execution>
-            <!-- An executable jar for braid-benchmarks, which measures the pages. -->
+            <!-- Builds the executable jar that braid-benchmarks uses to compare the product page implementations. -->
             <id>compared-pages</id>
             <goals>
               <goal>repackage</goal>

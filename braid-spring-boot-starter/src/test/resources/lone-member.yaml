@@ -1,4 +1,4 @@
-# A member at a free port of this machine, which looks for no others.
+# A standalone member that listens on a free loopback port, with discovery disabled.
 hazelcast:
   properties:
     hazelcast.phone.home.enabled: false

@@ -7,7 +7,7 @@ spring:
     hikari:
       maximum-pool-size: 10
   jpa:
-    defer-datasource-initialization: true # data.sql fills the tables that Hibernate makes
+    defer-datasource-initialization: true # run data.sql after Hibernate has created its tables
     open-in-view: true
 
 shop:

@@ -19,7 +19,7 @@ import org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTraci
 import org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Runs and tasks in an application whose tracer is Brave, as with Zipkin. */
+/** Tests the spans of runs and tasks in an application that uses Brave, the Zipkin tracer. */
 class BraveTest {
 
     private final Map<String, MutableSpan> spans = new ConcurrentHashMap<>();
@@ -42,7 +42,7 @@ class BraveTest {
             });
 
     @Test
-    void spans_nest_as_caller_run_task_and_function() {
+    void spans_are_nested_from_caller_to_run_to_task_to_function() {
         application.run(context -> {
             ObservationRegistry registry = context.getBean(ObservationRegistry.class);
             FanOut prices = context.getBean(FanOut.class).withName("prices");
@@ -57,7 +57,7 @@ class BraveTest {
     }
 
     @Test
-    void a_property_leaves_out_the_spans_of_tasks() {
+    void setting_task_spans_to_zero_disables_task_spans() {
         application.withPropertyValues("braid.tracing.task-spans=0").run(context -> {
             context.getBean(FanOut.class).withName("prices").map(List.of(1), _ -> 1);
 

@@ -17,7 +17,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** With MockMvc the thread of the test handles the request, and what a test has chosen for its tasks holds there, too. */
+/** Tests that {@code @InCallerThread} and virtual time apply to MockMvc requests, which are handled on the test thread. */
 @WebMvcTest(properties = {"braid.fan-out.prices.limit=4", "braid.web.timeout=1h"})
 class CallerThreadInRequestTest {
 
@@ -55,7 +55,7 @@ class CallerThreadInRequestTest {
 
     @Test
     @InCallerThread
-    void tasks_of_a_request_see_the_transaction_of_the_test() {
+    void with_InCallerThread_tasks_see_the_test_transaction() {
         TRANSACTION.set("7");
         try {
             assertThat(requests.get().uri("/prices")).hasStatusOk().hasBodyTextEqualTo("lamp:7 desk:7");
@@ -65,7 +65,7 @@ class CallerThreadInRequestTest {
     }
 
     @Test
-    void without_it_they_have_threads_of_their_own() {
+    void without_InCallerThread_tasks_run_on_their_own_threads() {
         TRANSACTION.set("7");
         try {
             assertThat(requests.get().uri("/prices")).hasStatusOk().hasBodyTextEqualTo("lamp:null desk:null");
@@ -75,7 +75,7 @@ class CallerThreadInRequestTest {
     }
 
     @Test
-    void a_request_in_virtual_time_does_not_wait() throws Exception {
+    void a_request_times_out_in_virtual_time_without_really_waiting() throws Exception {
         VirtualTime.run(() -> assertThat(requests.get().uri("/slow")).hasStatus(504));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The property that keeps the text of elements out of exceptions. */
+/** Tests {@code braid.element-text}, which controls whether exceptions show a task's input element. */
 class ElementTextPropertyTest {
 
     private final ApplicationContextRunner application =
@@ -30,7 +30,7 @@ class ElementTextPropertyTest {
     }
 
     @Test
-    void the_property_also_reaches_policies_that_are_no_beans() {
+    void disabling_element_text_also_affects_policies_that_are_not_beans() {
         application.withPropertyValues("braid.element-text=false").run(_ -> assertThat(noteOfFailure()).contains("task 0 failed"));
     }
 

@@ -17,7 +17,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class ErrorTypesTest {
 
     @Test
-    void the_meters_use_the_error_types_of_the_applications_tracing_bean() {
+    void metrics_use_the_error_types_configured_on_the_tracing_bean() {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(BraidAutoConfiguration.class, BraidObservationAutoConfiguration.class))
                 .withPropertyValues("braid.fan-out.prices.limit=4")

@@ -40,15 +40,15 @@ import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.mock.MockConsumerFactory;
 import org.springframework.kafka.support.TopicPartitionOffset;
 
-/** {@link FanOut#executor()} as the executor of a server, a client and a listener. */
+/** Tests {@link FanOut#executor()} with Jetty, the JDK's HTTP client and server, and a Kafka listener. */
 class ExecutorInFrameworksTest {
 
-    /** Holds each request until as many are there as the limit allows. */
+    /** Blocks requests until the expected number have arrived, and records the peak concurrency. */
     private static final class MeetingHandler extends Handler.Abstract {
 
         private final CountDownLatch expected;
         private final AtomicInteger running = new AtomicInteger();
-        private final AtomicInteger most = new AtomicInteger();
+        private final AtomicInteger maxRunning = new AtomicInteger();
 
         MeetingHandler(int requests) {
             this.expected = new CountDownLatch(requests);
@@ -56,7 +56,7 @@ class ExecutorInFrameworksTest {
 
         @Override
         public boolean handle(Request request, Response response, Callback callback) throws Exception {
-            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             expected.countDown();
             expected.await();
             running.decrementAndGet();
@@ -81,23 +81,23 @@ class ExecutorInFrameworksTest {
             server.start();
             try {
                 HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + connector.getLocalPort())).build();
-                List<CompletableFuture<HttpResponse<String>>> answers = Stream.generate(
+                List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
                                 () -> client.sendAsync(request, HttpResponse.BodyHandlers.ofString()))
                         .limit(30)
                         .toList();
 
-                for (CompletableFuture<HttpResponse<String>> answer : answers) {
-                    assertThat(answer.get().body()).startsWith("requests");
+                for (CompletableFuture<HttpResponse<String>> response : responses) {
+                    assertThat(response.get().body()).startsWith("requests");
                 }
             } finally {
                 server.stop();
             }
         }
-        assertThat(handler.most).hasValue(3);
+        assertThat(handler.maxRunning).hasValue(3);
     }
 
     @Test
-    void the_jdk_s_http_client_and_server_share_an_executor() throws Exception {
+    void the_jdk_http_client_and_server_can_share_an_executor() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (ExecutorService executor = FanOut.limit(16).withName("http").executor();
                 HttpClient client = HttpClient.newBuilder().executor(executor).build()) {

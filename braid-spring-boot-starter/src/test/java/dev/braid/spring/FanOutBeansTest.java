@@ -35,14 +35,14 @@ import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.reactive.function.client.WebClientResponseException;
 
-/** Policies and permits from properties, and how they are injected. */
+/** Tests how policy and permit beans are created from properties and injected. */
 class FanOutBeansTest {
 
     private final ApplicationContextRunner application =
             new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(BraidAutoConfiguration.class));
 
     @Test
-    void each_policy_with_properties_is_a_bean_with_its_name() {
+    void each_configured_policy_becomes_a_bean_of_the_same_name() {
         application
                 .withPropertyValues("braid.fan-out.crawl.limit=64", "braid.fan-out.search.limit=8")
                 .run(context -> {
@@ -63,7 +63,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void parameters_get_the_policy_with_their_name() {
+    void policies_are_injected_by_parameter_name() {
         application
                 .withUserConfiguration(Injection.class)
                 .withPropertyValues("braid.fan-out.link-check.limit=64", "braid.fan-out.search.limit=8")
@@ -75,7 +75,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void a_first_policy_with_properties_leaves_the_default_to_parameters_with_other_names() {
+    void an_unmatched_parameter_gets_the_default_policy_even_if_another_policy_is_configured() {
         application
                 .withUserConfiguration(Injection.class)
                 .withPropertyValues("braid.fan-out.search.limit=8")
@@ -87,7 +87,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void without_properties_there_is_one_policy_without_a_limit() {
+    void without_properties_the_only_policy_is_the_unlimited_default() {
         application.withUserConfiguration(Injection.class).run(context -> {
             assertThat(context.getBean(FanOut.class)).hasToString("FanOut[fanOut, unlimited]");
             assertThat(context.getBean(Crawler.class).linkCheck()).isSameAs(context.getBean(FanOut.class));
@@ -104,7 +104,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void the_policy_without_a_limit_is_injected_by_its_name_beside_a_single_other_one() {
+    void a_parameter_named_fanOut_gets_the_default_policy_when_one_other_policy_exists() {
         application
                 .withUserConfiguration(DefaultInjection.class)
                 .withPropertyValues("braid.fan-out.crawl.limit=64")
@@ -126,7 +126,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void an_application_derives_policies_of_its_own_from_the_one_without_a_limit() {
+    void an_application_can_derive_its_own_policy_beans_from_the_default_policy() {
         application.withUserConfiguration(DerivedPolicies.class).run(context -> {
             assertThat(context.getBean("shops")).hasToString("FanOut[shops, limit 8]");
             assertThat(context.getBean("banks")).hasToString("FanOut[banks, limit 2]");
@@ -134,14 +134,14 @@ class FanOutBeansTest {
     }
 
     @Test
-    void the_one_without_a_limit_can_have_properties_too() {
+    void the_default_policy_can_be_configured_with_properties() {
         application
                 .withPropertyValues("braid.fan-out.fan-out.limit=64")
                 .run(context -> assertThat(context.getBean("fanOut", FanOut.class)).hasToString("FanOut[fan-out, limit 64]"));
     }
 
     @Test
-    void a_name_that_is_taken_is_reported_with_both_properties() {
+    void a_name_clash_between_a_policy_and_a_permit_pool_reports_both_properties() {
         application
                 .withPropertyValues("braid.fan-out.database.limit=64", "braid.permits.database=8")
                 .run(context -> assertThat(context)
@@ -151,7 +151,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void permits_are_shared_by_name() {
+    void a_policy_takes_permits_from_the_named_pool_bean() {
         application
                 .withPropertyValues("braid.permits.database=8", "braid.fan-out.lookup.permits=database")
                 .run(context -> {
@@ -162,7 +162,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void a_wrong_value_is_reported_with_its_property() {
+    void an_invalid_value_is_reported_with_its_property_name() {
         application.withPropertyValues("braid.fan-out.crawl.limit=0").run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()
@@ -171,14 +171,14 @@ class FanOutBeansTest {
     }
 
     @Test
-    void an_unknown_property_is_reported() {
+    void an_unknown_property_fails_startup() {
         application
                 .withPropertyValues("braid.fan-out.crawl.limt=5")
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("braid.fan-out.crawl.limt"));
     }
 
     @Test
-    void all_settings_reach_the_policy() {
+    void configured_options_are_applied_to_the_policy() {
         application
                 .withPropertyValues(
                         "braid.permits.backend=3",
@@ -212,7 +212,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void a_margin_leaves_time_to_answer_a_request() {
+    void a_margin_shortens_the_deadline_inherited_from_the_caller() {
         application.withPropertyValues("braid.fan-out.crawl.margin=30m").run(context -> {
             FanOut crawl = context.getBean("crawl", FanOut.class);
 
@@ -223,7 +223,7 @@ class FanOutBeansTest {
         });
     }
 
-    static Stream<Exception> busyAnswers() {
+    static Stream<Exception> busyResponses() {
         var headers = new HttpHeaders();
         headers.set(HttpHeaders.RETRY_AFTER, "3600");
         return Stream.of(
@@ -232,21 +232,21 @@ class FanOutBeansTest {
     }
 
     @ParameterizedTest
-    @MethodSource("busyAnswers")
-    void a_retry_waits_as_long_as_the_service_asks_for(Exception answer) {
+    @MethodSource("busyResponses")
+    void retries_honor_the_RetryAfter_header(Exception failure) {
         application
                 .withPropertyValues(
                         "braid.fan-out.calls.timeout=1m", "braid.fan-out.calls.retry.times=1", "braid.fan-out.calls.retry.retry-after=true")
                 .run(context -> assertThatThrownBy(() -> context.getBean("calls", FanOut.class).run(() -> {
-                            throw answer;
+                            throw failure;
                         }))
-                        .isSameAs(answer)
+                        .isSameAs(failure)
                         .satisfies(thrown -> assertThat(thrown.getSuppressed())
                                 .anySatisfy(note -> assertThat(note).hasMessageContaining("a wait of 3600 s would outlast the deadline"))));
     }
 
     @Test
-    void time_outs_are_retried_if_that_is_wanted() {
+    void a_property_enables_retries_after_a_task_timeout() {
         application
                 .withPropertyValues(
                         "braid.fan-out.calls.task-timeout=20ms", "braid.fan-out.calls.retry.times=1", "braid.fan-out.calls.retry.on-timeout=true")
@@ -263,14 +263,14 @@ class FanOutBeansTest {
 
     @ParameterizedTest
     @CsvSource({"retry.backoff=50ms, retry.times", "rate.burst=10, rate.attempts"})
-    void a_missing_number_is_reported(String given, String missing) {
+    void a_missing_required_property_fails_startup(String given, String missing) {
         application
                 .withPropertyValues("braid.fan-out.crawl." + given)
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("braid.fan-out.crawl." + missing));
     }
 
     @Test
-    void an_environment_variable_changes_a_policy_and_adds_none() {
+    void an_environment_variable_overrides_a_policy_property_without_creating_a_second_policy() {
         Map<String, Object> variables = Map.of("BRAID_FANOUT_LINKCHECK_LIMIT", "9");
         application
                 .withInitializer(context -> context.getEnvironment()
@@ -284,7 +284,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void parameters_find_a_policy_that_only_an_environment_variable_defines() {
+    void a_policy_defined_only_by_an_environment_variable_is_injected_by_parameter_name() {
         Map<String, Object> variables = Map.of("BRAID_FANOUT_LINKCHECK_LIMIT", "9");
         application
                 .withUserConfiguration(Injection.class)
@@ -295,7 +295,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void a_retry_looks_at_the_causes_of_an_exception_as_springs_clients_wrap_them() {
+    void retry_rules_match_exceptions_wrapped_by_spring_http_clients() {
         application
                 .withPropertyValues(
                         "braid.fan-out.calls.retry.times=1",
@@ -318,7 +318,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void a_call_tolerates_failures_and_its_deadline_by_properties() {
+    void properties_can_enable_failure_tolerance_and_partial_results() {
         application
                 .withPropertyValues("braid.fan-out.calls.tolerating-all=true", "braid.fan-out.calls.partial-on-deadline=true")
                 .run(context -> {
@@ -329,7 +329,7 @@ class FanOutBeansTest {
     }
 
     @Test
-    void permits_follow_the_properties_of_a_running_application() {
+    void a_permit_pool_is_resized_when_its_property_changes_at_runtime() {
         application
                 .withConfiguration(AutoConfigurations.of(BraidRefreshAutoConfiguration.class))
                 .withPropertyValues("braid.permits.database=8", "braid.permits.mail=2")
@@ -344,12 +344,12 @@ class FanOutBeansTest {
 
                     changed.put("braid.permits.database", "0");
                     context.publishEvent(new EnvironmentChangeEvent(context, changed.keySet()));
-                    assertThat(database.total()).as("an impossible size is reported, and not used").isEqualTo(20);
+                    assertThat(database.total()).as("an invalid size leaves the pool unchanged").isEqualTo(20);
                 });
     }
 
     @Test
-    void missing_permits_are_reported() {
+    void a_reference_to_an_undefined_permit_pool_fails_startup() {
         application.withPropertyValues("braid.fan-out.crawl.permits=databse").run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()

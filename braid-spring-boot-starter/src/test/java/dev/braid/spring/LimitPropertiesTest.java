@@ -21,7 +21,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Queue bounds, shared rate limits and several limits at once, configured by properties. */
+/** Tests the properties for queue bounds, shared rate limits and combinations of limits. */
 class LimitPropertiesTest {
 
     private static final String CALLS = "braid.fan-out.calls.";
@@ -31,7 +31,7 @@ class LimitPropertiesTest {
             .withPropertyValues("braid.permits.database=1", "braid.permits.mail=5", "braid.rates.partner.attempts=1");
 
     @Test
-    void max_waiting_sheds_the_load_of_its_own_policy_only() {
+    void max_waiting_sheds_load_only_for_the_policy_that_sets_it() {
         application
                 .withPropertyValues(CALLS + "permits=mail,database", CALLS + "max-waiting=1", "braid.fan-out.batch.permits=database")
                 .run(context -> VirtualTime.run(() -> {
@@ -56,7 +56,7 @@ class LimitPropertiesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"braid.rates.quota. | partner,quota", CALLS + "rate. | partner"})
-    void all_rate_limits_of_a_policy_apply(String quota, String rates) {
+    void a_policy_enforces_all_of_its_rate_limits(String quota, String rates) {
         application
                 .withPropertyValues(quota + "attempts=3", quota + "period=1m", quota + "sliding-window=true", CALLS + "rates=" + rates)
                 .run(context -> VirtualTime.run(() ->

@@ -10,7 +10,7 @@ import org.springframework.http.client.ReactorResourceFactory;
 @EnableAutoConfiguration
 public class NettyApplication {
 
-    /** With global event loops, closing one application would stop the servers of the others. */
+    /** Gives each application its own event loops. With global event loops, closing one application would stop every server. */
     @Bean
     ReactorResourceFactory eventLoops() {
         var resources = new ReactorResourceFactory();

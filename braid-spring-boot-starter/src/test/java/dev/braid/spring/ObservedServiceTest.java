@@ -28,14 +28,14 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-/** Spans and metrics of a service whose endpoint calls others in tasks. */
+/** Tests the spans and metrics of a service that makes HTTP calls in tasks. */
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {"braid.fan-out.prices.limit=4", "braid.permits.backend=8", "management.tracing.sampling.probability=1.0"})
 @Tag("slow")
 class ObservedServiceTest {
 
-    /** No bean: Spring Boot would give it each span once more, in a batch some seconds later. */
+    /** The exporter must not be a bean, or Spring Boot would export every span to it again in a batch a few seconds later. */
     private static final InMemorySpanExporter SPANS = InMemorySpanExporter.create();
 
     @SpringBootConfiguration
@@ -92,7 +92,7 @@ class ObservedServiceTest {
     }
 
     @Test
-    void the_span_of_a_call_stands_below_that_of_its_task() {
+    void an_http_call_span_is_a_child_of_its_task_span() {
         String total = RestClient.create().get().uri("http://localhost:{port}/total/{port}", port, port).retrieve().body(String.class);
 
         assertThat(total).isEqualTo("30");
@@ -110,7 +110,7 @@ class ObservedServiceTest {
     }
 
     @Test
-    void tasks_and_permits_are_measured() {
+    void metrics_are_published_for_tasks_and_permits() {
         RestClient.create().get().uri("http://localhost:{port}/total/{port}", port, port).retrieve().toBodilessEntity();
 
         assertThat(registry.get("braid.task.duration").tags("braid.run.name", "prices", "braid.task.outcome", "success").timer().count())

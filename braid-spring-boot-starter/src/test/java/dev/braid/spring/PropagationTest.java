@@ -25,7 +25,7 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** What tasks find of their caller's thread. */
+/** Tests which thread-local state tasks inherit from their caller. */
 class PropagationTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -40,21 +40,21 @@ class PropagationTest {
     }
 
     @Test
-    void P11_a_task_has_the_callers_mdc() {
+    void P11_a_task_inherits_the_mdc() {
         MDC.put("order", "4711");
 
         assertThat(this.<String>inTask(() -> MDC.get("order"))).isEqualTo("4711");
     }
 
     @Test
-    void P11_a_task_has_the_callers_locale() {
+    void P11_a_task_inherits_the_locale() {
         LocaleContextHolder.setLocale(Locale.KOREA);
 
         assertThat(this.<Locale>inTask(LocaleContextHolder::getLocale)).isEqualTo(Locale.KOREA);
     }
 
     @Test
-    void P11_a_task_has_the_callers_user() {
+    void P11_a_task_inherits_the_authenticated_user() {
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ada", "secret"));
 
         assertThat(this.<String>inTask(() ->
@@ -63,7 +63,7 @@ class PropagationTest {
     }
 
     @Test
-    void P11_a_task_has_the_attributes_of_the_callers_request() {
+    void P11_a_task_inherits_the_request_attributes() {
         var request = new MockHttpServletRequest();
         request.setAttribute("tenant", "north");
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
@@ -74,7 +74,7 @@ class PropagationTest {
     }
 
     @Test
-    void P11_a_task_of_an_executor_has_the_mdc_and_the_user_but_not_the_request_which_it_may_outlast() {
+    void P11_an_executor_task_inherits_the_mdc_and_user_but_not_the_request_attributes() {
         MDC.put("order", "4711");
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ada", "secret"));
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
@@ -91,9 +91,10 @@ class PropagationTest {
     }
 
     @Test
-    void a_task_of_an_executor_has_the_locale_although_its_request_has_ended() {
+    void an_executor_task_keeps_the_locale_after_the_request_has_completed() {
         var ended = new AtomicBoolean();
-        LocaleContextHolder.setLocaleContext(() -> { // as Spring MVC's, which asks the request each time
+        // Simulate Spring MVC's LocaleContext, which reads the request on every access.
+        LocaleContextHolder.setLocaleContext(() -> {
             assertThat(ended).isFalse();
             return Locale.KOREA;
         });
@@ -113,7 +114,7 @@ class PropagationTest {
     }
 
     @Test
-    void P11_a_task_has_thread_locals_that_another_bean_registers_after_the_policy_was_made() {
+    void P11_a_task_inherits_a_thread_local_that_was_registered_after_the_policy_was_created() {
         var tenant = new ThreadLocal<String>();
         application.run(context -> {
             FanOut policy = context.getBean(FanOut.class);
@@ -127,7 +128,7 @@ class PropagationTest {
         });
     }
 
-    /** Returns what {@code query} finds in a task. */
+    /** Runs {@code query} in a task and returns its result. */
     private <R> R inTask(Supplier<R> query) {
         List<R> found = new ArrayList<>();
         application.run(context -> found.addAll(context.getBean(FanOut.class).map(List.of(1), _ -> query.get())));

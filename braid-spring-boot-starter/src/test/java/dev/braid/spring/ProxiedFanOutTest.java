@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import org.springframework.context.annotation.Lazy;
 
-/** A {@link FanOut} is sealed, so no proxy can stand in for it: the application does not start, and says why. */
+/** Tests that startup fails with a helpful message if Spring tries to proxy a {@link FanOut}, which is a sealed interface. */
 class ProxiedFanOutTest {
 
     private final ApplicationContextRunner application =
@@ -47,7 +47,7 @@ class ProxiedFanOutTest {
 
     @ParameterizedTest
     @ValueSource(classes = {LazyParameter.class, LazyConstructor.class, LazyField.class})
-    void lazy_injection_is_rejected_with_an_alternative(Class<?> service) {
+    void lazy_injection_fails_with_a_message_that_suggests_ObjectProvider(Class<?> service) {
         application.withUserConfiguration(service).run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()
@@ -71,10 +71,10 @@ class ProxiedFanOutTest {
         }
     }
 
-    /** Without proxies of classes, and with them, which is Spring Boot's default. */
+    /** Covers both interface proxies and class proxies. Spring Boot uses class proxies by default. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void an_aspect_is_rejected_with_the_pointcut_to_add(boolean ofClasses) {
+    void an_aspect_on_a_policy_fails_with_a_message_that_suggests_a_pointcut_exclusion(boolean ofClasses) {
         ApplicationContextRunner audited = ofClasses
                 ? application.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class)).withUserConfiguration(Auditor.class)
                 : application.withUserConfiguration(Audited.class);

@@ -45,7 +45,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/** Request-scoped and session-scoped beans that are first used in tasks. */
+/** Tests request-scoped and session-scoped beans that are first used in tasks. */
 class ScopedBeansTest {
 
     private static final List<Integer> TWO = List.of(1, 2);
@@ -159,7 +159,7 @@ class ScopedBeansTest {
     }
 
     @Test
-    void P11_nested_runs_share_the_instance() throws Exception {
+    void P11_nested_runs_share_one_request_bean_instance() throws Exception {
         CONTROLLER.constructors.put("notes", this::awaitRival);
 
         inRequest("/blocking", () -> policy.map(TWO, _ -> policy.call(() -> race("notes"))));
@@ -168,7 +168,7 @@ class ScopedBeansTest {
     }
 
     @Test
-    void P11_a_caller_that_races_with_its_fork_shares_the_instance() throws Exception {
+    void P11_a_caller_and_its_fork_get_the_same_instance_when_they_race_to_create_a_bean() throws Exception {
         CONTROLLER.constructors.put("notes", this::awaitRival);
 
         inRequest("/blocking", () -> raceWithFork("notes"));
@@ -177,7 +177,7 @@ class ScopedBeansTest {
     }
 
     @Test
-    void a_constructor_may_fork_tasks_that_use_another_bean() throws Exception {
+    void a_bean_constructor_can_fork_tasks_that_use_another_scoped_bean() throws Exception {
         CONTROLLER.constructors.put("report", () -> raceWithFork("notes"));
         CONTROLLER.constructors.put("notes", this::awaitRival);
 
@@ -197,7 +197,7 @@ class ScopedBeansTest {
     }
 
     @Test
-    void P11_tasks_create_one_session() throws Exception {
+    void P11_concurrent_lookups_of_a_session_bean_create_only_one_session() throws Exception {
         var sessions = new CopyOnWriteArrayList<HttpSession>();
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest() {
             @Override
@@ -240,7 +240,7 @@ class ScopedBeansTest {
     }
 
     @Test
-    void a_stream_that_outlasts_the_dispatch_still_has_its_beans() {
+    void a_stream_can_still_use_request_beans_after_the_dispatch_has_completed() {
         var attributes = new ServletRequestAttributes(new MockHttpServletRequest());
         RequestContextHolder.setRequestAttributes(attributes);
         String callers = use("notes");
@@ -277,7 +277,7 @@ class ScopedBeansTest {
         return server.application().getBean(bean).toString();
     }
 
-    /** Waits until the other racer is blocked: by a lock or, if nothing excludes it, in this method. */
+    /** Waits until the other racing thread blocks, either on a lock or, if locking is broken, in this same method. */
     private boolean awaitRival() {
         Thread self = Thread.currentThread();
         await().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofMinutes(10))

@@ -23,7 +23,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** How many spans runs have in an application. */
+/** Tests how many spans a run creates in a Spring Boot application. */
 @Tag("slow")
 class SpanNumberTest {
 
@@ -34,9 +34,9 @@ class SpanNumberTest {
     @EnableAutoConfiguration
     static class Application {}
 
-    /** Spring Boot's OpenTelemetry puts the ids of each context into the MDC, which is no reason to start the span of each task. */
+    /** Spring Boot copies the trace and span IDs into the MDC. Reading those IDs must not force a span to start for every task. */
     @Test
-    void trivial_tasks_have_no_more_spans_than_with_the_plain_sdk() throws InterruptedException {
+    void trivial_tasks_create_no_more_spans_in_spring_boot_than_with_the_plain_sdk() throws InterruptedException {
         var builder = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties("management.tracing.sampling.probability=1.0")
@@ -52,7 +52,7 @@ class SpanNumberTest {
     }
 
     @Test
-    void a_property_leaves_out_the_spans_of_tasks() {
+    void setting_task_spans_to_zero_disables_task_spans() {
         var sdk = OpenTelemetrySdk.builder()
                 .setTracerProvider(SdkTracerProvider.builder().addSpanProcessor(processor).build())
                 .build();

@@ -37,7 +37,7 @@ public final class TestServer implements AutoCloseable {
         this.application = application;
     }
 
-    /** Only what a web application needs, so that it starts fast. */
+    /** A minimal web application, to keep startup fast. */
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({
         BraidAutoConfiguration.class,
@@ -59,7 +59,7 @@ public final class TestServer implements AutoCloseable {
         return startWith(List.of(), controller, properties);
     }
 
-    /** Starts such an application with additional configuration classes. */
+    /** Like {@link #start}, but with additional configuration classes. */
     public static TestServer startWith(List<Class<?>> configurations, Object controller, String... properties) {
         List<Class<?>> sources = Stream.<Class<?>>concat(Stream.of(Application.class), configurations.stream()).toList();
         return startAs(WebApplicationType.SERVLET, sources, controller, properties);
@@ -95,13 +95,13 @@ public final class TestServer implements AutoCloseable {
         return application.getEnvironment().getRequiredProperty("local.server.port", int.class);
     }
 
-    /** Gets a page; {@code headers} are names and values in turn. */
+    /** Sends a GET request. The {@code headers} are alternating names and values. */
     public HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path));
         return CLIENT.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
     }
 
-    /** Sends a request with this method and without a body. */
+    /** Sends a request with the given HTTP method and no body. */
     public HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + port() + path);
         return CLIENT.send(HttpRequest.newBuilder(uri).method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());

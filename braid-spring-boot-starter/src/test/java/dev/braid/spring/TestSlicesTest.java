@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the starter adds to the test slices of Spring Boot, by a file for each of their annotations. */
+/** Tests the {@code .imports} files that add the starter to Spring Boot's test slices. */
 class TestSlicesTest {
 
     private static final String ENDING = ".imports";
@@ -24,7 +24,7 @@ class TestSlicesTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void each_slice_has_the_policies_and_names_only_classes_that_exist(Path file) throws Exception {
+    void each_slice_imports_BraidAutoConfiguration_and_lists_only_existing_classes(Path file) throws Exception {
         List<String> classes = Files.readAllLines(file);
 
         assertThat(classes)

@@ -14,7 +14,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.web.servlet.DispatcherServlet;
 
-/** When the parts for requests and for the shutdown apply. */
+/** Tests the conditions that enable the web and shutdown auto-configurations. */
 class WebAndShutdownConditionsTest {
 
     private static final AutoConfigurations CONFIGURATIONS =
@@ -29,13 +29,13 @@ class WebAndShutdownConditionsTest {
         "braid.web.errors.enabled, braidCancellationExceptionResolver",
         "braid.shutdown.enabled, braidShutdownLifecycle"
     })
-    void each_part_can_be_switched_off(String property, String bean) {
+    void each_feature_can_be_disabled_by_a_property(String property, String bean) {
         web.run(context -> assertThat(context).hasBean(bean));
         web.withPropertyValues(property + "=false").run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(bean));
     }
 
     @Test
-    void an_application_without_a_web_server_has_only_the_shutdown() {
+    void a_non_web_application_gets_graceful_shutdown_but_no_request_filter() {
         new ApplicationContextRunner()
                 .withConfiguration(CONFIGURATIONS)
                 .withClassLoader(new FilteredClassLoader(DispatcherServlet.class.getPackageName(), "jakarta.servlet"))
@@ -51,7 +51,7 @@ class WebAndShutdownConditionsTest {
         "braid.web.path-timeouts.[/a]=-1s, braid.web.path-timeouts[/a]",
         "braid.web.errors.cancelled=200, an error status must be between 400 and 599"
     })
-    void a_wrong_value_is_reported(String property, String message) {
+    void an_invalid_web_property_fails_startup(String property, String message) {
         web.withPropertyValues(property)
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(message));
     }

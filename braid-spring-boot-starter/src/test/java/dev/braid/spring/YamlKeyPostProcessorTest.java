@@ -11,12 +11,12 @@ import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
 
-/** Properties as people write them in YAML, where a key {@code on} without quotes means {@code true}. */
+/** Tests the {@code retry.on} property in YAML, which parses an unquoted {@code on} key as {@code true}. */
 class YamlKeyPostProcessorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"on: java.io.IOException", "on: [java.io.IOException]", "on:\n        - java.io.IOException", "'on': java.io.IOException"})
-    void the_exceptions_of_a_retry_are_found(String on) throws IOException {
+    void retry_exception_types_are_bound_whether_or_not_the_yaml_key_is_quoted(String on) throws IOException {
         String yaml = "braid:\n  fan-out:\n    calls:\n      retry:\n        times: 1\n        " + on.replace("\n", "\n  ");
         var environment = new StandardEnvironment();
         new YamlPropertySourceLoader()

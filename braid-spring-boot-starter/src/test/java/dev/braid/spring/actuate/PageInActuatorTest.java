@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Actuator serves the live page, for the policies of the application. */
+/** Tests the Actuator endpoint that serves the live dashboard. */
 class PageInActuatorTest {
 
     private static final String PAGE = "/actuator/fanoutpage";
@@ -51,7 +51,7 @@ class PageInActuatorTest {
     }
 
     @Test
-    void the_page_polls_what_has_happened() throws Exception {
+    void polling_returns_the_events_since_the_previous_poll() throws Exception {
         assertThat(server.get(PAGE).body()).contains("<html data-live=\"polled\"");
         String before = find("\\{\"next\":(\\d+)}", linesAfter("0"));
 
@@ -62,11 +62,11 @@ class PageInActuatorTest {
     }
 
     @Test
-    void the_page_cancels_a_run() {
+    void the_dashboard_can_cancel_a_run() {
         assertThatThrownBy(() -> crawl.forEach(List.of("slow"), _ -> {
                     String begun = "\"run\":(\\d+),\"began\":\\d+,\"name\":\"crawl\",\"limit\":2,\"tasks\":1}";
                     String lines = linesAfter("0");
-                    while (!Pattern.compile(begun).matcher(lines).find()) { // the page shows it soon
+                    while (!Pattern.compile(begun).matcher(lines).find()) { // poll until the run appears on the dashboard
                         lines = linesAfter("0");
                     }
                     String run = find(begun, lines);
@@ -86,7 +86,7 @@ class PageInActuatorTest {
     }
 
     @Test
-    void an_application_that_does_not_expose_the_page_records_nothing() {
+    void runs_are_not_recorded_unless_the_dashboard_endpoint_is_exposed() {
         try (TestServer other = TestServer.start(new Actuator(), "management.endpoints.web.exposure.include=health")) {
             assertThat(other.application().getBeanNamesForType(EmbeddedPage.class)).isEmpty();
         }

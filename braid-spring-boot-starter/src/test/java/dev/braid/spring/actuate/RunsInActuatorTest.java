@@ -22,7 +22,7 @@ import org.springframework.boot.health.autoconfigure.registry.HealthContributorR
 import org.springframework.boot.servlet.autoconfigure.actuate.web.ServletManagementContextAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** Actuator shows the runs in progress. */
+/** Tests how the health and {@code fanout} endpoints report runs in progress. */
 class RunsInActuatorTest {
 
     @Configuration(proxyBeanMethods = false)
@@ -68,7 +68,7 @@ class RunsInActuatorTest {
     }
 
     @Test
-    void the_health_has_counts() throws Exception {
+    void the_health_endpoint_reports_run_and_task_counts() throws Exception {
         assertThat(server.get("/actuator/health").body())
                 .contains("\"fanOut\":{\"details\":{\"runs\":1,\"runningTasks\":1},\"status\":\"UP\"}");
     }
@@ -83,7 +83,7 @@ class RunsInActuatorTest {
     }
 
     @Test
-    void the_endpoint_shows_them_as_text_too() throws Exception {
+    void the_endpoint_can_show_runs_as_plain_text() throws Exception {
         String runs = server.get("/actuator/fanout", "Accept", "text/plain").body();
         assertThat(runs).startsWith("orders: forEach, limit 1, ").contains("orders/0");
     }

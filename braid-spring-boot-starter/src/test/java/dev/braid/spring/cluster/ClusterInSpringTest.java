@@ -30,7 +30,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
-/** An application whose replicas are a Hazelcast cluster. */
+/** Tests an application whose replicas form a Hazelcast cluster. */
 @Tag("slow")
 class ClusterInSpringTest {
 
@@ -51,7 +51,7 @@ class ClusterInSpringTest {
         }
     }
 
-    /** With the properties of all tests, which keep telemetry from leaving. */
+    /** Loads the shared test properties, which disable telemetry export. */
     private final ApplicationContextRunner application =
             new ApplicationContextRunner().withInitializer(new ConfigDataApplicationContextInitializer());
 
@@ -63,7 +63,7 @@ class ClusterInSpringTest {
     }
 
     @Test
-    void the_calls_of_an_application_run_on_its_replicas() {
+    void tasks_run_on_the_configured_member_and_inherit_thread_locals() {
         MDC.put("order", "4711");
         LocaleContextHolder.setLocale(Locale.KOREA);
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ada", "secret"));
@@ -89,11 +89,11 @@ class ClusterInSpringTest {
     private static final CountDownLatch RELEASED = new CountDownLatch(1);
 
     @Test
-    void a_task_of_another_replica_ends_before_the_application_destroys_its_beans() {
+    void shutdown_waits_for_a_task_from_a_remote_caller_before_destroying_beans() {
         application.withUserConfiguration(Shop.class, Pool.class).run(context -> {
             String address = context.getBean(HazelcastInstance.class).getCluster().getLocalMember().getAddress().toString();
             try (var caller = HazelcastEngine.connect(address.substring(address.indexOf('[') + 1).replace("]", ""))) {
-                CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> callTask(caller), Thread::startVirtualThread);
+                CompletableFuture<String> result = CompletableFuture.supplyAsync(() -> callTask(caller), Thread::startVirtualThread);
                 BEGUN.await();
 
                 CompletableFuture<Void> shutdown = CompletableFuture.runAsync(context.getSourceApplicationContext()::close, Thread::startVirtualThread);
@@ -103,7 +103,7 @@ class ClusterInSpringTest {
                 RELEASED.countDown();
 
                 shutdown.join();
-                assertThat(answer).isCompletedWithValue("attempt 1, pool open");
+                assertThat(result).isCompletedWithValue("attempt 1, pool open");
             }
         });
     }
@@ -125,7 +125,7 @@ class ClusterInSpringTest {
         }
     }
 
-    /** A bean that tasks use. */
+    /** Simulates a connection pool that tasks depend on. */
     static class Pool implements DisposableBean {
 
         private static volatile boolean closed;

@@ -30,7 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** {@code braid.cluster.secret-file} with each way to start Hazelcast. */
+/** Tests {@code braid.cluster.secret-file} with each way of starting Hazelcast. */
 @Tag("slow")
 class ClusterSecretInSpringTest {
 
@@ -71,25 +71,25 @@ class ClusterSecretInSpringTest {
     }
 
     @Test
-    void a_member_from_a_yaml_file_starts_with_the_secret() {
+    void a_member_configured_in_yaml_starts_with_the_secret() {
         application.run(this::assertRequiresSecret);
     }
 
     @ParameterizedTest
     @ValueSource(classes = {ConfigBean.class, MemberFromConfigBean.class, MemberWithInjectedSecret.class, EngineBean.class})
-    void a_member_starts_with_the_secret_if_the_application_has_its_own_beans(Class<?> beans) {
+    void a_member_configured_by_application_beans_starts_with_the_secret(Class<?> beans) {
         application.withUserConfiguration(beans).run(this::assertRequiresSecret);
     }
 
     @Test
-    void a_member_bean_that_started_without_the_secret_is_shut_down_and_fails_the_startup() {
+    void a_member_bean_without_the_secret_is_shut_down_and_startup_fails() {
         HazelcastInstance member = Hazelcast.newHazelcastInstance(loneMember());
 
         assertRejects(member, application.withBean(HazelcastInstance.class, () -> member));
     }
 
     @Test
-    void a_registered_singleton_is_checked_although_it_is_not_post_processed() {
+    void a_manually_registered_member_without_the_secret_is_also_rejected() {
         HazelcastInstance member = Hazelcast.newHazelcastInstance(loneMember());
 
         assertRejects(member, application.withInitializer(context -> context.getBeanFactory().registerSingleton("member", member)));
@@ -119,7 +119,7 @@ class ClusterSecretInSpringTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "false", "no-such-file"})
-    void an_unusable_value_fails_the_startup(String value) {
+    void an_invalid_secret_file_path_fails_startup(String value) {
         application.withPropertyValues("braid.cluster.secret-file=" + value)
                 .run(context -> assertThat(context).getFailure().hasMessageContainingAll("braid.cluster.secret-file", value));
     }

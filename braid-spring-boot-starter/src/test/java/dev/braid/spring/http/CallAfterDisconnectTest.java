@@ -52,7 +52,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/** Outside tasks, an HTTP call survives the disconnect of the request's client, but nothing else that cancels the request. */
+/** Tests that a client disconnect does not abort HTTP calls made outside tasks, whereas deadlines and shutdown do. */
 class CallAfterDisconnectTest {
 
     interface Audit {
@@ -73,7 +73,7 @@ class CallAfterDisconnectTest {
     @RestController
     static class Controller {
 
-        /** By test, because a cancelled call may reach the server during the next test. */
+        /** Keyed by test ID, because a cancelled call may not reach the server until the next test is running. */
         private final Map<String, Runnable> audits = new ConcurrentHashMap<>();
 
         private volatile Runnable onDownload = () -> {};
@@ -102,7 +102,7 @@ class CallAfterDisconnectTest {
     private final String id = UUID.randomUUID().toString();
     private final CompletableFuture<Boolean> testFinished = new CompletableFuture<>();
 
-    /** The current request's response; flushing it fails as it does after a disconnect. */
+    /** The current request's response. Flushing it throws, which simulates a client disconnect. */
     private final CompletableFuture<ServletResponse> response = new CompletableFuture<>();
 
     private Runnable onAudit = () -> {};
@@ -142,7 +142,7 @@ class CallAfterDisconnectTest {
     }
 
     @Test
-    void a_call_succeeds_on_a_thread_that_was_handed_the_context() throws Exception {
+    void a_call_succeeds_on_another_thread_that_uses_the_request_context() throws Exception {
         Context request = afterDisconnect(Context::current);
 
         request.run(() -> assertThat(audit("RestClient")).isEqualTo("written"));
@@ -176,7 +176,7 @@ class CallAfterDisconnectTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void a_context_that_the_application_derived_still_cancels_a_call(String client) {
+    void the_disconnect_still_cancels_a_call_in_a_derived_context(String client) {
         assertThatThrownBy(() -> afterDisconnect(() -> Context.current().withCancel().call(() -> audit(client))))
                 .hasCauseInstanceOf(CancelledException.class);
     }
@@ -195,7 +195,7 @@ class CallAfterDisconnectTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void a_call_succeeds_in_a_gRPC_handler_whose_client_has_left(String client) throws Exception {
+    void a_call_succeeds_in_a_gRPC_handler_whose_client_has_disconnected(String client) throws Exception {
         var handler = new FutureTask<>(() -> audit(client) + " " + Context.current().isCancelled());
         var rpc = io.grpc.Context.current().withCancellation();
         rpc.cancel(new IOException("the client left"));

@@ -53,11 +53,11 @@ import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.registry.ImportHttpServices;
 import reactor.core.publisher.Mono;
 
-/** Spring's HTTP clients end with the context of the calling code, outside of tasks too. */
+/** Tests that Spring's HTTP clients abort a call when the caller's context is cancelled, even outside tasks. */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "spring.http.clients.imperative.factory=jdk")
 class HttpClientsTest {
 
-    /** An HTTP interface. */
+    /** A declarative HTTP client, implemented by Spring. */
     interface Prices {
 
         @GetExchange("/{phase}")
@@ -72,7 +72,7 @@ class HttpClientsTest {
     private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
     private static final HttpServer SERVER = start();
 
-    /** Cancelled as soon as the server has got a request, or has sent a part of its answer. */
+    /** The context that the server cancels after receiving a request or sending part of the response. */
     private static final AtomicReference<CancellableContext> CONTEXT = new AtomicReference<>();
 
     private static final AtomicInteger REQUESTS = new AtomicInteger();
@@ -81,7 +81,7 @@ class HttpClientsTest {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.setExecutor(THREADS);
-            server.createContext("/", HttpClientsTest::answer);
+            server.createContext("/", HttpClientsTest::respond);
             server.start();
             return server;
         } catch (IOException e) {
@@ -89,7 +89,7 @@ class HttpClientsTest {
         }
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         REQUESTS.incrementAndGet();
         String phase = exchange.getRequestURI().getPath().substring(1);
         byte[] body = "tea ".repeat(5_000).getBytes(StandardCharsets.US_ASCII);
@@ -107,7 +107,7 @@ class HttpClientsTest {
             CONTEXT.get().cancel();
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the test has ended
+            Thread.currentThread().interrupt(); // the server is shutting down
         }
     }
 
@@ -152,12 +152,13 @@ class HttpClientsTest {
 
     @ParameterizedTest(name = "{0}, waiting for the {1}, on a {2} thread")
     @MethodSource("calls")
-    void P9_a_call_ends_with_its_context(String client, String phase, String kind, Supplier<ThreadFactory> threads) throws Exception {
+    void P9_cancelling_the_context_aborts_a_call(String client, String phase, String kind, Supplier<ThreadFactory> threads)
+            throws Exception {
         CancellableContext context = Context.current().withCancel();
         CONTEXT.set(context);
         var ended = new FutureTask<>(() -> {
             Throwable thrown = catchThrowable(() -> context.run(() -> call(client, phase)));
-            assertThat(Thread.currentThread().isInterrupted()).as("an interrupt of Braid's is pending").isFalse();
+            assertThat(Thread.currentThread().isInterrupted()).as("the thread's interrupt status after the call").isFalse();
             // WebClient wraps a failure that arrives after the headers, and the cancellation may come before or after them.
             return thrown instanceof WebClientResponseException ? thrown.getCause() : thrown;
         });
@@ -167,9 +168,9 @@ class HttpClientsTest {
         assertThat(ended.get()).as(kind).isInstanceOf(CancelledException.class);
     }
 
-    /** On a platform thread, nothing ends such a call before its own time-out. */
+    /** On a platform thread, {@code HttpURLConnection} ignores interrupts and blocks until its own timeout. */
     @Test
-    void P9_on_a_virtual_thread_a_call_by_an_http_url_connection_ends_too() throws InterruptedException {
+    void P9_cancellation_aborts_an_HttpURLConnection_call_on_a_virtual_thread() throws InterruptedException {
         RestClient client = RestClient.builder().requestFactory(new ContextRequestFactory(new SimpleClientHttpRequestFactory())).build();
         CancellableContext context = Context.current().withCancel();
         CONTEXT.set(context);
@@ -184,7 +185,7 @@ class HttpClientsTest {
     }
 
     @Test
-    void P9_a_chain_of_calls_ends_with_its_context_where_that_may_interrupt_it() {
+    void P9_cancellation_aborts_a_chain_of_calls_inside_callInterruptibly() {
         WebClient client = webClient.baseUrl(address()).build();
         CancellableContext context = Context.current().withCancel();
         CONTEXT.set(context);
@@ -197,7 +198,7 @@ class HttpClientsTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void a_call_that_is_not_cancelled_has_its_whole_answer(String client) throws InterruptedException {
+    void a_call_that_is_not_cancelled_receives_the_whole_response(String client) throws InterruptedException {
         assertThat(call(client, "complete")).hasSize(20_000);
         Context.current().withCancel().run(() -> assertThat(call(client, "complete")).hasSize(20_000));
         assertThat(FanOut.unlimited().call(() -> call(client, "complete"))).hasSize(20_000);
@@ -222,13 +223,13 @@ class HttpClientsTest {
     void a_body_is_streamed_to_the_server() {
         byte[] sent = "tea ".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
 
-        String answer = restClient.build().post().uri(address() + "/complete").body(sent).retrieve().body(String.class);
+        String response = restClient.build().post().uri(address() + "/complete").body(sent).retrieve().body(String.class);
 
-        assertThat(answer).hasSize(20_000);
+        assertThat(response).hasSize(20_000);
     }
 
     @Test
-    void the_first_answer_of_a_race_can_be_read_after_the_others_were_cancelled() throws Exception {
+    void the_winning_response_of_a_race_is_readable_after_the_losers_are_cancelled() throws Exception {
         InputStream body = FanOut.unlimited().firstSuccess(List.of("complete", "complete"), phase -> restClient.build()
                 .get()
                 .uri(address() + "/" + phase)
@@ -249,10 +250,10 @@ class HttpClientsTest {
                 named("a future, as in an asynchronous cache", call -> Mono.fromFuture(call::toFuture)));
     }
 
-    /** Otherwise the cancellation of the first caller would be cached, and thrown to all later ones. */
+    /** If a shared call were aborted, the first caller's cancellation would be cached and thrown to all later callers. */
     @ParameterizedTest
     @MethodSource("sharingOperators")
-    void a_call_that_other_subscribers_may_share_outlasts_the_context_of_the_first(UnaryOperator<Mono<String>> sharing) throws Exception {
+    void a_shared_call_continues_when_its_first_subscriber_is_cancelled(UnaryOperator<Mono<String>> sharing) throws Exception {
         CancellableContext context = Context.current().withCancel();
         Mono<String> token = sharing.apply(
                 webClient.build().get().uri(address() + "/complete").retrieve().bodyToMono(String.class).doFirst(context::cancel));
@@ -261,14 +262,14 @@ class HttpClientsTest {
     }
 
     @Test
-    void a_call_of_a_web_client_that_nobody_waits_for_may_outlast_its_context() {
-        var answer = new CompletableFuture<String>();
+    void a_nonblocking_WebClient_call_continues_when_its_context_is_cancelled() {
+        var response = new CompletableFuture<String>();
         CancellableContext context = Context.current().withCancel();
 
         assertThatCode(() -> context.run(() -> webClient.build().get().uri(address() + "/complete").retrieve().bodyToMono(String.class)
-                        .doFirst(context::cancel).subscribe(answer::complete, answer::completeExceptionally)))
+                        .doFirst(context::cancel).subscribe(response::complete, response::completeExceptionally)))
                 .doesNotThrowAnyException();
 
-        assertThat(answer.join()).hasSize(20_000);
+        assertThat(response.join()).hasSize(20_000);
     }
 }

@@ -10,7 +10,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Which clients of an application end with their context, if it has a builder of its own for their request factories. */
+/** Tests whether HTTP calls are cancellable when the application declares its own request factory builder. */
 class RequestFactoryPostProcessorTest {
 
     private final ApplicationContextRunner application =
@@ -35,14 +35,14 @@ class RequestFactoryPostProcessorTest {
     }
 
     @Test
-    void a_builder_declared_by_the_interface_makes_clients_that_end_with_their_context() {
+    void a_builder_declared_by_its_interface_creates_cancellable_request_factories() {
         application.withUserConfiguration(OfTheInterface.class).run(context -> assertThat(
                         context.getBean(ClientHttpRequestFactoryBuilder.class).build())
                 .isInstanceOf(ContextRequestFactory.class));
     }
 
     @Test
-    void a_builder_declared_by_its_class_stays_as_it_is() {
+    void a_builder_declared_by_its_concrete_class_is_not_wrapped() {
         application.withUserConfiguration(OfItsClass.class).run(context -> assertThat(context)
                 .hasSingleBean(JdkClientHttpRequestFactoryBuilder.class));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
-/** Tasks that block on a {@link Mono}, as they do to call a {@code WebClient}. */
+/** Tests tasks that block on a {@link Mono}, for example to call a {@code WebClient}. */
 class BlockingTest {
 
     static Stream<Named<Consumer<Mono<?>>>> waits() {
@@ -29,7 +29,7 @@ class BlockingTest {
 
     @ParameterizedTest
     @MethodSource("waits")
-    void P2_a_task_that_is_cancelled_while_it_blocks_adds_nothing_to_the_real_failure(Consumer<Mono<?>> wait) {
+    void P2_cancelling_a_blocked_task_adds_no_suppressed_exception_to_the_first_failure(Consumer<Mono<?>> wait) {
         var subscribed = new CountDownLatch(1);
         var failure = new IOException("the real failure");
 

@@ -32,7 +32,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Calls in an application with WebFlux. */
+/** Tests calling Braid from WebFlux controllers. */
 @ExtendWith(OutputCaptureExtension.class)
 class WebFluxTest {
 
@@ -100,13 +100,13 @@ class WebFluxTest {
     }
 
     private static String get(String path) throws IOException {
-        try (InputStream answer = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.US_ASCII);
+        try (InputStream response = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 
     @Test
-    void a_call_that_blocks_the_event_loop_is_reported_once(CapturedOutput output) throws IOException {
+    void blocking_the_event_loop_logs_one_warning(CapturedOutput output) throws IOException {
         assertThat(get("/published")).isEqualTo("lamp 7 desk 7 ");
         assertThat(output).doesNotContain("called on the event loop");
 
@@ -117,7 +117,7 @@ class WebFluxTest {
     }
 
     @Test
-    void a_client_that_leaves_cancels_the_tasks(CapturedOutput output) throws Exception {
+    void a_client_disconnect_cancels_the_tasks(CapturedOutput output) throws Exception {
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
             client.getOutputStream().write("GET /prices HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             ASKED.await();

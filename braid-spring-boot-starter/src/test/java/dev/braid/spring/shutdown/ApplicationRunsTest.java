@@ -12,7 +12,7 @@ class ApplicationRunsTest {
     private final ApplicationRuns runs = new ApplicationRuns();
 
     @Test
-    void requests_are_spread_over_several_parents_and_shutdown_cancels_all_of_them() throws InterruptedException {
+    void requests_are_spread_over_several_parent_contexts_and_shutdown_cancels_them_all() throws InterruptedException {
         Set<Context> parents = parentsOfRequests();
         assertThat(parents).hasSizeGreaterThan(1).noneMatch(Context::isCancelled);
 

@@ -35,7 +35,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/** Jobs that Spring waits for may start runs during the shutdown. */
+/** Tests that background jobs can start runs during shutdown, as long as Spring is waiting for the jobs. */
 class JobShutdownTest {
 
     @Configuration(proxyBeanMethods = false)
@@ -136,7 +136,7 @@ class JobShutdownTest {
     }
 
     @Test
-    void the_cancellation_reaches_a_run_that_a_job_starts_during_the_shutdown() {
+    void a_run_that_a_job_starts_during_shutdown_is_eventually_cancelled() {
         application.withPropertyValues("braid.shutdown.time-to-cancel=3599900ms").run(context -> {
             FanOut policy = context.getBean(FanOut.class);
             Lifecycle shutdown = context.getBean(ShutdownLifecycle.class);
@@ -152,7 +152,7 @@ class JobShutdownTest {
     }
 
     @Test
-    void P1_a_task_that_a_job_leaves_behind_is_joined_before_beans_are_destroyed() {
+    void P1_shutdown_waits_for_a_task_submitted_by_a_job_before_destroying_beans() {
         application.run(context -> {
             Thread closing = Thread.currentThread();
             Lifecycle pool = context.getBean("pool", Lifecycle.class);
@@ -174,7 +174,7 @@ class JobShutdownTest {
     }
 
     @Test
-    void a_job_that_spring_does_not_wait_for_neither_delays_the_shutdown_nor_starts_runs_after_it() {
+    void an_unawaited_job_does_not_delay_shutdown_and_cannot_start_runs_afterward() {
         application.withPropertyValues("spring.threads.virtual.enabled=true").run(context -> {
             FanOut policy = context.getBean(FanOut.class);
             var closed = new CountDownLatch(1);
@@ -190,7 +190,7 @@ class JobShutdownTest {
         });
     }
 
-    /** Returns once the job is running. */
+    /** Submits a job to the named executor and waits until the job is running. */
     private static <R> Future<R> start(ApplicationContext context, String executor, Callable<R> body) throws InterruptedException {
         var started = new CountDownLatch(1);
         var job = new FutureTask<>(() -> {
@@ -205,7 +205,7 @@ class JobShutdownTest {
             case "scheduled" -> jobs.schedule(job);
             default -> context.getBean(executor, Executor.class).execute(job);
         }
-        jobs.schedule(() -> {}); // releases the scheduled method if it has no job
+        jobs.schedule(() -> {}); // unblock the @Scheduled method if this test does not use it
         started.await();
         return job;
     }

@@ -31,7 +31,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
-/** The end of an application that is a member of a cluster. Hazelcast's own shutdown hook used to end its tasks before the drain. */
+/**
+ * Tests the shutdown of an application that is a cluster member. Hazelcast's shutdown hook must not kill running tasks before the member is
+ * drained.
+ */
 @Tag("slow")
 class MemberShutdownTest {
 
@@ -52,7 +55,7 @@ class MemberShutdownTest {
         logger.setFilter(null);
     }
 
-    /** An application with only the parts that its member needs, so that it starts soon. */
+    /** A minimal application with a cluster member, to keep startup fast. */
     @ImportAutoConfiguration({HazelcastAutoConfiguration.class, BraidShutdownAutoConfiguration.class})
     static class Replica {
 
@@ -62,7 +65,7 @@ class MemberShutdownTest {
         }
     }
 
-    /** A replica in a process of its own. It runs one task, which ends during the drain. */
+    /** A replica that runs in a separate process. Its only task finishes once the member starts draining. */
     static class ReplicaProcess {
 
         public static void main(String[] args) throws InterruptedException {
@@ -81,7 +84,7 @@ class MemberShutdownTest {
             System.out.println("task ended");
         }
 
-        /** Lets Hazelcast's hook, if it runs, win the race with Spring's. */
+        /** Waits for Hazelcast's shutdown hook, if it is running, so that it always finishes before Spring drains the member. */
         @EventListener(ContextClosedEvent.class)
         void awaitHazelcastsHook() throws InterruptedException {
             for (Thread thread : Thread.getAllStackTraces().keySet()) {
@@ -94,7 +97,7 @@ class MemberShutdownTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
-    void SIGTERM_lets_the_tasks_of_a_replica_end() throws Exception {
+    void a_replica_finishes_its_running_tasks_on_SIGTERM() throws Exception {
         Process replica = ChildJvm.shortLived().options("-Xmx128m").command(ReplicaProcess.class).start();
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = replica.inputReader()) {
@@ -111,25 +114,25 @@ class MemberShutdownTest {
     }
 
     @Test
-    void the_hook_is_off_for_a_member_from_a_config_bean() {
+    void the_shutdown_hook_is_disabled_for_a_member_started_from_a_config_bean() {
         application.withBean(Config.class, MemberShutdownTest::config).run(context -> assertThat(hasHook(context)).isFalse());
 
         assertThat(log).isEmpty();
     }
 
     @Test
-    void the_hook_is_off_for_a_member_that_the_application_creates() {
+    void the_shutdown_hook_is_disabled_for_a_member_that_the_application_creates() {
         application.withBean(HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(config()), bean -> bean.setDestroyMethodName("shutdown"))
                 .run(context -> {
                     assertThat(hasHook(context)).isFalse();
-                    assertThat(System.getProperty(HOOK)).as("for other members in this JVM").isNull();
+                    assertThat(System.getProperty(HOOK)).as("the system property, which would affect other members").isNull();
                 });
 
         assertThat(log).isEmpty();
     }
 
     @Test
-    void a_member_that_fails_to_start_leaves_no_system_property() {
+    void the_shutdown_hook_property_is_cleared_if_the_member_fails_to_start() {
         application.withPropertyValues("spring.hazelcast.config=classpath:application.properties")
                 .run(context -> assertThat(context).hasFailed());
 
@@ -137,7 +140,7 @@ class MemberShutdownTest {
     }
 
     @Test
-    void the_hook_stays_on_if_the_configuration_says_so_and_the_member_warns_once() {
+    void a_shutdown_hook_enabled_in_the_config_is_kept_and_causes_one_warning() {
         application.withBean(Config.class, () -> config().setProperty(HOOK, "true")).run(context -> {
             HazelcastEngine.of(context.getBean(HazelcastInstance.class), 3);
             assertThat(hasHook(context)).isTrue();
@@ -147,17 +150,17 @@ class MemberShutdownTest {
     }
 
     @Test
-    void the_hook_stays_on_if_a_system_property_says_so() {
+    void a_shutdown_hook_enabled_by_a_system_property_is_kept() {
         application.withPropertyValues(YAML).withSystemProperties(HOOK + "=true").run(context -> assertThat(hasHook(context)).isTrue());
     }
 
     @Test
-    void the_hook_stays_on_if_braid_does_not_take_part_in_the_shutdown() {
+    void the_shutdown_hook_is_kept_if_graceful_shutdown_is_disabled() {
         application.withPropertyValues(YAML, "braid.shutdown.enabled=false").run(context -> assertThat(hasHook(context)).isTrue());
     }
 
     @Test
-    void an_application_that_is_stopped_and_started_again_runs_tasks() {
+    void a_restarted_application_runs_cluster_tasks_again() {
         application.withPropertyValues(YAML).run(context -> {
             context.stop();
             context.start();
@@ -170,7 +173,10 @@ class MemberShutdownTest {
         return new ClasspathYamlConfig("lone-member.yaml");
     }
 
-    /** Asks the JVM, not the configuration, which may have changed since the member started. Removes the hook. */
+    /**
+     * Removes the member's shutdown hook from the JVM, and returns whether it was registered. Checking the configuration would be
+     * unreliable, because it may have changed since the member started.
+     */
     private static boolean hasHook(ApplicationContext context) {
         Thread hook = (Thread) assertThat(context.getBean(HazelcastInstance.class)).extracting("original.node.shutdownHookThread").actual();
         return Runtime.getRuntime().removeShutdownHook(hook);

@@ -28,15 +28,15 @@ import org.springframework.context.Lifecycle;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What becomes of runs when the application context is closed, as SIGTERM does. */
+/** Tests what happens to runs when the application context is closed, for example on SIGTERM. */
 @ExtendWith(OutputCaptureExtension.class)
 class ShutdownTest {
 
     private static final List<Integer> TWO = List.of(1, 2);
 
     /**
-     * Stands for a connection pool, too: tasks use it, and it is destroyed last. It keeps the results of its requests, because Tomcat may close
-     * a connection between the end of the servlet and that of the response.
+     * A controller that also simulates a connection pool, which must not be destroyed while tasks use it. It stores each request's result
+     * for the test, because Tomcat may close the connection after the servlet returns but before the response is sent.
      */
     @RestController
     static class Controller implements DisposableBean {
@@ -71,7 +71,7 @@ class ShutdownTest {
                     new CountDownLatch(1).await();
                     return i;
                 } finally {
-                    Context.shielded().run(() -> Context.sleep(Duration.ofMillis(200))); // a clean-up that takes time
+                    Context.shielded().run(() -> Context.sleep(Duration.ofMillis(200))); // simulate slow cleanup
                     ended.incrementAndGet();
                 }
             });
@@ -83,7 +83,7 @@ class ShutdownTest {
         }
     }
 
-    /** Starts a run in phase 0, long before Braid's own phase. */
+    /** Starts a run in lifecycle phase 0, before {@link ShutdownLifecycle} has started. */
     private static final class CacheWarmer implements Lifecycle {
 
         private final FanOut policy;
@@ -124,7 +124,7 @@ class ShutdownTest {
     }
 
     @Test
-    void a_request_in_flight_may_start_runs_and_other_code_may_not() throws Exception {
+    void an_active_request_can_start_runs_during_shutdown_but_other_callers_are_rejected() throws Exception {
         Controller controller = new Controller();
         try (TestServer server = TestServer.start(controller)) {
             FanOut policy = server.application().getBean(FanOut.class);
@@ -136,7 +136,7 @@ class ShutdownTest {
                 return true;
             });
             assertThatThrownBy(() -> {
-                        while (true) { // the first ones may come before the shutdown
+                        while (true) { // calls succeed until the shutdown has started
                             policy.map(TWO, i -> i);
                         }
                     })
@@ -168,7 +168,7 @@ class ShutdownTest {
     }
 
     @Test
-    void a_task_that_ignores_its_interrupt_is_named_and_does_not_hold_up_the_shutdown_for_ever(CapturedOutput output) throws Exception {
+    void a_task_that_ignores_interrupts_is_logged_and_does_not_block_shutdown_forever(CapturedOutput output) throws Exception {
         CountDownLatch running = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         TestServer server = TestServer.start(new Controller(), "spring.lifecycle.timeout-per-shutdown-phase=200ms");
@@ -179,7 +179,7 @@ class ShutdownTest {
                 try {
                     release.await();
                 } catch (InterruptedException e) {
-                    // ignored on purpose
+                    // This task deliberately ignores interrupts.
                 }
             }
             return 1;
@@ -195,7 +195,7 @@ class ShutdownTest {
     }
 
     @Test
-    void another_application_in_the_same_jvm_continues() throws Exception {
+    void shutdown_does_not_affect_another_application_in_the_same_jvm() throws Exception {
         Controller controller = new Controller();
         try (TestServer server = TestServer.start(controller)) {
             FanOut policy = server.application().getBean(FanOut.class);
@@ -216,7 +216,7 @@ class ShutdownTest {
     }
 
     @Test
-    void an_application_that_is_stopped_and_started_again_accepts_runs() throws Exception {
+    void a_restarted_application_accepts_runs_again() throws Exception {
         try (TestServer server = TestServer.start(new Controller())) {
             FanOut policy = server.application().getBean(FanOut.class);
             server.application().stop();
@@ -231,7 +231,7 @@ class ShutdownTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1s"})
-    void a_time_without_room_for_the_cancel_is_refused(String time) {
+    void the_timeToCancel_property_must_be_positive(String time) {
         assertThatThrownBy(() -> TestServer.start(new Controller(), "braid.shutdown.time-to-cancel=" + time).close())
                 .rootCause()
                 .hasMessageContaining("braid.shutdown.time-to-cancel")
@@ -239,7 +239,7 @@ class ShutdownTest {
     }
 
     @Test
-    void the_phase_is_that_in_which_the_web_server_waits_for_requests() {
+    void braid_shuts_down_in_the_same_phase_as_the_web_server() {
         assertThat(ShutdownLifecycle.PHASE).isEqualTo(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE);
     }
 }

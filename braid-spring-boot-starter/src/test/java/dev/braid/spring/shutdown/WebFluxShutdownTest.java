@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Which runs a WebFlux application may start during a graceful shutdown. */
+/** Tests which runs a WebFlux application can start during a graceful shutdown. */
 class WebFluxShutdownTest {
 
     @RestController
@@ -42,7 +42,7 @@ class WebFluxShutdownTest {
     }
 
     @Test
-    void an_active_request_may_start_runs_and_a_background_loop_may_not_outlast_it() throws Exception {
+    void shutdown_accepts_new_runs_from_reactor_only_while_a_request_is_active() throws Exception {
         var controller = new Controller();
         try (TestServer server = TestServer.startAs(WebApplicationType.REACTIVE, List.of(NettyApplication.class), controller)) {
             var response = new FutureTask<>(() -> server.get("/order"));

@@ -32,7 +32,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.TransactionStatus;
 
-/** The deferred, lazy and asynchronous JPA bootstrap modes all build the persistence unit on a bootstrap executor. */
+/** Tests a persistence unit that is built on a bootstrap executor, as in the deferred, lazy and asynchronous JPA bootstrap modes. */
 @ExtendWith(OutputCaptureExtension.class)
 class BackgroundBootstrapTest {
 
@@ -90,7 +90,7 @@ class BackgroundBootstrapTest {
     }
 
     @Test
-    void startup_does_not_wait_for_the_bootstrap_and_a_shared_session_is_still_reported(CapturedOutput output) {
+    void session_sharing_is_detected_without_making_startup_wait_for_the_jpa_bootstrap(CapturedOutput output) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class, BraidTransactionAutoConfiguration.class))
                 .withUserConfiguration(Application.class)

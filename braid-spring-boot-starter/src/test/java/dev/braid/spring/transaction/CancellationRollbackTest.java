@@ -56,7 +56,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** What is stored when a cancelled task leaves a transactional method with an {@link InterruptedException}. */
+/** Tests whether a transactional method commits or rolls back when cancellation makes it throw an {@link InterruptedException}. */
 class CancellationRollbackTest {
 
     private static final int DEBIT = -100;
@@ -216,11 +216,11 @@ class CancellationRollbackTest {
         database.execute("delete from booking; delete from Job_notes; delete from Job; insert into Job (id, cancelled) values (1, false)");
     }
 
-    // What is rolled back
+    // Cases that roll back
 
     @ParameterizedTest
     @ValueSource(strings = {"spring", "jakarta", "jpa"})
-    void half_of_a_transfer_is_rolled_back(String kind) {
+    void a_partial_transfer_is_rolled_back(String kind) {
         runCancelled(() -> {
             switch (kind) {
                 case "spring" -> transactions.required(this::debitAndWait);
@@ -233,7 +233,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void half_of_a_transfer_is_rolled_back_in_an_interruptible_block() {
+    void a_partial_transfer_is_rolled_back_in_an_interruptible_block() {
         assertThatThrownBy(() -> request.call(() -> Context.callInterruptibly(() -> {
             transactions.required(this::debitAndWait);
             return true;
@@ -243,7 +243,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void half_of_a_transfer_is_rolled_back_if_its_task_was_started_in_a_shield() throws InterruptedException {
+    void a_partial_transfer_is_rolled_back_even_if_its_task_was_started_in_a_shield() throws InterruptedException {
         Context.shielded().run(() -> {
             CancellableContext inner = Context.current().withCancel();
             assertThatThrownBy(() -> inner.run(() -> PATIENT.run(() -> transactions.required(() -> {
@@ -257,14 +257,14 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void a_query_in_catch_does_not_prevent_the_rollback() {
+    void a_query_in_a_catch_block_does_not_prevent_the_rollback() {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(this::bookings)));
 
         assertThat(bookings()).isEmpty();
     }
 
     @Test
-    void a_status_in_a_transaction_of_its_own_is_stored_without_the_debit() {
+    void a_write_in_a_separate_transaction_survives_the_rollback() {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> transactions.requiresNew(() -> book(STATUS)))));
 
         assertThat(bookings()).containsExactly(STATUS);
@@ -296,7 +296,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void the_rule_that_the_manual_recommends_also_rolls_back_unflushed_changes() {
+    void an_explicit_rollbackFor_rule_also_rolls_back_unflushed_changes() {
         runCancelled(() -> transactions.withRollbackRule(() -> {
             JpaChange.FIELD.change.accept(entities);
             debitAndWait();
@@ -306,10 +306,10 @@ class CancellationRollbackTest {
         assertThat(bookings()).isEmpty();
     }
 
-    // What is still committed
+    // Cases that still commit
 
     @Test
-    void a_status_that_is_written_in_catch_is_stored() {
+    void a_write_in_a_catch_block_is_committed() {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> book(STATUS))));
 
         assertThat(bookings()).containsExactly(DEBIT, STATUS);
@@ -317,7 +317,7 @@ class CancellationRollbackTest {
 
     @ParameterizedTest(name = "cancelled before the write: {0}")
     @ValueSource(booleans = {false, true})
-    void a_status_that_is_written_in_a_shield_is_stored(boolean cancelled) {
+    void a_write_in_a_shield_is_committed(boolean cancelled) {
         runCancelled(() -> transactions.required(() -> {
             Context.shielded().run(() -> {
                 if (cancelled) {
@@ -332,14 +332,14 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void a_status_that_the_caller_of_a_joined_method_writes_is_stored() {
+    void a_write_in_the_catch_block_of_an_outer_transactional_method_is_committed() {
         runCancelled(() -> transactions.required(() -> onInterrupt(() -> transactions.required(this::debitAndWait), () -> book(STATUS))));
 
         assertThat(bookings()).containsExactly(DEBIT, STATUS);
     }
 
     @Test
-    void a_status_that_follows_the_failed_future_of_a_joined_method_is_stored() {
+    void a_write_is_committed_after_an_inner_method_returns_a_failed_future() {
         runCancelled(() -> transactions.required(() -> {
             Future<Boolean> transfer = transactions.returningFuture(this::debitAndWait);
             book(STATUS);
@@ -350,7 +350,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void an_entity_of_a_session_that_outlives_the_transaction_can_still_be_changed() {
+    void an_entity_can_still_be_updated_if_its_session_outlives_the_transaction() {
         EntityManagerFactory factory = application.getBean(EntityManagerFactory.class);
 
         runCancelled(() -> {
@@ -367,7 +367,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void a_status_that_an_after_commit_listener_writes_is_stored() {
+    void a_write_by_a_transactional_event_listener_is_committed() {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> application.publishEvent(STATUS))));
 
         assertThat(bookings()).containsExactly(DEBIT, STATUS);
@@ -375,7 +375,7 @@ class CancellationRollbackTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_unflushed_jpa_change_is_stored(JpaChange jpa) {
+    void an_unflushed_jpa_change_is_committed(JpaChange jpa) {
         runCancelled(() -> transactions.jpa(() -> debitAndCleanUp(() -> jpa.change.accept(entities))));
 
         assertThat(isJobChanged()).isTrue();
@@ -383,7 +383,7 @@ class CancellationRollbackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a row update", "the driver's API", "a subtask in a shield"})
-    void a_status_that_is_written_by_other_means_is_stored(String means) {
+    void a_write_through_a_result_set_or_unwrapped_connection_or_subtask_is_committed(String means) {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> {
             Connection connection = DataSourceUtils.getConnection(application.getBean(DataSource.class));
             String update = "update Job set cancelled = true";
@@ -404,7 +404,7 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void a_transaction_that_could_have_written_through_a_large_object_commits() {
+    void a_transaction_commits_if_it_could_have_written_through_a_blob() {
         runCancelled(() -> transactions.required(() -> {
             Connection connection = DataSourceUtils.getConnection(application.getBean(DataSource.class));
             ResultSet job = connection.createStatement().executeQuery("select X'00' from Job");
@@ -431,14 +431,14 @@ class CancellationRollbackTest {
     }
 
     @Test
-    void the_methods_own_rule_wins_however_general_it_is() {
+    void even_the_broadest_noRollbackFor_rule_prevents_the_rollback() {
         runCancelled(() -> transactions.alwaysCommitting(this::debitAndWait));
 
         assertThat(bookings()).containsExactly(DEBIT);
     }
 
     @Test
-    void another_checked_exception_still_commits() {
+    void a_transaction_still_commits_on_other_checked_exceptions() {
         runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> {
             throw new IOException("rejected");
         })));
@@ -448,7 +448,7 @@ class CancellationRollbackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outside tasks", "in a cancelled context outside tasks", "in a task"})
-    void an_interrupt_that_is_not_a_tasks_cancellation_still_commits(String where) {
+    void a_transaction_still_commits_on_an_interrupt_unrelated_to_task_cancellation(String where) {
         TaskRunnable<Exception> method = () -> assertThatThrownBy(() -> transactions.required(() -> {
             book(DEBIT);
             request.cancel();

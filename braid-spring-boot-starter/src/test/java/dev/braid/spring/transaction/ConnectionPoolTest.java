@@ -15,7 +15,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Callers that hold connections of a pool of ten while their tasks need more of them. */
+/** Tests callers that hold connections while their tasks need more from the same ten-connection pool. */
 @SpringBootTest(
         webEnvironment = WebEnvironment.NONE,
         properties = {
@@ -46,7 +46,7 @@ class ConnectionPoolTest {
         return database.sql("select " + value).query(Integer.class).single();
     }
 
-    /** Queries in a transaction, and then by tasks. */
+    /** Starts a transaction, runs a query in it, and then runs more queries in tasks while the transaction is open. */
     private List<Integer> queryInTransaction() {
         return transaction.execute(_ -> {
             query(0);
@@ -59,7 +59,7 @@ class ConnectionPoolTest {
     }
 
     @Test
-    void permits_for_transactions_and_tasks_keep_twelve_callers_from_starving_their_tasks() throws InterruptedException {
+    void limiting_both_transactions_and_tasks_with_permits_prevents_pool_exhaustion() throws InterruptedException {
         List<List<Integer>> found = FanOut.limit(12)
                 .map(IntStream.range(0, 120).boxed().toList(), _ -> transactions.call(() -> queryInTransaction()));
 

@@ -72,7 +72,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Every kind of data source bean cancels statements with their tasks, and otherwise behaves as it does without the starter. */
+/** Tests that every kind of data source bean supports statement cancellation, and otherwise behaves as it does without the starter. */
 @ExtendWith(OutputCaptureExtension.class)
 class DataSourceBeansTest {
 
@@ -86,7 +86,7 @@ class DataSourceBeansTest {
 
     @ParameterizedTest
     @ValueSource(classes = {HikariDataSource.class, BasicDataSource.class, org.apache.tomcat.jdbc.pool.DataSource.class})
-    void a_pool_cancels_statements_and_keeps_its_type_and_metrics(Class<? extends DataSource> type) {
+    void a_wrapped_pool_cancels_statements_and_keeps_its_type_and_metrics(Class<? extends DataSource> type) {
         application.withPropertyValues("spring.datasource.type=" + type.getName()).run(context -> {
             DataSource pool = context.getBean(type);
             var providers = context.getBeansOfType(DataSourcePoolMetadataProvider.class).values();
@@ -195,7 +195,7 @@ class DataSourceBeansTest {
     }
 
     @Test
-    void a_refresh_closes_the_pool_and_protects_its_successor(CapturedOutput output) {
+    void a_refresh_closes_the_old_pool_and_wraps_the_new_pool(CapturedOutput output) {
         application.withBean(RefreshScope.class)
                 .withUserConfiguration(RefreshablePool.class)
                 .withPropertyValues("pool.jdbc-url=" + URL)
@@ -224,13 +224,13 @@ class DataSourceBeansTest {
     }
 
     @Test
-    void a_pool_that_is_derived_from_a_bean_has_the_original_class() {
+    void DataSourceBuilder_derives_a_pool_of_the_original_class_from_a_proxied_bean() {
         application.run(context -> assertThat(DataSourceBuilder.derivedFrom(context.getBean(DataSource.class)).build().getClass())
                 .isEqualTo(HikariDataSource.class));
     }
 
     @Test
-    void a_pooled_connection_that_is_passed_to_a_task_cancels_statements() {
+    void a_pooled_connection_passed_to_a_task_supports_statement_cancellation() {
         application.run(context -> assertCancels(new SingleConnectionDataSource(context.getBean(DataSource.class).getConnection(), false)));
     }
 
@@ -246,7 +246,7 @@ class DataSourceBeansTest {
     }
 
     @Test
-    void a_data_source_recognizes_its_own_connection() {
+    void a_SingleConnectionDataSource_keeps_its_connection_open_after_release() {
         with(() -> new SingleConnectionDataSource(URL, false)).run(context -> {
             DataSource source = context.getBean(DataSource.class);
             Connection connection = TASKS.call(() -> source.getConnection());
@@ -274,7 +274,7 @@ class DataSourceBeansTest {
 
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-    void cancellation_and_the_warning_are_turned_off_independently(boolean cancels, boolean warns, CapturedOutput output) {
+    void cancellation_and_the_transaction_warning_can_be_disabled_independently(boolean cancels, boolean warns, CapturedOutput output) {
         application.withPropertyValues("braid.jdbc.enabled=" + cancels, "braid.transaction-warning=" + warns).run(context -> {
             DataSource source = context.getBean(DataSource.class);
             queryInTaskDuringTransaction(context);
@@ -288,7 +288,7 @@ class DataSourceBeansTest {
     }
 
     @Test
-    void a_misspelled_value_fails_the_startup() {
+    void a_misspelled_boolean_property_fails_startup() {
         application.withPropertyValues("braid.jdbc.enabled=ture")
                 .run(context -> assertThat(context).getFailure().hasMessageContainingAll("braid.jdbc.enabled", "Boolean"));
     }
@@ -325,7 +325,8 @@ class DataSourceBeansTest {
 
     @ParameterizedTest
     @MethodSource("unwrappable")
-    void a_data_source_that_no_proxy_can_replace_is_reported_until_a_remedy_is_applied(DataSource source, CapturedOutput output) {
+    void an_unproxyable_data_source_causes_a_warning_unless_a_workaround_is_applied(
+            DataSource source, CapturedOutput output) {
         with(() -> CancellableJdbc.wrap(source)).run(context -> assertThat(context).hasNotFailed());
         with(() -> source).withPropertyValues("braid.jdbc.enabled=false").run(context -> assertThat(context).hasNotFailed());
         assertThat(output).doesNotContain(UNPROTECTED);
@@ -336,7 +337,7 @@ class DataSourceBeansTest {
     }
 
     @Test
-    void a_data_source_that_bypasses_post_processing_is_reported(CapturedOutput output) {
+    void a_data_source_that_bypasses_post_processing_causes_a_warning(CapturedOutput output) {
         application.withInitializer(context -> context.getBeanFactory().registerSingleton("early", unpooled()))
                 .run(_ -> assertThat(output).contains(UNPROTECTED + " 'early'"));
     }
@@ -376,7 +377,7 @@ class DataSourceBeansTest {
         }
     }
 
-    /** A SQL function, which H2 calls in the thread of the query. */
+    /** A SQL function that cancels the current run. H2 calls it on the thread that executes the query. */
     public static final class CancelFunction {
 
         private static final ScopedValue<CancellableContext> RUN = ScopedValue.newInstance();
@@ -385,7 +386,7 @@ class DataSourceBeansTest {
 
         public static int cancel() {
             RUN.get().cancel();
-            LockSupport.parkNanos(100_000); // the cancel request may need this carrier thread
+            LockSupport.parkNanos(100_000); // yield the carrier thread, which may be needed to send the cancel request
             return 1;
         }
     }

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** Which database tasks use when a data source routes by a thread-local tenant. The manual quotes this test. */
+/** Tests which database tasks use when a data source routes by a thread-local tenant. The manual quotes this test. */
 class TenantRoutingTest {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -68,7 +68,7 @@ class TenantRoutingTest {
     }
 
     @Test
-    void a_plain_policy_does_not_propagate_the_tenant() {
+    void a_policy_created_outside_spring_does_not_propagate_the_tenant() {
         ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
 
         application(withDefault())
@@ -76,14 +76,14 @@ class TenantRoutingTest {
     }
 
     @Test
-    void without_a_default_database_a_missing_tenant_fails() {
+    void a_query_without_a_tenant_fails_if_there_is_no_default_database() {
         application(withoutDefault()).run(context -> assertThatThrownBy(() -> databasesOfGlobexTasks(FanOut.limit(8), context))
                 .hasStackTraceContaining("Cannot determine target DataSource for lookup key [null]"));
     }
 
     private TenantDataSource withoutDefault() {
         var routing = new TenantDataSource();
-        routing.setTargetDataSources(Map.of("acme", acme, "globex", globex)); // and no setDefaultTargetDataSource
+        routing.setTargetDataSources(Map.of("acme", acme, "globex", globex)); // do not call setDefaultTargetDataSource
         return routing;
     }
 

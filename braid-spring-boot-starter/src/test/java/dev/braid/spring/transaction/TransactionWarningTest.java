@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A transaction does not travel to tasks, and the log says so where they might expect it. */
+/** Tests the warning that tasks do not join their caller's transaction. */
 @SpringBootTest(
         webEnvironment = WebEnvironment.NONE,
         properties = {"braid.fan-out.lookup.limit=2", "braid.fan-out.pure.limit=2"})
@@ -51,7 +51,7 @@ class TransactionWarningTest {
     }
 
     @Test
-    void tasks_that_use_the_data_source_of_the_callers_transaction_are_reported_once(CapturedOutput output) {
+    void one_warning_is_logged_if_tasks_query_the_database_while_their_caller_is_in_a_transaction(CapturedOutput output) {
         for (int call = 0; call < 2; call++) {
             List<Integer> found = transaction.execute(_ -> {
                 query(1);
@@ -65,7 +65,7 @@ class TransactionWarningTest {
     }
 
     @Test
-    void other_calls_are_not_reported(CapturedOutput output) {
+    void no_warning_is_logged_outside_a_transaction_or_for_tasks_without_queries(CapturedOutput output) {
         map(pure, this::query);
         transaction.executeWithoutResult(_ -> map(pure, value -> value));
 

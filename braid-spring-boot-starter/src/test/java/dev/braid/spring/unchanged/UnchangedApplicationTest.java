@@ -31,7 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Adding the starter changes nothing for an application that does not call Braid. */
+/** Tests that adding the starter changes nothing for an application that does not call Braid. */
 @Tag("slow")
 class UnchangedApplicationTest {
 
@@ -39,7 +39,7 @@ class UnchangedApplicationTest {
             "/remote/missing", "/async", "/callable", "/download", "/writer", "/scheduled", "/missing");
 
     @Test
-    void meters_health_bean_types_and_responses_are_the_same_with_and_without_the_starter() throws Exception {
+    void the_starter_does_not_change_existing_metrics_or_health_checks_or_bean_types_or_responses() throws Exception {
         List<String> starter = ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
                 .filter(name -> name.startsWith("dev.braid."))
                 .toList();
@@ -50,15 +50,21 @@ class UnchangedApplicationTest {
         assertThat(String.join("\n", without))
                 .contains("meter jdbc.connections.active", "meter hikaricp.connections", "health db", "mbean com.zaxxer")
                 .contains("remote [\"Emma\"]");
-        assertThat(difference(without, with)).as("lost or changed").isEmpty();
-        assertThat(difference(with, without)).as("new").isNotEmpty().allMatch(fact -> fact.matches("(?i)(own|\\w+ (braid|fanout)).*"));
+        assertThat(difference(without, with)).as("removed or changed by the starter").isEmpty();
+        assertThat(difference(with, without))
+                .as("added by the starter")
+                .isNotEmpty()
+                .allMatch(fact -> fact.matches("(?i)(own|\\w+ (braid|fanout)).*"));
     }
 
     private static List<String> difference(Set<String> facts, Set<String> others) {
         return facts.stream().filter(fact -> !others.contains(fact)).toList();
     }
 
-    /** Runs the application without these auto-configurations, and returns one line for each fact that can be observed about it. */
+    /**
+     * Runs the application without the {@code excluded} auto-configurations, and returns one line for each health check, response, bean,
+     * MBean and meter.
+     */
     private static Set<String> observe(List<String> excluded) throws Exception {
         var exclusions = new ArrayList<>(excluded);
         exclusions.add("org.springframework.boot.micrometer.tracing.brave.autoconfigure.BraveAutoConfiguration");
@@ -76,7 +82,7 @@ class UnchangedApplicationTest {
                         "--management.tracing.export.enabled=false",
                         "--management.endpoint.health.show-details=always",
                         "--management.health.diskspace.enabled=false",
-                        "--management.metrics.enable.jvm.gc=false"); // these meters appear with the first collection
+                        "--management.metrics.enable.jvm.gc=false"); // these meters appear only after the first garbage collection
                 HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             URI server = URI.create("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port"));
             addHealth(client, server, facts);
@@ -86,7 +92,8 @@ class UnchangedApplicationTest {
             meters = application.getBean(MeterRegistry.class);
             addMeters(meters, facts);
         }
-        addMeters(meters, facts); // a request is recorded after its response, and the shutdown waits for that
+        // Read the meters again. A request is recorded after its response is sent, so only shutdown guarantees that all are recorded.
+        addMeters(meters, facts);
         return facts;
     }
 
@@ -115,7 +122,8 @@ class UnchangedApplicationTest {
         for (String name : beans.getBeanDefinitionNames()) {
             Object bean = beans.getSingleton(name);
             if (bean instanceof ClientHttpRequestFactoryBuilder) {
-                facts.add("bean " + name); // the one exception: Boot declares it by this interface, and the starter decorates it
+                // Ignore this bean's class. The starter decorates the bean, which is safe because Spring Boot declares it by its interface.
+                facts.add("bean " + name);
             } else if (bean != null) {
                 Class<?> type = ClassUtils.getUserClass(bean);
                 String origin = beans.getBeanDefinition(name) instanceof AnnotatedBeanDefinition definition

@@ -33,7 +33,7 @@ import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/** The context of a request is cancelled when the container finds out that nobody waits for the answer. */
+/** Tests that a request's context is cancelled when the container detects a client disconnect or an async timeout. */
 class LeavingClientTest {
 
     private static final Controller CONTROLLER = new Controller();
@@ -42,7 +42,7 @@ class LeavingClientTest {
 
     @BeforeAll
     static void start() {
-        // Immediate, because Tomcat sometimes counts an asynchronous request for ever whose client has left.
+        // Shut down immediately, because Tomcat sometimes waits forever for an asynchronous request whose client has disconnected.
         server = TestServer.start(CONTROLLER, "server.http2.enabled=true", "server.shutdown=immediate");
     }
 
@@ -54,7 +54,7 @@ class LeavingClientTest {
     @RestController
     static class Controller {
 
-        /** Takes the cause with which each request's context is cancelled. */
+        /** Hands the test one future per request, which completes with the cause of the request's cancellation. */
         private final BlockingQueue<CompletableFuture<Throwable>> requests = new SynchronousQueue<>();
 
         private void begin() throws InterruptedException {
@@ -66,7 +66,7 @@ class LeavingClientTest {
         @GetMapping("/stream")
         void stream(HttpServletResponse response) throws Exception {
             begin();
-            writeForEver(response.getOutputStream());
+            writeForever(response.getOutputStream());
         }
 
         @GetMapping("/writer")
@@ -86,7 +86,7 @@ class LeavingClientTest {
                 } catch (InterruptedException e) {
                     throw new IOException(e);
                 }
-                writeForEver(out);
+                writeForever(out);
             };
         }
 
@@ -99,14 +99,15 @@ class LeavingClientTest {
                     while (true) {
                         emitter.send("more");
                     }
-                } catch (IOException | IllegalStateException e) { // the latter if the container was faster
+                } catch (IOException | IllegalStateException e) {
+                    // IllegalStateException means that the container detected the disconnect first.
                     emitter.completeWithError(e);
                 }
             });
             return emitter;
         }
 
-        private static void writeForEver(OutputStream out) throws IOException {
+        private static void writeForever(OutputStream out) throws IOException {
             while (true) {
                 out.write(new byte[1000]);
                 out.flush();
@@ -139,11 +140,11 @@ class LeavingClientTest {
     }
 
     @Test
-    void a_reset_of_an_asynchronous_request_over_http_2_cancels_it() throws Exception {
+    void an_http2_stream_reset_cancels_an_asynchronous_request() throws Exception {
         try (HttpClient client = connect()) {
-            CompletableFuture<?> answer = client.sendAsync(request("/deferred"), BodyHandlers.discarding());
+            CompletableFuture<?> response = client.sendAsync(request("/deferred"), BodyHandlers.discarding());
             CompletableFuture<Throwable> cancelled = CONTROLLER.requests.take();
-            answer.cancel(true);
+            response.cancel(true);
 
             assertThat(cancelled.get()).isInstanceOf(DisconnectedClientException.class);
         }
@@ -151,17 +152,17 @@ class LeavingClientTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/stream", "/writer", "/body", "/events"})
-    void a_failed_write_over_http_2_cancels_the_request(String path) throws Exception {
+    void a_failed_write_over_http2_cancels_the_request(String path) throws Exception {
         try (HttpClient client = connect()) {
-            CompletableFuture<HttpResponse<InputStream>> answer = client.sendAsync(request(path), BodyHandlers.ofInputStream());
+            CompletableFuture<HttpResponse<InputStream>> response = client.sendAsync(request(path), BodyHandlers.ofInputStream());
             CompletableFuture<Throwable> cancelled = CONTROLLER.requests.take();
-            answer.get().body().close();
+            response.get().body().close();
 
             assertThat(cancelled.get()).isInstanceOf(DisconnectedClientException.class);
         }
     }
 
-    /** Returns a client whose next requests use HTTP/2: its first one only asks for that. */
+    /** Returns a client that has already upgraded its connection to HTTP/2 by sending an initial request. */
     private static HttpClient connect() throws Exception {
         HttpClient client = HttpClient.newHttpClient();
         assertThat(client.send(request("/"), BodyHandlers.discarding()).version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -169,7 +170,7 @@ class LeavingClientTest {
     }
 
     @Test
-    void the_time_out_for_asynchronous_requests_cancels_the_request() throws Exception {
+    void the_async_timeout_cancels_the_request() throws Exception {
         var status = new FutureTask<>(() -> server.get("/late").statusCode());
         Thread.startVirtualThread(status);
 

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.request.async.WebAsyncTask;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/** Requests have a deadline, by property and by header, and their answer says so when it has passed. */
+/** Tests how properties and headers set a request's deadline, and the response when the deadline passes. */
 class RequestDeadlineTest {
 
     private static TestServer server;
@@ -72,7 +72,7 @@ class RequestDeadlineTest {
                     .orElse("none");
         }
 
-        /** Uses the executor as a method with {@code @Async} does. */
+        /** Submits a task to the application's executor, as an {@code @Async} method would. */
         @GetMapping("/async")
         String async() throws Exception {
             return server.application().getBean("applicationTaskExecutor", AsyncTaskExecutor.class)
@@ -81,12 +81,12 @@ class RequestDeadlineTest {
         }
 
         @GetMapping("/wait")
-        List<Integer> waitForEver() throws InterruptedException {
+        List<Integer> waitForever() throws InterruptedException {
             return sleep();
         }
 
         @GetMapping("/wait/callable")
-        Callable<List<Integer>> waitForEverLater() {
+        Callable<List<Integer>> waitForeverLater() {
             return Controller::sleep;
         }
 
@@ -100,7 +100,7 @@ class RequestDeadlineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/remaining", "/callable", "/task", "/body"})
-    void a_request_has_the_deadline_of_the_property_or_an_earlier_one_of_its_header(String path) throws Exception {
+    void a_request_uses_the_shorter_of_the_configured_timeout_and_the_header_timeout(String path) throws Exception {
         assertThat(server.get(path).body()).isEqualTo("long");
         assertThat(server.get(path, "X-Timeout", "1200000").body()).isEqualTo("short");
         assertThat(server.get(path, "X-Timeout", "20m").body()).isEqualTo("short");
@@ -108,24 +108,24 @@ class RequestDeadlineTest {
     }
 
     @Test
-    void the_most_specific_path_decides() throws Exception {
+    void the_most_specific_path_pattern_determines_the_timeout() throws Exception {
         assertThat(server.get("/export/all").body()).isEqualTo("none");
         assertThat(server.get("/export/small").body()).isEqualTo("short");
         assertThat(server.get("/export/all", "X-Timeout", "20m").body()).isEqualTo("short");
     }
 
     @Test
-    void other_tasks_of_the_same_executor_may_outlive_the_request() throws Exception {
+    void a_background_task_on_the_application_executor_does_not_inherit_the_request_deadline() throws Exception {
         assertThat(server.get("/async").body()).isEqualTo("none");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"soon", "0", "-1", "", "99999999999999999999", "PT"})
-    void an_unreadable_header_is_answered_with_its_name(String value) throws Exception {
-        HttpResponse<String> answer = server.get("/remaining", "X-Timeout", value);
+    void an_invalid_timeout_header_returns_400_with_the_header_name(String value) throws Exception {
+        HttpResponse<String> response = server.get("/remaining", "X-Timeout", value);
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .isEqualTo("{\"title\":\"Bad Request\",\"status\":400,"
                         + "\"detail\":\"The header X-Timeout must be a positive timeout: "
                         + "a number of milliseconds, or a duration such as 2s\"}");
@@ -133,12 +133,12 @@ class RequestDeadlineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/wait", "/wait/callable"})
-    void a_passed_deadline_is_answered_with_504(String path) throws Exception {
-        HttpResponse<String> answer = server.get(path, "X-Timeout", "50ms");
+    void a_request_that_exceeds_its_deadline_returns_504(String path) throws Exception {
+        HttpResponse<String> response = server.get(path, "X-Timeout", "50ms");
 
-        assertThat(answer.statusCode()).isEqualTo(504);
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(504);
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+        assertThat(response.body())
                 .isEqualTo("{\"title\":\"Gateway Timeout\",\"status\":504,\"detail\":\"The request deadline was exceeded.\"}");
     }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The formats in which clients send a time-out. */
+/** Tests the parsing of timeout headers. */
 class TimeoutHeaderTest {
 
     @ParameterizedTest
@@ -20,13 +20,13 @@ class TimeoutHeaderTest {
         "Grpc-Timeout, 3M, PT3M",
         "grpc-timeout, 99999999H, PT99999999H",
     })
-    void a_time_out_is_read(String header, String value, Duration timeout) throws Exception {
+    void each_supported_timeout_format_is_parsed(String header, String value, Duration timeout) throws Exception {
         assertThat(TimeoutHeader.parse(header, value)).isEqualTo(timeout);
     }
 
     @ParameterizedTest
     @CsvSource({"grpc-timeout, 3", "grpc-timeout, 123456789S", "grpc-timeout, 0S", "X-Timeout, 3 days", "X-Timeout, 1e3", "X-Timeout, PT0S"})
-    void what_is_no_time_out_is_refused_by_the_header_s_name(String header, String value) {
+    void an_invalid_timeout_is_rejected_with_the_header_name_in_the_message(String header, String value) {
         assertThatThrownBy(() -> TimeoutHeader.parse(header, value))
                 .isInstanceOf(TimeoutHeaderException.class)
                 .hasMessageStartingWith("The header " + header + " must be a positive timeout: ");

@@ -52,7 +52,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** What clients get when a WebFlux request fails with one of Braid's exceptions. */
+/** Tests the responses to WebFlux requests that fail with one of Braid's exceptions. */
 @ExtendWith(OutputCaptureExtension.class)
 class WebFluxErrorsTest {
 
@@ -164,7 +164,7 @@ class WebFluxErrorsTest {
         }
     }
 
-    /** Handles cancellation and passes other exceptions on. It has no order, so it comes last. */
+    /** Handles {@link CancelledException} and propagates other exceptions. It declares no order, so it has the lowest precedence. */
     static class OwnHandler extends Controller implements WebExceptionHandler {
 
         @Override
@@ -178,7 +178,7 @@ class WebFluxErrorsTest {
         }
     }
 
-    /** Has the last order that still precedes Spring Boot's handler. */
+    /** Uses the highest order value that still runs before Spring Boot's default handler. */
     @Order(-1)
     static class OrderedHandler extends OwnHandler {}
 
@@ -223,22 +223,22 @@ class WebFluxErrorsTest {
     }
 
     @Test
-    void an_exception_handler_method_comes_first() throws Exception {
+    void an_exception_handler_method_takes_precedence() throws Exception {
         assertThat(server.get("/own").body()).isEqualTo("handled by the application");
     }
 
     @Test
-    void a_web_exception_handler_that_precedes_the_default_handler_comes_first() throws Exception {
+    void a_WebExceptionHandler_takes_precedence_if_it_is_ordered_before_the_default_handler() throws Exception {
         assertComesFirst(new OrderedHandler());
     }
 
     @Test
-    void a_replacement_for_the_default_handler_comes_first_even_without_an_order() throws Exception {
+    void a_replacement_for_the_default_handler_takes_precedence_even_if_it_is_unordered() throws Exception {
         assertComesFirst(new OwnErrorHandler());
     }
 
     @Test
-    void any_web_exception_handler_comes_first_if_the_default_handler_is_excluded() throws Exception {
+    void any_WebExceptionHandler_takes_precedence_if_the_default_handler_is_excluded() throws Exception {
         String excluded = server.application().getEnvironment().getRequiredProperty("spring.autoconfigure.exclude");
 
         assertComesFirst(
@@ -259,7 +259,7 @@ class WebFluxErrorsTest {
     }
 
     @Test
-    void other_exceptions_are_untouched() throws Exception {
+    void unrelated_exceptions_get_the_default_error_response() throws Exception {
         assertThat(server.get("/other").body()).contains("\"status\":500", "disk on fire");
     }
 
@@ -292,7 +292,7 @@ class WebFluxErrorsTest {
         assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("\"status\":503,\"detail\"");
     }
 
-    /** Prints its own response to a cancelled request. */
+    /** Sends itself a request that fails with a {@link CancelledException}, and prints the response. */
     @EnableAutoConfiguration
     static class SingleStackApplication {
 

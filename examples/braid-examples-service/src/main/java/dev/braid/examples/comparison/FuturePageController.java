@@ -19,7 +19,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.ResourceAccessException;
 
-/** The page of {@code ProductPageController}, by {@link CompletableFuture} and Resilience4j: the same calls, time-outs, retries and traces. */
+/**
+ * Implements the product page with {@link CompletableFuture} and Resilience4j instead of Braid. It has the same HTTP calls, timeouts,
+ * retries and trace propagation as {@code ProductPageController}.
+ */
 @RestController
 class FuturePageController {
 
@@ -47,7 +50,7 @@ class FuturePageController {
         try {
             return calls.stream().map(CompletableFuture::join).toList();
         } finally {
-            calls.forEach(call -> call.cancel(true)); // the calls themselves continue
+            calls.forEach(call -> call.cancel(true)); // cancelling a future does not abort its HTTP call
         }
     }
 

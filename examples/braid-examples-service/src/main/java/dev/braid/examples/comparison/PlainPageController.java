@@ -13,8 +13,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The page of {@code ProductPageController} by a policy without properties. As with futures, its tasks have the thread-locals of their caller,
- * but no spans, no metrics and no place on the live page.
+ * Implements the product page with a policy that is created in code instead of injected. As in {@link FuturePageController}, tasks inherit
+ * the caller's thread-locals, but have no spans or metrics and do not appear on the live dashboard.
  */
 @RestController
 class PlainPageController {

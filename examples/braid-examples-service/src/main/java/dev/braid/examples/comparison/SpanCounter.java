@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Counts the spans of the application. */
+/** Counts the application's finished spans. */
 @RestController
 class SpanCounter implements SpanProcessor {
 

@@ -1,4 +1,4 @@
-/** Other versions of the shop's page, to be measured beside it. */
+/** Alternative implementations of the shop's product page, for comparison in benchmarks. */
 @NullMarked
 package dev.braid.examples.comparison;
 

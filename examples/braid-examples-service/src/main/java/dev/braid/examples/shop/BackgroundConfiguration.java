@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableAsync;
 
-/** An executor for the methods with {@code @Async("receipts")}, whose work outlasts the request. */
+/** Provides the executor for {@code @Async("receipts")} methods, which may outlive the request. */
 @Configuration(proxyBeanMethods = false)
 @EnableAsync
 class BackgroundConfiguration {

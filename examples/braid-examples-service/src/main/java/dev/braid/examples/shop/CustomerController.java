@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reads what is known of a customer by three queries at once. The policy's permits leave connections for other requests. */
+/** Loads a customer's data with three concurrent queries. The policy's permits keep some connections free for other requests. */
 @RestController
 class CustomerController {
 

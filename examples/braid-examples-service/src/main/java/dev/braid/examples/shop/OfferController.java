@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Asks all suppliers for their offers at once. One that fails or is too slow is missing in the answer, and named there. */
+/** Requests offers from all suppliers concurrently. Suppliers that fail or time out are listed as missing in the response. */
 @RestController
 class OfferController {
 

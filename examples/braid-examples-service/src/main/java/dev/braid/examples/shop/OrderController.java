@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Stores an order and answers; the receipt follows. */
+/** Stores an order and responds immediately. The receipt is sent in the background. */
 @RestController
 class OrderController {
 

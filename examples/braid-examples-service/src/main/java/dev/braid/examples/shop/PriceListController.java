@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Streams the prices of one supplier as they come. If the client leaves, no more are asked for. */
+/** Streams a supplier's prices as they arrive, and stops fetching them if the client disconnects. */
 @RestController
 class PriceListController {
 
@@ -36,7 +36,8 @@ class PriceListController {
                 IntStream.range(0, products).mapToObj(String::valueOf), product -> product + "," + client.price(address, product))) {
             lines.forEach(line -> {
                 writer.println(line);
-                writer.flush(); // that of a StreamingResponseBody does nothing: Spring MVC sends it in blocks
+                // Send each line immediately. A StreamingResponseBody would not work, because it ignores flush() and buffers its output.
+                writer.flush();
             });
         }
     }

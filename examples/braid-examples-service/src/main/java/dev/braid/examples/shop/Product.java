@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A product with its reviews, which are loaded when they are read. */
+/** A product with lazily loaded reviews. */
 @Entity
 class Product {
 
@@ -18,7 +18,7 @@ class Product {
     @ElementCollection
     private List<String> reviews = new ArrayList<>();
 
-    /** For Hibernate. */
+    /** Required by Hibernate. */
     protected Product() {}
 
     Product(int id, String name, List<String> reviews) {

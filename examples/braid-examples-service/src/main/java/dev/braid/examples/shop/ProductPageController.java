@@ -6,7 +6,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows all that is known of a product. A service for each section of the page is asked, all at once. */
+/** Builds a product page by fetching all its sections concurrently, each with its own service call. */
 @RestController
 class ProductPageController {
 

@@ -3,7 +3,7 @@ package dev.braid.examples.shop;
 import java.util.Optional;
 import org.springframework.data.repository.Repository;
 
-/** The products of the shop. */
+/** Loads and stores the shop's products. */
 interface ProductRepository extends Repository<Product, Integer> {
 
     Optional<Product> findById(int id);

@@ -5,7 +5,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.stereotype.Service;
 import org.springframework.web.client.RestClient;
 
-/** Sends receipts by a mail service, in the background. */
+/** Sends receipts in the background through a mail service. */
 @Service
 class ReceiptSender {
 

@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Translates the reviews of a product, all at once. */
+/** Translates a product's reviews concurrently. */
 @RestController
 class ReviewController {
 
@@ -23,7 +23,7 @@ class ReviewController {
 
     @GetMapping("/products/{id}/reviews")
     List<String> reviews(@PathVariable int id, @RequestParam String language) throws InterruptedException {
-        List<String> reviews = List.copyOf(products.findById(id).orElseThrow().getReviews()); // loaded here, not in the tasks
+        List<String> reviews = List.copyOf(products.findById(id).orElseThrow().getReviews()); // load the reviews before the tasks start
         return translations.map(reviews, review -> client.translate(review, language));
     }
 }

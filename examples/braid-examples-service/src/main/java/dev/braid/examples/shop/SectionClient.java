@@ -5,7 +5,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** Asks the services that know the sections of a product's page. */
+/** Fetches the sections of a product page from backend services. */
 @Component
 public class SectionClient {
 
@@ -19,7 +19,7 @@ public class SectionClient {
         this.names = names;
     }
 
-    /** Returns the names of all sections in their order. */
+    /** Returns the names of all sections in display order. */
     public List<String> names() {
         return names;
     }

@@ -7,7 +7,7 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 
-/** Customers need no password; operators do. */
+/** Requires authentication for all Actuator endpoints except health. The shop's own endpoints are public. */
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
@@ -17,7 +17,7 @@ class SecurityConfiguration {
                         .requestMatchers(EndpointRequest.toAnyEndpoint().excluding("health")).authenticated()
                         .anyRequest().permitAll())
                 .httpBasic(Customizer.withDefaults())
-                .csrf(csrf -> csrf.ignoringRequestMatchers("/customers/**")) // called by programs, not by pages
+                .csrf(csrf -> csrf.ignoringRequestMatchers("/customers/**")) // these endpoints serve API clients, not browsers
                 .build();
     }
 }

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** Asks suppliers for prices over HTTP. */
+/** Fetches prices from suppliers over HTTP. */
 @Component
 class SupplierClient {
 
@@ -18,7 +18,7 @@ class SupplierClient {
         this.addresses = addresses;
     }
 
-    /** Returns the addresses of all suppliers by their names. */
+    /** Returns the supplier URLs, keyed by supplier name. */
     Map<String, String> addresses() {
         return addresses;
     }

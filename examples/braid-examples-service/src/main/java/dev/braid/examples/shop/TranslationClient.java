@@ -4,7 +4,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** Translates texts by a service. */
+/** Translates text by calling a translation service. */
 @Component
 class TranslationClient {
 

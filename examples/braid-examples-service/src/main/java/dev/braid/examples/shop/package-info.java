@@ -1,6 +1,6 @@
 /**
- * A web shop's service: it asks suppliers for offers in parallel, reads a customer's data by several queries at once, streams an export, and
- * sends receipts in the background.
+ * An example backend for a web shop. It requests offers from suppliers in parallel, loads customer data with concurrent queries, streams a
+ * price list, and sends receipts in the background.
  */
 @NullMarked
 package dev.braid.examples.shop;

@@ -11,29 +11,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplicationAotProcessor;
 
-/** What the goal {@code process-aot} writes for a native image; it runs the same program. */
+/** Tests the native image metadata by running the same processor as Spring Boot's {@code process-aot} goal. */
 class AheadOfTimeTest {
 
     @Test
-    void a_native_image_has_the_live_page_and_the_exceptions_that_retries_name(@TempDir Path folder) throws Exception {
+    void native_image_metadata_includes_the_dashboard_resources_and_retry_exception_types(@TempDir Path directory) throws Exception {
         Process process = ChildJvm.shortLived()
                 .command(
                         SpringApplicationAotProcessor.class,
                         ShopApplication.class.getName(),
-                        folder.resolve("sources").toString(),
-                        folder.resolve("resources").toString(),
-                        folder.resolve("classes").toString(),
+                        directory.resolve("sources").toString(),
+                        directory.resolve("resources").toString(),
+                        directory.resolve("classes").toString(),
                         "dev.braid",
                         "shop")
-                .redirectOutput(folder.resolve("log").toFile())
+                .redirectOutput(directory.resolve("log").toFile())
                 .start();
 
-        assertThat(process.waitFor()).as(() -> text(folder.resolve("log"))).isZero();
-        assertThat(metadata(folder)).contains("dev/braid/view/internal/page/*", "\"java.io.IOException\"");
+        assertThat(process.waitFor()).as(() -> text(directory.resolve("log"))).isZero();
+        assertThat(metadata(directory)).contains("dev/braid/view/internal/page/*", "\"java.io.IOException\"");
     }
 
-    private static String metadata(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve("resources"))) {
+    private static String metadata(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("resources"))) {
             return text(files.filter(file -> file.endsWith("reachability-metadata.json")).findFirst().orElseThrow()).replace("\\/", "/");
         }
     }

@@ -11,7 +11,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The whole application in the transaction of a test, which is rolled back. Its tasks run in the thread of the test, and so see its rows. */
+/**
+ * Tests the whole application inside a transaction that is rolled back afterward. Tasks run on the test thread, so they see the test's
+ * uncommitted rows.
+ */
 @SpringBootTest
 @AutoConfigureMockMvc
 @Transactional

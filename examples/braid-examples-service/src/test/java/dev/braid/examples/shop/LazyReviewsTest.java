@@ -16,7 +16,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A task that reads a lazy collection uses the session of its caller, which is not safe: the log says so. */
+/** Tests the warning for a task that loads a lazy collection through its caller's Hibernate session, which is not thread-safe. */
 @SpringBootTest
 @AutoConfigureMockMvc
 @Import(LazyReviewsTest.CarelessController.class)
@@ -53,7 +53,7 @@ class LazyReviewsTest {
     private MockMvcTester requests;
 
     @Test
-    void lazy_loading_in_a_task_is_reported_once(CapturedOutput output) {
+    void lazy_loading_in_a_task_logs_one_warning(CapturedOutput output) {
         assertThat(requests.get().uri("/careful")).hasStatusOk();
         assertThat(output)
                 .doesNotContain(WARNING)

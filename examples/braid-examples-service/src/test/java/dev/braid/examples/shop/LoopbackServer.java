@@ -10,18 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A service on a free port of the loopback interface, which answers each request with JSON. */
+/** A stub HTTP server that listens on a free loopback port and responds with JSON. */
 final class LoopbackServer implements AutoCloseable {
 
-    /** Returns the answer to a request. */
-    interface Answer {
-        String to(HttpExchange request) throws IOException, InterruptedException;
+    /** Produces the response body for a request. */
+    interface Responder {
+        String respondTo(HttpExchange request) throws IOException, InterruptedException;
     }
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    LoopbackServer(Answer answer) {
+    LoopbackServer(Responder responder) {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -30,12 +30,12 @@ final class LoopbackServer implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
             try (exchange) {
-                byte[] body = answer.to(exchange).getBytes(StandardCharsets.UTF_8);
+                byte[] body = responder.respondTo(exchange).getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the server is closed
+                Thread.currentThread().interrupt(); // the server is shutting down
             }
         });
         server.start();

@@ -25,7 +25,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** The live page in an application that Spring Security protects as it does by default. */
+/** Tests the live dashboard and the health endpoint with Spring Security's authentication and default CSRF protection. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = {"spring.security.user.name=ada", "spring.security.user.password=secret"})
 class OperatorPageTest {
 
@@ -50,7 +50,7 @@ class OperatorPageTest {
     }
 
     @Test
-    void the_page_cancels_a_run_with_its_token_and_no_one_does_without() throws Exception {
+    void cancelling_a_run_from_the_dashboard_requires_the_csrf_token() throws Exception {
         Matcher header = HEADER.matcher(browser.send(request("fanoutpage").build(), BodyHandlers.ofString()).body());
         assertThat(header.find()).isTrue();
         String token = URLDecoder.decode(header.group(2), StandardCharsets.UTF_8);
@@ -72,7 +72,7 @@ class OperatorPageTest {
     }
 
     @Test
-    void the_health_has_the_number_of_runs_for_operators() throws Exception {
+    void the_health_endpoint_shows_the_run_count_to_authenticated_users() throws Exception {
         assertThat(browser.send(request("health").build(), BodyHandlers.ofString()).body()).contains("\"runs\":0");
     }
 }

@@ -20,7 +20,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
-/** The trace of a page with twelve calls. */
+/** Tests the trace of a product page request, which makes twelve HTTP calls. */
 @SpringBootTest(properties = "management.tracing.sampling.probability=1.0")
 @AutoConfigureMockMvc
 class ProductPageSpansTest {
@@ -56,7 +56,7 @@ class ProductPageSpansTest {
     }
 
     @Test
-    void a_page_of_twelve_calls_has_a_span_for_each_call_and_task_and_one_for_the_run() {
+    void the_trace_has_a_span_for_the_run_and_for_each_task_and_http_call() {
         assertThat(requests.get().uri("/products/7")).hasStatusOk();
 
         Map<String, Long> spans = SPANS.getFinishedSpanItems().stream()

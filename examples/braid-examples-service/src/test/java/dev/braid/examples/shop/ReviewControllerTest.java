@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A controller without Spring: a policy is an object like any other. */
+/** Tests a controller without Spring, by passing a policy to its constructor. */
 class ReviewControllerTest {
 
     @Test
-    void reviews_are_translated_in_their_order() throws InterruptedException {
+    void translated_reviews_keep_their_original_order() throws InterruptedException {
         ProductRepository products = mock();
         TranslationClient client = mock();
         when(products.findById(7)).thenReturn(Optional.of(new Product(7, "lamp", List.of("bright", "too bright"))));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 
-/** The repositories alone, and a policy that uses them. */
+/** Tests tasks that use a repository in a {@code @DataJpaTest} slice. */
 @DataJpaTest
 @InCallerThread
 class ReviewDatabaseTest {
@@ -21,7 +21,7 @@ class ReviewDatabaseTest {
     private FanOut translations;
 
     @Test
-    void tasks_read_what_the_test_has_stored() throws InterruptedException {
+    void tasks_see_entities_saved_in_the_test_transaction() throws InterruptedException {
         products.save(new Product(500, "lamp", List.of("bright")));
 
         assertThat(translations.map(List.of(500), id -> List.copyOf(products.findById(id).orElseThrow().getReviews()))).containsExactly(List.of("bright"));

@@ -13,7 +13,7 @@ import org.springframework.security.test.context.support.WithMockUser;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
-/** One controller with what Spring MVC does for it. The policies are those of the application. */
+/** Tests one controller in a {@code @WebMvcTest} slice, which includes the application's policies. */
 @WebMvcTest(ReviewController.class)
 @WithMockUser
 @InCallerThread

@@ -31,7 +31,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.client.RestClient;
 
-/** The service over HTTP, with clients that come together, leave early and set deadlines. */
+/** Tests the service over HTTP with concurrent requests, client disconnects and deadlines. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 class ShopLoadTest {
 
@@ -91,21 +91,22 @@ class ShopLoadTest {
     }
 
     @Test
-    void a_supplier_that_does_not_answer_is_missing_and_named(@Autowired FanOut suppliers, @Autowired SupplierClient client) throws InterruptedException {
+    void an_unresponsive_supplier_is_listed_as_missing(@Autowired FanOut suppliers, @Autowired SupplierClient client)
+            throws InterruptedException {
         var impatient = new OfferController(suppliers.withTaskTimeout(Duration.ofMillis(100)), client);
 
         assertThat(impatient.offers("lamp").missing()).contains("mute");
     }
 
     @Test
-    void the_offers_of_other_suppliers_are_kept_when_one_fails() {
+    void a_failing_supplier_does_not_affect_the_other_offers() {
         Offers offers = client().get().uri("/offers/desk").retrieve().body(Offers.class);
 
         assertThat(offers).isEqualTo(new Offers(List.of(new Offer("north", 5)), List.of("mute")));
     }
 
     @Test
-    void a_client_that_sets_a_deadline_gets_an_answer_by_then() {
+    void a_request_that_exceeds_the_client_deadline_returns_504() {
         ProblemDetail problem = client().get()
                 .uri("/offers/lamp")
                 .header("X-Request-Timeout-Ms", "100")
@@ -115,7 +116,7 @@ class ShopLoadTest {
     }
 
     @Test
-    void a_price_arrives_while_others_are_still_awaited() throws IOException {
+    void a_price_is_streamed_while_later_prices_are_still_pending() throws IOException {
         try (InputStream prices = URI.create("http://localhost:" + port + "/prices.csv?supplier=mute&products=2").toURL().openStream()) {
             assertThat(prices.readNBytes(3)).asString(StandardCharsets.US_ASCII).isEqualTo("0,7");
         } finally {
@@ -124,7 +125,7 @@ class ShopLoadTest {
     }
 
     @Test
-    void a_client_that_leaves_ends_the_calls_for_it() throws IOException {
+    void a_client_disconnect_cancels_the_remaining_supplier_calls() throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write("GET /prices.csv?supplier=north&products=1000000000 HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(socket.getInputStream().readNBytes(1000)).hasSize(1000);
@@ -136,7 +137,7 @@ class ShopLoadTest {
     }
 
     @Test
-    void a_receipt_is_sent_after_the_answer() throws InterruptedException {
+    void placing_an_order_sends_a_receipt() throws InterruptedException {
         client().post().uri("/customers/99/orders").body("lamp").retrieve().toBodilessEntity();
 
         assertThat(MAILS.take()).isEqualTo("customer 99 has bought lamp");

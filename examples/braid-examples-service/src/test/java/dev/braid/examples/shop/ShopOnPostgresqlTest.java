@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The shop on a real PostgreSQL server. Nothing but the starter's defaults cancels its queries. */
+/** Tests the shop against a real PostgreSQL server, relying only on the starter's default query cancellation. */
 class ShopOnPostgresqlTest {
 
-    /** Requests per second: the shop has 8 permits, and looking up a customer takes 200 ms. */
+    /** The shop's capacity in requests per second, given 8 permits and 200 ms per customer lookup. */
     private static final int CAPACITY = 40;
     private static final int POOL_SIZE = 10;
     private static final int SECONDS = Integer.getInteger("braid.shop.seconds", 3);
@@ -37,7 +37,7 @@ class ShopOnPostgresqlTest {
 
     private static final Request ORDINARY = new Request("/customers/1", Duration.ofSeconds(1));
     private static final Request ENDLESS = new Request("/customers/13", Duration.ofSeconds(1));
-    /** These two must succeed however slow the machine is. */
+    /** The next two requests have long timeouts, because they must succeed even on a slow machine. */
     private static final Request PATIENT = new Request("/customers/2", Duration.ofHours(1));
     private static final Request UNRELATED = new Request("/actuator/health/db", Duration.ofHours(1));
 
@@ -45,13 +45,13 @@ class ShopOnPostgresqlTest {
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Test
-    void at_twice_its_capacity_with_an_endless_query_the_shop_keeps_answering_and_leaves_no_query_behind() throws Exception {
+    void an_overloaded_shop_keeps_responding_and_cancels_its_endless_queries() throws Exception {
         DatabaseServer server = Servers.get(Database.POSTGRESQL);
         try (ConfigurableApplicationContext shop = startShop(server)) {
             String address = "http://127.0.0.1:" + shop.getEnvironment().getRequiredProperty("local.server.port");
             slowDownCustomers(server);
             List<String> sessions = await().forever().until(() -> sessions(server), open -> open.size() == POOL_SIZE);
-            // On a slow machine, a request may time out before its query starts.
+            // Double the timeout until an endless query starts. On a slow machine, a request may time out before it sends the query.
             for (long millis = 250; server.query("select 1 from shop.endless_queries where is_called").isEmpty(); millis *= 2) {
                 assertThat(status(address, new Request(ENDLESS.path(), Duration.ofMillis(millis)))).isEqualTo(504);
             }
@@ -83,7 +83,7 @@ class ShopOnPostgresqlTest {
                 "--spring.datasource.url=" + server.url() + "&currentSchema=shop&ApplicationName=shop",
                 "--spring.sql.init.mode=always", "--spring.jpa.hibernate.ddl-auto=create-only",
                 "--management.endpoint.health.show-details=always",
-                "--braid.fan-out.queries.clean-up-time=20s"); // so that a stalled machine does not abort connections
+                "--braid.fan-out.queries.clean-up-time=20s"); // a long cleanup time avoids aborted connections on a slow machine
     }
 
     private static void slowDownCustomers(DatabaseServer server) throws SQLException {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The service in a process of its own, on a free port. */
+/** Runs the shop in a separate process, on a free port. */
 final class ShopProcess implements AutoCloseable {
 
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
@@ -45,12 +45,12 @@ final class ShopProcess implements AutoCloseable {
         port.completeExceptionally(new IllegalStateException("the service has ended: " + log));
     }
 
-    /** Waits until the service has started. */
+    /** Waits until the service has started, and returns its base URL. */
     String address() throws Exception {
         return "http://localhost:" + port.get();
     }
 
-    /** Sends SIGTERM. Unlike the method of the process, this does not close its output. */
+    /** Sends SIGTERM. Unlike {@link Process#destroy()}, this keeps the process's output readable. */
     void terminate() {
         process.toHandle().destroy();
     }
@@ -60,7 +60,7 @@ final class ShopProcess implements AutoCloseable {
         await().forever().until(() -> String.join("\n", List.copyOf(log)).contains(text));
     }
 
-    /** Waits for the end and returns all that the service has printed. */
+    /** Waits for the process to exit, and returns its complete output. */
     String awaitEnd() throws InterruptedException {
         if (!process.waitFor(5, TimeUnit.MINUTES)) {
             throw new IllegalStateException("the service does not end: " + log);

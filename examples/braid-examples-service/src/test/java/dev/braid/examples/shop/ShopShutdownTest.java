@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.web.client.RestClient;
 
-/** SIGTERM while a request is in flight. */
+/** Tests how the shop handles SIGTERM while a request is in flight. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class ShopShutdownTest {
 
@@ -21,10 +21,10 @@ class ShopShutdownTest {
     private static final String LONG_READS = "--server.tomcat.connection-timeout=1h";
 
     private final CountDownLatch asked = new CountDownLatch(1);
-    private final CountDownLatch mayAnswer = new CountDownLatch(1);
+    private final CountDownLatch mayRespond = new CountDownLatch(1);
     private final LoopbackServer supplier = new LoopbackServer(_ -> {
         asked.countDown();
-        mayAnswer.await();
+        mayRespond.await();
         return "7";
     });
     private final String suppliers = "--shop.suppliers={slow: '" + supplier.address() + "/{product}'}";
@@ -35,7 +35,7 @@ class ShopShutdownTest {
     }
 
     @Test
-    void a_request_in_flight_is_answered() throws Exception {
+    void an_active_request_completes_during_graceful_shutdown() throws Exception {
         try (var service = new ShopProcess(suppliers, LONG_PHASE, LONG_READS);
                 Socket upload = startUpload(service)) {
             RestClient client = RestClient.create(service.address());
@@ -45,7 +45,7 @@ class ShopShutdownTest {
 
             service.terminate();
             service.awaitLogged("Commencing graceful shutdown");
-            mayAnswer.countDown();
+            mayRespond.countDown();
 
             assertThat(prices.get()).isEqualTo("0,7\n");
             upload.shutdownOutput();
@@ -73,8 +73,8 @@ class ShopShutdownTest {
     }
 
     /**
-     * Starts a request whose body never comes, so that Tomcat keeps running until the test ends the request. Otherwise Tomcat would close
-     * all connections as soon as the last servlet returns, which may be before the response has been sent.
+     * Starts a request but never sends its body, which keeps Tomcat running until the test closes the socket. Otherwise, Tomcat would close
+     * all connections as soon as the last servlet returned, possibly before the response was sent.
      */
     private static Socket startUpload(ShopProcess service) throws Exception {
         var socket = new Socket("localhost", URI.create(service.address()).getPort());

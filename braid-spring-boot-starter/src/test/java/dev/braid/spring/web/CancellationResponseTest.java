@@ -36,9 +36,9 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** What clients get when a request ends with one of Braid's exceptions. */
+/** Tests the responses to Spring MVC requests that fail with one of Braid's exceptions. */
 @ExtendWith(OutputCaptureExtension.class)
-class CancellationAnswerTest {
+class CancellationResponseTest {
 
     private static final String BROWSER = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
     private static final Controller CONTROLLER = new Controller();
@@ -137,7 +137,7 @@ class CancellationAnswerTest {
             });
         }
 
-        /** An error page that shows everything it is given, and needs a run to do so. */
+        /** Renders an error page that shows the entire model. The page uses a task, to verify that error pages can start runs. */
         @Override
         public ModelAndView resolveErrorView(HttpServletRequest request, HttpStatus status, Map<String, Object> model) {
             return new ModelAndView((_, _, response) ->
@@ -164,12 +164,13 @@ class CancellationAnswerTest {
         "/full, 503, The service is overloaded.",
         "/deadline, 504, The request deadline was exceeded."
     })
-    void the_status_says_what_happened_and_the_body_no_more(String path, int status, String detail, CapturedOutput output) throws Exception {
-        HttpResponse<String> answer = server.get(path);
+    void each_exception_maps_to_a_status_and_a_generic_message(String path, int status, String detail, CapturedOutput output)
+            throws Exception {
+        HttpResponse<String> response = server.get(path);
 
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.headers().firstValue("Content-Type")).get().asString().startsWith("application/problem+json");
-        assertThat(answer.body()).startsWith("{").contains("\"detail\":\"" + detail + "\"").doesNotContain("secret");
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.headers().firstValue("Content-Type")).get().asString().startsWith("application/problem+json");
+        assertThat(response.body()).startsWith("{").contains("\"detail\":\"" + detail + "\"").doesNotContain("secret");
         assertThat(output).contains("GET " + path + ": dev.braid.");
     }
 
@@ -182,10 +183,10 @@ class CancellationAnswerTest {
         "/later, secret, 400, The header timeout must be"
     })
     void a_browser_gets_the_error_page_without_task_names(String path, String timeout, int status, String message) throws Exception {
-        HttpResponse<String> answer = server.get(path, "Accept", BROWSER, "timeout", timeout);
+        HttpResponse<String> response = server.get(path, "Accept", BROWSER, "timeout", timeout);
 
-        assertThat(answer.body()).startsWith("<h1>Sorry</h1>").contains(message, "status=" + status).doesNotContain("secret");
-        assertThat(answer.statusCode()).isEqualTo(status == 599 ? 500 : status); // Boot's error controller replaces an unknown status
+        assertThat(response.body()).startsWith("<h1>Sorry</h1>").contains(message, "status=" + status).doesNotContain("secret");
+        assertThat(response.statusCode()).isEqualTo(status == 599 ? 500 : status); // Boot's error controller replaces an unknown status
     }
 
     @ParameterizedTest
@@ -196,18 +197,18 @@ class CancellationAnswerTest {
     }
 
     @Test
-    void the_application_s_own_handler_comes_first() throws Exception {
+    void an_application_exception_handler_takes_precedence() throws Exception {
         assertThat(server.get("/own").body()).isEqualTo("handled by the application");
     }
 
     @Test
-    void a_response_that_has_begun_is_cut_off() {
+    void a_committed_response_is_aborted() {
         assertThatThrownBy(() -> server.get("/begun")).isInstanceOf(IOException.class);
     }
 
     @ParameterizedTest
     @CsvSource({"/later", "/failed"})
-    void later_dispatches_of_a_request_continue_in_its_context(String path) throws Exception {
+    void async_and_error_dispatches_reuse_the_request_context(String path) throws Exception {
         CONTROLLER.dispatches.clear();
         server.get(path);
         assertThat(CONTROLLER.dispatches).hasSize(2).allMatch(context -> context == CONTROLLER.dispatches.getFirst());
