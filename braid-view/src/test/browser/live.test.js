@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { awaitText, open } from './browser.js';
 
-test('a person watches a run, looks at a failure and cancels the rest', async () => {
+test('a user can watch a run, inspect a failure and cancel the run', async () => {
   const page = await open(process.env.PAGE);
   const picture = () => page.locator('#waterfall').screenshot();
   const ended = count => page.waitForFunction(least => document.querySelector('#bar').value >= least, count);
@@ -14,10 +14,10 @@ test('a person watches a run, looks at a failure and cancels the rest', async ()
   console.log('more');
   await ended(400);
   const grown = await picture();
-  assert.notDeepEqual(grown, first, 'the lanes move');
+  assert.notDeepEqual(grown, first, 'the timeline changes as tasks finish');
 
   await page.click('#zoom-in');
-  assert.notDeepEqual(await picture(), grown, 'the picture is another one after zooming');
+  assert.notDeepEqual(await picture(), grown, 'zooming changes the timeline');
 
   await awaitText(page, '#failures', 'connection refused');
   await page.locator('#failures a').first().click();
@@ -29,14 +29,14 @@ test('a person watches a run, looks at a failure and cancels the rest', async ()
   console.log('last');
   await ended(450);
   assert.match(text, /connection refused/);
-  assert.equal(await selected(), text, 'selected text stays while the run goes on');
+  assert.equal(await selected(), text, 'live updates preserve the text selection');
   await awaitText(page, '#left', 'time left unknown');
 
   await page.click('#cancel');
   await page.click('#keep');
   await page.click('#cancel');
   await awaitText(page, '#question', 'It has 8 running tasks');
-  assert.equal(await page.textContent('#outcome'), 'Running', 'nothing is cancelled before the answer');
+  assert.equal(await page.textContent('#outcome'), 'Running', 'the run is not cancelled until the user confirms');
   await page.click('#confirm');
   await awaitText(page, '#outcome', 'Cancelled');
   await awaitText(page, '#state', 'cancelled from the live dashboard');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { awaitText, open } from './browser.js';
 
-test('a page that asks for its data shows them as they come, and cancels', async () => {
+test('a polling dashboard shows live updates and can cancel a run', async () => {
   const page = await open(process.env.PAGE);
   await awaitText(page, '#summary', '1 running');
   await page.click('#cancel');
@@ -21,7 +21,7 @@ function holdOpeningTimers() {
   globalThis.setTimeout = (action, delay) => delay === 2000 ? globalThis.heldTimers.push(action) : setTimeout(action, delay);
 }
 
-test('a page opens at the newest run, and stays there when another begins', async () => {
+test('the dashboard opens the newest run and does not switch when another run starts', async () => {
   const lines = ['{"braid":1,"at":0}', ...[1, 2, 3, 4].map(run => JSON.stringify({ run, began: run, name: `run ${run}`, tasks: 1 }))];
   let known = 1;  // lines that the application has; the first four come one by one, as kept ones do
   const page = await open(process.env.PAGE, {

@@ -8,7 +8,7 @@ import { assertAccessible, awaitText, awaitTrue, open } from './browser.js';
 const report = `file://${process.env.REPORT}`;
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`a report is accessible, ${colorScheme}`, async () => {
+  test(`a report is accessible in ${colorScheme} mode`, async () => {
     const page = await open(report, { colorScheme });
     await page.locator('#failures button, #failures a').first().click();
     await assertAccessible(page);
@@ -16,7 +16,7 @@ for (const colorScheme of ['light', 'dark']) {
   });
 }
 
-test('a report says what happened, and markup in it is text', async () => {
+test('a report shows tasks and failures, and renders their markup as plain text', async () => {
   const page = await open(report);
   await awaitText(page, '#summary', '30 tasks');
   await awaitText(page, '#summary', '3 failed');
@@ -25,12 +25,12 @@ test('a report says what happened, and markup in it is text', async () => {
   assert.equal(await page.locator('#tasks-table tbody tr').count(), 30);
 });
 
-test('a report fits a telephone', async () => {
+test('a report fits a phone screen without horizontal scrolling', async () => {
   const page = await open(report, { viewport: { width: 360, height: 700 } });
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
 });
 
-test('a report without an end is running if it was written a moment ago, and loads itself again until it is cut off', async () => {
+test('an unfinished report reloads itself and changes from Running to Incomplete once it is stale', async () => {
   const written = statSync(process.env.REPORT).mtimeMs;
   const page = await open(`file://${process.env.CUT_OFF}`, { prepare: opened => opened.clock.install({ time: written }) });
   await awaitText(page, '#outcome', 'Running');
@@ -39,7 +39,7 @@ test('a report without an end is running if it was written a moment ago, and loa
   await awaitText(page, '#headline', 'probably killed');
 });
 
-test('the address names run and task, and the history goes back', async () => {
+test('the URL identifies the selected run and task, and the Back button closes the task', async () => {
   const page = await open(report);
   await page.locator('#failures a').last().click();
   const name = await page.textContent('#task-name');
@@ -51,7 +51,7 @@ test('the address names run and task, and the history goes back', async () => {
   await awaitText(await open(`${report}#run=999999`), '#missing', 'Run 999999 was not found');
 });
 
-test('a filter and a search narrow the table', async () => {
+test('filtering and searching narrow down the task table', async () => {
   const page = await open(report);
   await page.click('[data-only=failed]');
   await awaitText(page, '#tasks output', '1–3 of 3');
@@ -61,13 +61,13 @@ test('a filter and a search narrow the table', async () => {
   await awaitText(page, '#found', '1 found');
 });
 
-test('a report uses a wide screen, and keeps its colours on paper', async () => {
+test('a report fills a wide screen and keeps its colors when printed', async () => {
   const page = await open(report, { viewport: { width: 2560, height: 1300 } });
   assert.ok((await page.locator('#board').boundingBox()).width > 2400);
   assert.equal(await page.locator('#legend .failed').evaluate(item => getComputedStyle(item, '::before').printColorAdjust), 'exact');
 });
 
-test('one finger pans the timeline or scrolls the page, two fingers zoom', async () => {
+test('one finger pans the timeline or scrolls the page, and two fingers zoom', async () => {
   const page = await open(report, { viewport: { width: 360, height: 700 }, hasTouch: true });
   const devtools = await page.context().newCDPSession(page);
   const touch = (type, ...points) => devtools.send('Input.dispatchTouchEvent', {

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { test } from 'node:test';
 import { awaitText, open } from './browser.js';
 
-test('speedscope shows the tasks of a trace, also of one that was cut off', async () => {
+test('speedscope opens both complete and truncated traces', async () => {
   const speedscope = dirname(createRequire(import.meta.url).resolve('speedscope/package.json'));
   for (const trace of [process.env.TRACE, process.env.CUT_OFF_TRACE]) {
     const page = await open(`file://${speedscope}/dist/release/index.html`);

@@ -23,7 +23,7 @@ const HEADLINES = {
 };
 
 for (const [name, headline] of Object.entries(HEADLINES)) {
-  test(`the headline on a telephone says what went wrong: ${name}`, async () => {
+  test(`the headline explains the problem and fits a phone screen: ${name}`, async () => {
     const page = await report(name, { viewport: { width: 360, height: 640 } });
     await awaitText(page, '#headline', headline);
     await page.locator('#tasks output:not(:empty), #runs output:not(:empty)').first().waitFor({ state: 'attached' });
@@ -34,7 +34,7 @@ for (const [name, headline] of Object.entries(HEADLINES)) {
   });
 }
 
-test('the cause of a deep stack is in sight, and a search finds it', async () => {
+test('a search finds the root cause in a deep stack trace and shows it on screen', async () => {
   const page = await report('causes');
   await page.fill('#search', 'too many connections');
   await awaitText(page, '#found', '1 found');
@@ -43,7 +43,7 @@ test('the cause of a deep stack is in sight, and a search finds it', async () =>
   assert.ok(await isInSight(page, '#task pre mark'));
 });
 
-test('a lossy import identifies the elements that failed, and leads to the tasks that exhausted their retries', async () => {
+test('a pipeline report lists failed elements and links to the tasks that exhausted their retries', async () => {
   const page = await report('lossy');
   await awaitText(page, '#outcome', 'Completed, 5 failed, 2 with retries exhausted');
   await awaitText(page, '#summary', /^400 elements read, 395 results delivered; 395 tasks in .*: 393 succeeded, 2 with retries exhausted;/);
@@ -62,7 +62,7 @@ test('the command of a failed task can be copied', async () => {
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "load 'a  b'");
 });
 
-test('a host leads to its tasks, and a task says why it was retried', async () => {
+test('clicking a host lists its tasks, and the task panel shows the reason for a retry', async () => {
   const page = await report('retried');
   await page.click('#headline a');
   await awaitText(page, '#tasks output', '1–10 of 10');
@@ -72,7 +72,7 @@ test('a host leads to its tasks, and a task says why it was retried', async () =
   await awaitText(page, '#tasks-table', 'https://news.example/');
 });
 
-test('a range that is marked shows its numbers', async () => {
+test('selecting a time range shows its statistics', async () => {
   const page = await report('causes');
   await page.locator('#waterfall[style]').waitFor();
   const { x, y, width } = await page.locator('#waterfall').boundingBox();
@@ -84,7 +84,7 @@ test('a range that is marked shows its numbers', async () => {
   await awaitText(page, '#range', /^\d+ ms to \d+ ms: 48 tasks finished, \d+ per second, \d+ failed; median 10 ms, maximum 10 ms/);
 });
 
-test('many runs are sorted and paged, and a chosen one opens in sight', async () => {
+test('the run table can be sorted, paged and searched, and clicking a run shows its timeline', async () => {
   const page = await report('runs', { viewport: { width: 1280, height: 600 } });
   await awaitText(page, '#outcome', '500 runs: 10 failed');
   await awaitText(page, '#runs tbody tr', '1 failed');
@@ -101,17 +101,17 @@ test('many runs are sorted and paged, and a chosen one opens in sight', async ()
   assert.deepEqual(page.errors, []);
 });
 
-test('one failure in a thousand tasks is seen, and does not colour the run', async () => {
+test('one failure per thousand tasks is visible but does not dominate the timeline', async () => {
   const page = await report('many');
   await page.locator('#waterfall[style]').waitFor();
   const share = await page.locator('#waterfall').evaluate(canvas => {
     const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
     return data.filter((red, i) => i % 4 === 0 && red > 150 && data[i + 2] < 50 && data[i + 3]).length / (data.length / 4);
   });
-  assert.ok(share > 0.001 && share < 0.03, `${share} of the picture has the colour of failures`);
+  assert.ok(share > 0.001 && share < 0.03, `${share} of the timeline has the failure color`);
 });
 
-test('a task shows what it waited for, with the name of the pool as plain text', async () => {
+test('a queued task shows the name of its permit pool as plain text', async () => {
   const page = await report('queued', { viewport: { width: 360, height: 640 } });
   const reason = 'waiting for </script><b>database</b> permits (1 in use, ';
   await awaitText(page, '#reasons', reason);
@@ -137,7 +137,7 @@ function reportWithCommands(commands, options) {
   return report('commands', options);
 }
 
-test('the command of a run is shown as text and copied exactly, and a successful job explains why it has no output', async () => {
+test('a braid run report shows a copyable command line and explains why successful jobs have no output', async () => {
   const command = `braid run echo ::: '<b>a  b</b>' '\u200b' ${'x'.repeat(5000)}`;
   const options = { permissions: ['clipboard-read', 'clipboard-write'], viewport: { width: 360, height: 640 } };
   const page = await reportWithCommands([{ command }], options);

@@ -6,7 +6,7 @@ import { logOf, runOf } from './logs.js';
 
 const namesOf = pairs => pairs.map(({ before, after }) => (after ?? before).run.nameOf((after ?? before).row));
 
-test('tasks are compared by name, in any order', () => {
+test('tasks are matched by name regardless of their order', () => {
   const changes = changesOf(
     logOf(runOf(1, [['breaks', 20], ['broken', 20, 1], ['mended', 20, 1], ['slows', 20], ['hangs', 20], ['noise', 1], ['same', 20], ['goes', 20]])),
     logOf(runOf(1, [['comes', 20], ['same', 30], ['noise', 9], ['slows', 60], ['hangs', 900, 2], ['mended', 90], ['broken', 20, 1], ['breaks', 90, 1]])));
@@ -14,24 +14,24 @@ test('tasks are compared by name, in any order', () => {
   assert.deepEqual([changes.fixed, changes.added, changes.isPartial], [1, 1, false]);
 });
 
-test('tasks with one name are compared in their order, and within runs of one name', () => {
+test('tasks with duplicate names are matched by run name and position', () => {
   const stages = (...outcomes) => logOf(runOf(1, [['a', 1], ['a', 1, outcomes[0]]], { name: 'x' }), runOf(2, [['a', 1, outcomes[1]]], { name: 'y' }));
   const { failing, fixed } = changesOf(stages(1, 0), stages(1, 1));
   assert.deepEqual([failing.map(({ after }) => after.run.name), fixed], [['y'], 0]);
 });
 
-test('a run that was stopped has tasks that did not finish or run, and makes none new', () => {
+test('a comparison with a stopped run counts unfinished tasks and does not report unstarted tasks as new', () => {
   const whole = logOf(runOf(1, [['a', 500], ['b', 500]])), stopped = logOf(runOf(1, [['a', 400, 2]], { end: { outcome: 'deadline', notStarted: 1 } }));
   const { unfinished, isStopped } = changesOf(whole, stopped);
   assert.deepEqual([unfinished, isStopped, changesOf(stopped, whole).added], [1, true, 0]);
 });
 
-test('a task that was only counted is not called gone', () => {
+test('a task that was merged into a block is not reported as removed', () => {
   const changes = changesOf(logOf(runOf(1, [['a', 1], ['b', 1]])), logOf(runOf(1, [['a', 1]]), { run: 1, blocks: [[0, 0, 9, 1, 0, 0, 9]] }));
   assert.deepEqual([changes.gone, changes.isPartial], [[], true]);
 });
 
-test('the times before and after stand on one axis, also if a run has none', () => {
+test('the before and after histograms share an axis, even if the runs have no tasks', () => {
   const [before, after] = histogramsAlike(changesOf(logOf(runOf(1, [['a', 1]])), logOf(runOf(1, [['a', 900]]))).times);
   assert.deepEqual([before.first, before.bars.length], [after.first, after.bars.length]);
   assert.deepEqual([before.bars[0], before.bars.at(-1), after.bars[0], after.bars.at(-1)], [1, 0, 0, 1]);

@@ -22,26 +22,26 @@ const DEADLINE = { end: { outcome: 'deadline' } };
 const STACK = ['java.net.SocketException: Closed by interrupt', 'java.base/sun.nio.ch.NioSocketImpl.read(NioSocketImpl.java:1)',
   'java.base/java.net.Socket$SocketInputStream.read(Socket.java:2)', 'shop.Db.ask(Db.java:9)', 'shop.Main.run(Main.java:3)'].join('\n\tat ');
 
-test('a task that hung until the deadline is named, with where it was, and not the slowest that succeeded', () => {
+test('the diagnosis identifies a task that hung until the deadline and shows where it was blocked', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [...quick(20), ['slow', 90], ['stuck', 5000, 2, { detail: STACK }]], DEADLINE)),
     ['stuck hung in Socket$SocketInputStream.read at Db.java:9: it had been running for 5 s when the deadline passed']);
 });
 
-test('no task has hung if the others took as long, but the longest one that was stopped is named', () => {
+test('if no task hung, the diagnosis of a timeout mentions the slowest cancelled task', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [['a', 900], ['b', 1000, 2], ['c', 100, 2]], DEADLINE)),
     ['The deadline passed after 1 s, with 1 of 3 tasks done; b had been running for 1 s']);
 });
 
-test('the failure that stopped a run stands before the tasks that it cancelled', () => {
+test('the failure that stopped a run is reported before the cancelled tasks', () => {
   const lines = runOf(1, [...quick(5), ['bad', 10, 1, { cause: 1 }], ['long', 900, 2]], { causes: [{ text: 'disk full' }], end: { outcome: 'failed' } });
   assert.equal(saidOfFirst(lines)[0], 'bad failed: disk full');
 });
 
-test('a task that lost a race has not hung', () => {
+test('a task that lost a race is not reported as hung', () => {
   assert.deepEqual(saidOfFirst(runOf(1, [['a', 10], ['b', 900, 2]], { end: { outcome: 'satisfied' } })), ['1 task succeeded and none failed']);
 });
 
-test('a run without an end was killed, unless its log is alive', () => {
+test('an unfinished run is reported as killed unless its log is still being written', () => {
   const log = logOf(runOf(1, quick(5), { end: null, tasks: 9 }), { run: 1, now: 4e6, running: [[5, 0, 1e6, 'old'], [6, 1, 3.99e6, 'young']] });
   assert.equal(stateOf(log.first, log.isAlive).word, 'Incomplete');
   assert.equal(said(log)[0], 'The program was probably killed: this report ends after 4 s, while 2 tasks were running');
@@ -51,7 +51,7 @@ test('a run without an end was killed, unless its log is alive', () => {
   assert.equal(summary(log), '9 tasks, 4 s so far: 5 succeeded, 2 running, 2 waiting; half took less than 10 ms');
 });
 
-test('failures are told by their pattern and their root cause, the most frequent first', () => {
+test('failures are described by message pattern or root cause, most frequent first', () => {
   const causes = [
     { text: 'could not store 1\nCaused by: SQLException: too many connections', pattern: 'could not store …\nCaused by: SQLException: too many connections' },
     { text: 'row 1 has no key', pattern: 'row … has no key' },
@@ -60,12 +60,12 @@ test('failures are told by their pattern and their root cause, the most frequent
   assert.deepEqual(saidOfFirst(runOf(1, tasks, { causes })), ['2 of 3 failures: row … has no key', 'a failed: SQLException: too many connections']);
 });
 
-test('a part of a pattern in which the messages do not differ is shown as it is', () => {
+test('a placeholder in a pattern is filled in if all messages have the same value for it', () => {
   assert.equal(commonText('curl: (…) port … is closed: …', ['curl: (7) port 80 is closed: a b', 'curl: (7) port 81 is closed: a b']), 'curl: (7) port … is closed: a b');
   assert.equal(commonText('… is …', ['a is b', 'other']), '… is …');
 });
 
-test('retries are told with their reason and the host or key that has most of them', () => {
+test('retries are reported with their reason and with the host or key that caused most of them', () => {
   const attempts = [[0, 1, 1, 0, 1], [2, 1, 0, 0]], causes = [{ text: 'status 503' }];
   const ofHost = (host, more) => quick(10, i => `https://${host}/${i}`).map(task => [...task, 0, more]);
   assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a'), ...ofHost('shop', { attempts })], { causes })),
@@ -75,7 +75,7 @@ test('retries are told with their reason and the host or key that has most of th
   assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { attempts }), ...ofHost('b', { attempts })], { causes })), ['20 tasks were retried: status 503']);
 });
 
-test('members have their counts and medians, and a slow one is named', () => {
+test('tasks are grouped by cluster member, and a slow member is reported', () => {
   const log = logOf(runOf(1, [...quick(6, undefined, 20), ...quick(5, undefined, 90)].map((task, i) => [...task, 0, { member: i < 6 ? 'a' : 'b' }])));
   assert.deepEqual(analyse(log).groups.map(({ name, tasks, median }) => [name, tasks, median]), [['b', 5, 90_000], ['a', 6, 20_000]]);
   assert.deepEqual(said(log), ['b is slow: its median is 90 ms, versus 20 ms elsewhere']);
@@ -88,7 +88,7 @@ const pipeline = (...stages) => logOf(...stages.map(([name, working, input, outp
     end: { end: 1e6, outcome: 'completed', stage: [9, input * 1000, output * 1000, ...window ? [window * 1000] : []] },
   }))));
 
-test('the stage, the source or the sink that holds up a pipeline is named', () => {
+test('the diagnosis identifies a stage, the source or the sink as the bottleneck of a pipeline', () => {
   assert.match(said(pipeline(['a', 200, 0, 1000], ['b', 990, 0, 0], ['c', 100, 1000, 0]))[0], /^Stage b is the bottleneck: it is busy 100%/);
   assert.equal(said(pipeline(['a', 100, 1000, 0], ['b', 200, 1000, 0]))[0], 'The source is the bottleneck: stage a waits for input 90% of the time');
   assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 0, 1000]))[0], /^The bottleneck is downstream of stage b,/);
@@ -96,7 +96,7 @@ test('the stage, the source or the sink that holds up a pipeline is named', () =
   assert.deepEqual(said(pipeline(['a', 950, 0, 100], ['b', 900, 200, 0])), ['All 2 tasks in parallel stages succeeded']);
 });
 
-test('a full window explains as much time as the lanes were idle', () => {
+test('a stage counts as blocked on its window only while its lanes are idle', () => {
   assert.match(said(pipeline(['a', 180, 0, 0, 990], ['b', 100, 1000, 0]))[0], /^Stage a is blocked on its window 82% of the time/);
   assert.match(said(pipeline(['a', 990, 0, 0, 990], ['b', 100, 1000, 0]))[0], /^Stage a is the bottleneck: it is busy 99%/);
 });
@@ -115,7 +115,7 @@ test('a pipeline without observed stages counts its elements, not its single tas
     ['The deadline passed after 9 ms, with 10 elements read, 9 results delivered']);
 });
 
-test('tasks that exhausted their retries are counted separately, also in blocks', () => {
+test('tasks that exhausted their retries are counted separately, even when merged into blocks', () => {
   const lines = runOf(1, [['a', 1], ['b', 1, 0, { cause: 1, exhausted: true }]], { causes: [{ text: 'status 503' }], end: null });
   const log = logOf(lines, { run: 1, now: 9, blocks: [[0, 0, 9, 10, 0, 0, 9]], failures: [1, 3], exhausted: 4 });
   assert.deepEqual(log.first.counts, { succeeded: 8, exhausted: 4, failed: 0, cancelled: 0, running: 0, notStarted: 0, all: 12 });
@@ -125,34 +125,34 @@ test('tasks that exhausted their retries are counted separately, also in blocks'
 const stageOf = (run, name, millis, end, first) => (
   runOf(run, [['x', millis]], { name, limit: 16, called: run, began: 0, ...first, end: { outcome: 'completed', stage: [1, 0, 0], ...end } }));
 
-test('a stage that has ended early does not count as working', () => {
+test('a stage that finished early does not count as busy afterward', () => {
   assert.match(said(logOf(stageOf(2, 'a', 2), stageOf(3, 'b', 400)))[0], /^Stage b is the bottleneck/);
 });
 
-test('a pipeline that ended before a stage was done is no success', () => {
+test('a pipeline with a cancelled stage is reported as stopped', () => {
   const log = logOf(stageOf(2, 'a', 9, { outcome: 'cancelled' }), stageOf(3, 'b', 9));
   assert.equal(stateOfAll(log).word, '2 stages: 1 stopped');
   assert.match(said(log)[0], /^The pipeline stopped before stage a finished/);
 });
 
-test('the run of a pipeline holds its stages, and tells why they were cancelled', () => {
+test('a pipeline failure is reported instead of the stage cancellations that it caused', () => {
   const own = runOf(2, [['', 9, 1, { cause: 1 }]], { tasks: 1, began: 0, causes: [{ text: 'sink is full' }], end: { outcome: 'failed' } });
   const log = logOf(own, stageOf(3, 'a', 9, { outcome: 'cancelled' }, { called: -5 }));
   assert.deepEqual([stateOfAll(log).word, ...said(log)], ['Stopped by a failure', 'run/0 failed: sink is full']);
   assert.match(summary(log), /^1 task in/);
 });
 
-test('a task that waits for a hung task of its own run is not blamed', () => {
+test('a hang in a nested run is blamed on the inner task rather than its parent', () => {
   const lines = [runOf(1, [['outer', 5000, 2], ...quick(9)], DEADLINE), runOf(2, [['inner', 4900, 2]], { in: [1, 0], ...DEADLINE })];
   assert.match(saidOfFirst(...lines)[0], /^inner hung/);
 });
 
-test('a root cause without a message does not replace the message', () => {
+test('the outer message is kept if the root cause has no message', () => {
   const lines = runOf(1, [['a', 1, 1, { cause: 1 }]], { causes: [{ text: 'refused\nCaused by: java.io.IOException' }] });
   assert.deepEqual(saidOfFirst(lines), ['a failed: refused (java.io.IOException)']);
 });
 
-test('many runs have their totals, failures and longest tasks together', () => {
+test('totals, failures and slowest tasks are aggregated across runs', () => {
   const failing = run => runOf(run, [['west', run, 1, { cause: 1 }]], { causes: [{ text: `no answer after ${run} ms`, pattern: 'no answer after … ms' }] });
   const log = logOf(...Array.from({ length: 50 }, (_, i) => (i + 1) % 10 ? runOf(i + 1, quick(2)) : failing(i + 1)));
   assert.deepEqual(stateOfAll(log), { tone: 'bad', word: '50 runs: 5 failed', reason: '' });
@@ -161,7 +161,7 @@ test('many runs have their totals, failures and longest tasks together', () => {
   assert.deepEqual(analyse(log).longest.slice(0, 2).map(task => task.run.label), ['run #50', 'run #40']);
 });
 
-test('a run tells of failures in the runs within it, and a task that passes one on is no second failure', () => {
+test('a failure in a nested run is reported once, even if the parent task rethrows it', () => {
   const causes = [{ text: 'down' }], failed = name => [[name, 1, 1, { cause: 1 }]];
   assert.deepEqual(saidOfFirst(runOf(1, [...failed('outer'), ...quick(1)], { causes }), runOf(2, failed('inner'), { causes, in: [1, 0] })), ['inner failed: down']);
   const log = logOf(samples.nested());
@@ -170,23 +170,23 @@ test('a run tells of failures in the runs within it, and a task that passes one 
   assert.doesNotMatch(said(log, log.runs.get(4))[0], /no such column/);
 });
 
-test('no task takes less than no time', () => {
+test('a median of zero is shown as less than 1 µs', () => {
   assert.match(summary(logOf(runOf(1, quick(3, undefined, 0)))), /half took less than 1 µs$/);
 });
 
-test('the time left counts down, and is unknown once it has passed', () => {
+test('the time left counts down and becomes unknown once the estimate is exceeded', () => {
   assert.deepEqual([0, 2.5e6, 4.5e6].map(since => describeTimeLeft({ left: 3e6 }, since)), ['about 3 s left', 'about 1 s left', 'time left unknown']);
   assert.equal(describeTimeLeft({}, 0), 'time left unknown');
 });
 
-test('the root cause of a deep stack stands first, also in an output', () => {
+test('the root cause is shown first, even if the stack trace is embedded in process output', () => {
   const frames = count => '\tat a.B.c(B.java:1)\n'.repeat(count);
   const text = causesFirst(`starting\nOuter: no\n${frames(200)}Caused by: Middle\n${frames(1)}Caused by: Root: why\n${frames(1)}`);
   assert.equal(text, `Root: why\n${frames(1)}Wrapped in: Middle\n${frames(1)}Wrapped in: Outer: no\n${frames(5)}\t… 195 more lines`);
   assert.equal(causesFirst(`Outer: no\n${frames(2)}`), undefined);
 });
 
-test('the data of a released report are read whole, and cut off anywhere', () => {
+test('a log from a released version is readable, even if it is truncated at any point', () => {
   const text = readFileSync(new URL('released.ndjson', import.meta.url), 'utf8');
   const log = logOf(text);
   assert.deepEqual(log.inOrder.map(({ name, counts }) => [name, counts.succeeded, counts.failed]), [['crawl', 2, 2], ['parts', 2, 0]]);
@@ -206,7 +206,7 @@ test('tasks that were cancelled in a queue are reported as waiting, not as runni
   ]);
 });
 
-test('the queues of live runs are added up until they are empty', () => {
+test('queue lengths are summed across active runs and updated when a queue empties', () => {
   const log = logOf([1, 2].flatMap(run => [{ run, began: 0 }, { run, now: 1, queues: { 'waiting for db permits': run } }]));
   log.isAlive = true;
   assert.deepEqual(said(log), ['3 tasks are waiting for db permits']);
@@ -214,7 +214,7 @@ test('the queues of live runs are added up until they are empty', () => {
   assert.deepEqual(said(log), ['1 task is waiting for db permits']);
 });
 
-test('dropped tasks are reported, and their failures are not taken for successes', () => {
+test('dropped tasks are reported, and their failures still count as failures', () => {
   const stalled = failed => saidOfFirst({ run: 1, began: 0 }, { run: 1, cause: 1, kind: 'unknown cause', text: '' },
     { run: 1, now: 9, dropped: 5000, blocks: [[0, 0, 9, 5000 - failed, failed, 0, 9]], failures: failed ? [1, failed] : [] },
     { run: 1, end: 9, outcome: 'completed' });
@@ -222,7 +222,7 @@ test('dropped tasks are reported, and their failures are not taken for successes
   assert.deepEqual(stalled(12), ['12 tasks failed: unknown cause', '5,000 tasks were counted but not recorded, because recording stalled']);
 });
 
-test('the number of retried tasks includes those in blocks', () => {
+test('the number of retried tasks includes tasks that were merged into blocks', () => {
   const retried = ['a', 10, 0, { attempts: [[0, 5, 1, 0, 1], [5, 5, 0, 0]] }];
   assert.deepEqual(saidOfFirst(runOf(1, [retried], { causes: [{ text: 'down' }] }), { run: 1, retries: [999, 999, 0, 0] }),
     ['1,000 tasks were retried, for example after: down']);

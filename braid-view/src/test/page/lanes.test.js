@@ -12,7 +12,7 @@ const runOf = text => {
 const lanesOf = run => new Lanes(run.tasks, laneNumbers(run.tasks));
 const ranks = run => row => run.tasks.outcome[row] === 1 ? 2 : 1;
 
-test('zooming keeps the time under the pointer where it is', () => {
+test('zooming keeps the time under the pointer fixed', () => {
   const view = new View(0, 1e6);
   for (const factor of [0.5, 0.3, 1.7, 0.01]) {
     const at = view.from + 0.3 * (view.to - view.from);
@@ -21,7 +21,7 @@ test('zooming keeps the time under the pointer where it is', () => {
   }
 });
 
-test('the view never leaves the run', () => {
+test('panning and zooming stay within the time range of the run', () => {
   const view = new View(100, 1e6);
   view.zoom(0.1);
   view.pan(-1e9);
@@ -32,7 +32,7 @@ test('the view never leaves the run', () => {
   assert.ok(view.whole);
 });
 
-test('the view follows a run that grows, until the user pans', () => {
+test('the view follows a growing run until the user zooms', () => {
   const view = new View(0, 100);
   view.follows = true;
   view.resize(0, 1000);
@@ -45,20 +45,20 @@ test('the view follows a run that grows, until the user pans', () => {
   assert.deepEqual([view.from, view.to], [2500, 3000]);
 });
 
-test('the task at a point is the one that runs there', () => {
+test('picking a point returns the task that was running in that lane at that time', () => {
   const run = runOf(crawl()), lanes = lanesOf(run), { start, duration, lane } = run.tasks;
   for (let row = 0; row < run.tasks.count; row += 7) assert.equal(lanes.pick(lane[row], start[row] + duration[row] / 2, 0), row);
   assert.equal(lanes.pick(0, run.now + 1e6, 10), -1);
 });
 
-test('a task that is a little beside the point is found, a failure first', () => {
+test('picking finds a task near the point and prefers a failed task', () => {
   const run = runOf('{"braid":1}\n{"run":1,"began":0}\n{"run":1,"ended":[[0,5,100,10,0],[1,5,120,2,1],[2,5,130,10,0]]}\n'), lanes = lanesOf(run);
   assert.equal(lanes.pick(0, 95, 6), 0);
   assert.equal(lanes.pick(0, 127, 6), 1);
   assert.equal(lanes.pick(0, 95, 4), -1);
 });
 
-test('no failure disappears where many tasks fall on one pixel', () => {
+test('a failure stays visible when many tasks share one pixel', () => {
   const run = runOf(many(50_000)), lanes = lanesOf(run), view = new View(run.began, run.now), pixels = new Uint8Array(300);
   let failures = 0;
   for (let lane = 0; lane < 32; lane++) {
@@ -73,7 +73,7 @@ test('no failure disappears where many tasks fall on one pixel', () => {
   assert.ok(failures > 5);
 });
 
-test('what is drawn of a part is what is drawn of the whole', () => {
+test('drawing part of a run produces the same pixels as cropping the whole run', () => {
   const run = runOf(crawl()), lanes = lanesOf(run), whole = new Uint8Array(4000), part = new Uint8Array(1000), view = new View(run.began, run.now);
   const span = view.to - view.from;
   for (let lane = 0; lane < 16; lane++) {

@@ -5,16 +5,16 @@ import { joinedScript, read } from './joined.js';
 
 const script = joinedScript();
 
-test('the joined modules are one script, in which no name is declared twice', () => {
+test('the bundled modules form a valid script without duplicate declarations', () => {
   assert.doesNotMatch(script, /^(import|export) /m);
   new Script(`'use strict';${script}`);
 });
 
-test('the page has less than 160,000 bytes without uPlot', () => {
+test('the page is smaller than 160,000 bytes, excluding uPlot', () => {
   assert.ok(Buffer.byteLength(script + read('page.css') + read('page.html')) < 160_000);
 });
 
-test('the page needs nothing that its security policy forbids', () => {
+test('the page uses no features that its Content Security Policy forbids', () => {
   assert.doesNotMatch(read('page.html'), /\s(style|on\w+)=/);
   assert.doesNotMatch(script, /innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function|<\/script|<!--/);
   assert.doesNotMatch(read('page.css'), /@import|url\(/);
@@ -29,7 +29,7 @@ function contrast(...colours) {
   return (light + 0.05) / (dark + 0.05);
 }
 
-test('bars stand out from the ground, and names from their bars, in light and dark', () => {
+test('bars and their labels have enough contrast in light and dark mode', () => {
   const [light, dark] = read('page.css').split('@media').slice(0, 2)
     .map(part => Object.fromEntries([...part.matchAll(/--([\w-]+): (#\w{6});/g)].map(([, name, colour]) => [name, colour])));
   for (const colour of [light, { ...light, ...dark }]) {

@@ -46,7 +46,7 @@ class ExceptionTextTest {
     }
 
     @Test
-    void no_message_or_cause_is_read_under_the_lock_that_other_calls_share() throws IOException {
+    void messages_and_causes_are_never_read_under_the_recorder_lock() throws IOException {
         var probe = new Probe();
         var suppressing = new IOException("outer");
         suppressing.addSuppressed(probe);

@@ -65,22 +65,22 @@ class LivePageTest {
     }
 
     @Test
-    void only_the_whole_address_opens_the_page() throws Exception {
+    void the_dashboard_rejects_requests_with_a_wrong_token_host_or_origin() throws Exception {
         String own = "Host: 127.0.0.1:" + address.getPort();
         String right = "GET /?" + address.getQuery() + " HTTP/1.1\r\n";
 
         assertThat(new String(connect("/").getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains("<html data-live", "connect-src 'self'");
         assertThat(send(right + own)).contains("200");
         assertThat(send(right + own + "\r\nOrigin: http://127.0.0.1:" + address.getPort())).contains("200");
-        assertThat(send("GET / HTTP/1.1\r\n" + own)).as("without the token").contains("403");
-        assertThat(send("GET /?token=x HTTP/1.1\r\n" + own)).as("with another token").contains("403");
-        assertThat(send(right + "Host: rebound.example:" + address.getPort())).as("for another host's name").contains("403");
-        assertThat(send(right + own + "\r\nOrigin: http://evil.example")).as("from another site's page").contains("403");
+        assertThat(send("GET / HTTP/1.1\r\n" + own)).as("missing token").contains("403");
+        assertThat(send("GET /?token=x HTTP/1.1\r\n" + own)).as("wrong token").contains("403");
+        assertThat(send(right + "Host: rebound.example:" + address.getPort())).as("wrong Host header").contains("403");
+        assertThat(send(right + own + "\r\nOrigin: http://evil.example")).as("cross-origin request").contains("403");
         assertThat(send("GET /other?" + address.getQuery() + " HTTP/1.1\r\n" + own)).contains("404");
     }
 
     @Test
-    void a_browser_that_comes_late_or_again_gets_all_that_it_has_not() throws Exception {
+    void a_browser_that_connects_late_or_reconnects_receives_the_events_it_missed() throws Exception {
         crawl.map(List.of("a", "b"), String::length);
 
         List<String> all = eventsUntil("\"end\"", "0");
@@ -91,7 +91,7 @@ class LivePageTest {
     }
 
     @Test
-    void the_page_cancels_a_run_and_is_its_cause() {
+    void a_run_cancelled_from_the_dashboard_reports_the_dashboard_as_the_cause() {
         assertThatThrownBy(() -> crawl.forEach(List.of("a"), _ -> {
                     MatchResult run = Pattern.compile("\"run\":(\\d+)").matcher(String.join("", eventsUntil("\"began\"", "0"))).results().findFirst().orElseThrow();
                     Thread.startVirtualThread(() -> post("/cancel/" + run.group(1)));
@@ -112,7 +112,7 @@ class LivePageTest {
     }
 
     @Test
-    void a_browser_that_reads_nothing_holds_up_no_run() throws Exception {
+    void a_browser_that_stops_reading_does_not_block_the_run() throws Exception {
         try (var silent = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
             silent.getOutputStream().write(("GET /events?" + address.getQuery() + " HTTP/1.1\r\nHost: 127.0.0.1:" + address.getPort() + "\r\n\r\n")
                     .getBytes(StandardCharsets.US_ASCII));
@@ -127,7 +127,7 @@ class LivePageTest {
     }
 
     @Test
-    void a_port_that_is_taken_is_named() throws Exception {
+    void opening_a_port_that_is_in_use_fails_with_the_port_number_in_the_message() throws Exception {
         try (var taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> LivePage.open(taken.getLocalPort()))
                     .isInstanceOf(UncheckedIOException.class)

@@ -100,7 +100,7 @@ class ProgressTest {
     }
 
     @Test
-    void what_tasks_print_on_either_stream_stays_whole() throws Exception {
+    void the_progress_line_does_not_corrupt_task_output_on_stdout_or_stderr() throws Exception {
         startInTerminal();
         Files.createFile(folder.resolve("begin"));
         awaitScreen(screen -> screen.contains("179/180 done"));
@@ -114,7 +114,7 @@ class ProgressTest {
     }
 
     @Test
-    void ctrl_c_leaves_the_terminal_as_it_was() throws Exception {
+    void the_terminal_is_restored_after_ctrl_c() throws Exception {
         startInTerminal();
 
         tmux("send-keys", "C-c");
@@ -124,7 +124,7 @@ class ProgressTest {
     }
 
     @Test
-    void where_CI_is_set_a_plain_line_comes_without_a_terminal() throws Exception {
+    void plain_progress_lines_are_printed_without_a_terminal_if_CI_is_set() throws Exception {
         var builder = new ProcessBuilder(program());
         builder.environment().put("CI", "true");
         Process process = builder.start();

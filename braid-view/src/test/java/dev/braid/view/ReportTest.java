@@ -64,7 +64,7 @@ class ReportTest {
     }
 
     @Test
-    void a_trace_has_all_tasks_if_another_observer_passes_their_events_on() throws Exception {
+    void a_trace_records_all_tasks_when_it_is_wrapped_in_a_delegating_observer() throws Exception {
         Observer trace = Trace.toFile(file);
         Observer around = new Observer() {
             @Override
@@ -90,7 +90,7 @@ class ReportTest {
     }
 
     @Test
-    void the_stages_of_a_pipeline_are_runs_that_know_their_order() throws Exception {
+    void pipeline_stages_are_recorded_as_separate_runs_in_pipeline_order() throws Exception {
         Report report = Report.toFile(file);
         FanOut parse = FanOut.limit(2).withName("parse").withObserver(report);
 
@@ -119,7 +119,7 @@ class ReportTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-    void only_the_owner_can_read_a_report_even_if_others_could_read_the_file() throws Exception {
+    void a_report_is_readable_only_by_its_owner_even_if_it_overwrites_an_existing_file() throws Exception {
         Files.writeString(file, "old content that is longer than any page".repeat(10_000));
 
         Report.toFile(file);
@@ -140,7 +140,7 @@ class ReportTest {
     }
 
     @Test
-    void a_file_that_cannot_be_written_is_named() {
+    void the_error_for_an_unwritable_file_includes_its_path() {
         Path missing = folder.resolve("missing/run.html");
 
         assertThatThrownBy(() -> Report.toFile(missing))

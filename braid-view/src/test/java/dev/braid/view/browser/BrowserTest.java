@@ -67,7 +67,7 @@ class BrowserTest {
     }
 
     @Test
-    void a_person_watches_a_run_looks_at_a_failure_and_cancels_the_rest() {
+    void a_user_can_watch_a_run_inspect_a_failure_and_cancel_the_run() {
         var more = new CountDownLatch(1);
         var last = new CountDownLatch(1);
         try (LivePage page = LivePage.open()) {
@@ -117,7 +117,7 @@ class BrowserTest {
     private static final String TOKEN = "a&b=\"c\"+<d>%41";
 
     @Test
-    void an_application_can_serve_the_page_itself() throws Exception {
+    void an_application_can_serve_the_dashboard_from_its_own_server() throws Exception {
         var page = new EmbeddedPage();
         HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/runs", exchange -> {
@@ -147,7 +147,7 @@ class BrowserTest {
     }
 
     @Test
-    void a_report_is_right_accessible_and_safe() throws Exception {
+    void a_report_is_accurate_and_accessible_and_escapes_markup() throws Exception {
         Path report = folder.resolve("run.html");
         CRAWL.withObserver(Report.toFile(report)).outcomes(IntStream.range(0, 30).mapToObj(i -> "<b>item</b> " + i).toList(), item -> {
             if (item.endsWith("7")) {
@@ -162,7 +162,7 @@ class BrowserTest {
     }
 
     @Test
-    void the_first_screen_says_what_went_wrong() throws Exception {
+    void a_report_shows_what_went_wrong_without_scrolling() throws Exception {
         record("hung", policy -> assertThatThrownBy(() -> policy.withTimeout(ofSeconds(3))
                 .forEach(names("customer-%d", 100), customer -> Context.sleep(customer.endsWith("57") ? ofDays(1) : ofMillis(10)))));
         record("causes", policy -> policy.outcomes(IntStream.range(0, 100).boxed().toList(), number -> {
@@ -284,7 +284,7 @@ class BrowserTest {
     }
 
     @Test
-    void a_trace_is_read_by_others() throws Exception {
+    void speedscope_can_open_a_trace() throws Exception {
         Path trace = folder.resolve("run.json");
         CRAWL.withRetry(Retry.times(1).backoff(Duration.ofNanos(1))).withObserver(Trace.toFile(trace)).outcomes(names("%d", 500), _ -> {
             throw new IOException("down");

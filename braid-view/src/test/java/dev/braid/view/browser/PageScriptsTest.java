@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PageScriptsTest {
 
     @Test
-    void the_scripts_of_the_page_pass_their_tests() throws Exception {
+    void the_javascript_unit_tests_pass() throws Exception {
         List<String> command = new ArrayList<>(List.of(NodeTests.require("node"), "--test"));
         // Node 20 takes a directory and no pattern, and later versions the reverse. All take files.
         try (Stream<Path> files = Files.list(Path.of("src/test/page"))) {

@@ -113,7 +113,7 @@ class LedgerTest {
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("table")
-    void every_view_agrees_with_the_ledger(Scenario scenario, Form form) throws Exception {
+    void every_observer_reports_the_outcome_counts_that_the_tasks_recorded(Scenario scenario, Form form) throws Exception {
         var ledger = new Ledger(scenario.script);
 
         Telemetry telemetry = VirtualTime.withSeed(1).call(() -> run(scenario, form, ledger));

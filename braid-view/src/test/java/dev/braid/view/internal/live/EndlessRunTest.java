@@ -137,7 +137,7 @@ class EndlessRunTest {
             dashboard.runTasks(10_000);
         }
 
-        assertThat(tasks).as("more than are listed individually").isBetween(110_001L, 999_999L);
+        assertThat(tasks).as("enough tasks for merging to start").isBetween(110_001L, 999_999L);
         assertRight(LogTotals.of(dashboard.lines()));
     }
 
@@ -154,7 +154,7 @@ class EndlessRunTest {
     }
 
     @Test
-    void the_slowest_task_the_cause_of_the_failures_and_other_runs_are_kept() throws Exception {
+    void summarizing_keeps_the_slowest_task_the_failure_cause_and_other_runs() throws Exception {
         var dashboard = new Dashboard(CAP);
         dashboard.start(2, "request").ended(new Summary(0, 0, 0, OptionalLong.empty(), ZERO, End.COMPLETED, Optional.empty()));
 

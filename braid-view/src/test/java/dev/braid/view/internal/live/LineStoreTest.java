@@ -17,7 +17,7 @@ class LineStoreTest {
     }
 
     @Test
-    void runs_that_ended_first_are_forgotten_and_those_in_progress_never() throws Exception {
+    void a_full_store_evicts_finished_runs_but_keeps_active_runs() throws Exception {
         store(0, "head");
         store(1, "in", "progress");
         store(2, "first");
@@ -30,7 +30,7 @@ class LineStoreTest {
     }
 
     @Test
-    void of_many_short_runs_the_last_thousand_are_kept() throws Exception {
+    void only_the_last_thousand_finished_runs_are_kept() throws Exception {
         var roomy = new LineStore(1_000_000);
         for (int run = 1; run <= 1_500; run++) {
             roomy.add(run, "run " + run);
@@ -41,7 +41,7 @@ class LineStoreTest {
     }
 
     @Test
-    void a_full_store_asks_for_a_summary_of_a_large_run_and_not_of_a_small_one() throws Exception {
+    void a_full_store_requests_a_summary_only_for_a_large_run() throws Exception {
         var roomy = new LineStore(10_000);
         assertThat(roomy.addTasks(1, "x".repeat(9_800))).isFalse();
 
@@ -53,7 +53,7 @@ class LineStoreTest {
     }
 
     @Test
-    void a_summary_that_exceeds_the_cap_is_not_replaced_with_every_line() {
+    void an_oversized_summary_does_not_trigger_another_summary_on_the_next_line() {
         var roomy = new LineStore(10_000);
         roomy.replaceTasks(1, "x".repeat(20_000));
 
@@ -61,7 +61,7 @@ class LineStoreTest {
     }
 
     @Test
-    void a_large_store_is_read_in_parts() throws Exception {
+    void a_large_store_is_read_in_batches() throws Exception {
         var roomy = new LineStore();
         for (int line = 0; line < 30; line++) {
             roomy.add(1, "x".repeat(100_000));
@@ -71,7 +71,7 @@ class LineStoreTest {
     }
 
     @Test
-    void a_reader_goes_on_after_its_last_line() throws Exception {
+    void a_reader_resumes_after_the_last_line_it_received() throws Exception {
         store(1, "a", "b", "c");
 
         assertThat(lines.textAfter(2)).isEqualTo("c\n{\"next\":3}\n");
@@ -79,7 +79,7 @@ class LineStoreTest {
     }
 
     @Test
-    void a_closed_store_takes_nothing_more() throws Exception {
+    void a_closed_store_ignores_new_lines() throws Exception {
         store(1, "a");
         lines.close();
         store(1, "b");

@@ -27,12 +27,12 @@ class MessagePatternTest {
             Cannot invoke "A.b()" because "a" is null                | Cannot invoke "A.b()" because "a" is null
             HTTP/1.1 404 Not Found                                   | … 404 Not Found
             """)
-    void the_parts_that_differ_from_task_to_task_are_taken_out(String message, String pattern) {
+    void the_variable_parts_of_a_message_are_masked(String message, String pattern) {
         assertThat(MessagePattern.of(message, "")).isEqualTo(pattern);
     }
 
     @Test
-    void the_name_of_the_task_is_taken_out_where_it_is_no_part_of_a_word() {
+    void the_task_name_is_masked_unless_it_is_part_of_a_longer_word() {
         assertThat(MessagePattern.of("north (old): northern shop is closed", "north (old)")).isEqualTo("…: northern shop is closed");
         assertThat(MessagePattern.of("north: northern shop is closed", "north")).isEqualTo("…: northern shop is closed");
     }

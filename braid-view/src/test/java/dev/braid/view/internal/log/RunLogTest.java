@@ -74,7 +74,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_log_says_when_each_task_ran_and_on_which_lane() throws Exception {
+    void the_log_records_the_timing_and_lane_of_each_task() throws Exception {
         crawl.withObserver(recorder(VIRTUAL)).map(List.of(30, 10, 5), RunLogTest::sleep);
 
         assertThat(lines.getFirst()).isEqualTo("{\"braid\":1,\"at\":1000}");
@@ -86,7 +86,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_task_records_what_it_waited_for() throws Exception {
+    void the_log_records_why_a_task_was_queued() throws Exception {
         crawl.withPermits(Permits.of(1).withName("db")).withObserver(recorder(VIRTUAL)).map(List.of(10, 10, 10), RunLogTest::sleep);
 
         assertThat(linesOf("ended").getFirst())
@@ -95,7 +95,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_retry_that_is_cancelled_in_the_queue_records_its_wait() {
+    void the_log_records_the_wait_of_a_retry_that_is_cancelled_while_queued() {
         FanOut policy = crawl.withRate(Rate.of(1, ofDays(1))).withRetry(Retry.times(1)).withTimeout(ofSeconds(1));
 
         assertThatThrownBy(() -> policy.withObserver(recorder(VIRTUAL)).run(() -> {
@@ -106,7 +106,7 @@ class RunLogTest {
     }
 
     @Test
-    void a_queued_task_is_counted_in_its_current_queue_and_keeps_its_longest_wait() {
+    void the_log_records_the_current_queue_and_the_longest_wait_of_a_task() {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         var known = new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty());
@@ -129,7 +129,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_name_that_begins_like_the_one_before_is_shortened() throws Exception {
+    void a_task_name_that_shares_a_prefix_with_the_previous_name_is_compressed() throws Exception {
         List<Object> files = List.of("photos/😀.jpg", "photos/😁.jpg", new Object(), "photos/😂.jpg");
 
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).map(files, file -> file);
@@ -139,7 +139,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void failures_that_differ_only_in_numbers_have_one_cause() throws Exception {
+    void failures_whose_messages_differ_only_in_numbers_are_grouped_together() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(List.of(1, 2, 3), number -> {
             throw number == 3 ? new IllegalStateException("full") : new IOException("port " + number + " is closed");
         });
@@ -153,7 +153,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void failures_with_different_root_causes_are_different_though_their_messages_are_alike() throws Exception {
+    void failures_with_similar_messages_but_different_root_causes_are_grouped_separately() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(List.of(1, 2, 3), number -> {
             throw new IllegalStateException("could not load " + number, new IOException(number == 3 ? "disk full" : "refused"));
         });
@@ -163,7 +163,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void each_failure_of_a_process_has_its_own_output_and_command() throws Exception {
+    void each_failed_process_is_logged_with_its_own_output_and_command() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(List.of(1, 2), number -> {
             throw new FakeProcessFailure("line " + number + "\nmore", "load " + number);
         });
@@ -175,7 +175,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void outputs_are_whole_up_to_16_million_characters_in_a_run_and_then_lose_their_middle() throws Exception {
+    void process_output_is_abbreviated_once_a_run_has_logged_16_million_characters() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(IntStream.range(0, 300).boxed().toList(), number -> {
             throw new FakeProcessFailure("no\n" + "x".repeat(63_000) + "\nend " + number, "");
         });
@@ -187,7 +187,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_retried_task_has_all_its_attempts_and_why_each_failed() throws Exception {
+    void the_log_records_every_attempt_of_a_retried_task_with_its_failure() throws Exception {
         crawl.withRetry(Retry.times(2).backoff(ofSeconds(1)).jitter(0)).withObserver(recorder(VIRTUAL)).outcomes(List.of("a"), _ -> {
             sleep(10);
             if (VirtualTime.elapsed().toSeconds() < 2) {
@@ -196,13 +196,13 @@ class RunLogTest {
             return "";
         });
 
-        assertThat(lines.get(2)).as("before the task").contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
+        assertThat(lines.get(2)).as("the cause is logged before the task").contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
         assertThat(linesOf("ended").getFirst())
                 .contains("[0,0,0,2030000,0,\"a\",{\"attempts\":[[0,10000,1,0,1],[1010000,10000,1,0,1,\"down at 1020\"],[2020000,10000,0,0]]}]");
     }
 
     @Test
-    void a_response_that_was_not_wanted_is_named_by_its_status_and_another_result_by_its_class() throws Exception {
+    void a_rejected_result_is_described_by_its_http_status_class_name_or_numeric_value() throws Exception {
         Object response = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpResponse.class}, (_, _, _) -> 503);
         Iterator<Object> results = List.of(response, "secret", 7, true).iterator();
 
@@ -215,7 +215,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_cancelled_task_says_where_it_was() {
+    void the_log_records_the_stack_trace_of_a_cancelled_task() {
         assertThatThrownBy(() -> crawl.withTimeout(ofSeconds(1)).withObserver(recorder(VIRTUAL)).map(List.of(5_000), RunLogTest::sleep))
                 .isInstanceOf(DeadlineExceededException.class);
 
@@ -225,14 +225,14 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_task_has_the_key_by_which_it_is_limited() throws Exception {
+    void the_log_records_the_key_of_a_task_under_a_per_key_limit() throws Exception {
         crawl.withLimitPer((String name) -> name.charAt(0), 1).withObserver(recorder(VIRTUAL)).map(List.of("ab"), String::length);
 
         assertThat(linesOf("ended").getFirst()).contains("\"ab\",{\"key\":\"a\"}");
     }
 
     @Test
-    void a_task_that_the_log_has_as_running_gets_its_end_also_in_a_long_run() {
+    void a_task_logged_as_running_is_also_logged_as_finished_after_merging_starts() {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.empty()));
@@ -255,7 +255,7 @@ class RunLogTest {
     }
 
     @Test
-    void a_log_says_how_much_time_is_left_and_when_that_becomes_unknown() {
+    void the_log_includes_the_estimated_time_left_until_the_run_is_overdue() {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.of(2)));
@@ -274,14 +274,14 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_hedged_task_has_both_attempts() throws Exception {
+    void the_log_records_both_attempts_of_a_hedged_task() throws Exception {
         crawl.withHedge(ofMillis(20)).withObserver(recorder(VIRTUAL)).map(List.of("a"), _ -> sleep(VirtualTime.elapsed().isZero() ? 1_000 : 10));
 
         assertThat(linesOf("ended").getFirst()).contains("\"attempts\":[[0,30000,2,0],[20000,10000,0,1]]");
     }
 
     @VirtualTimeTest
-    void a_nested_run_names_the_task_around_it() throws Exception {
+    void the_log_records_the_parent_task_of_a_nested_run() throws Exception {
         Recorder recorder = recorder(VIRTUAL);
 
         crawl.withObserver(recorder).forEach(List.of("a", "b"), letter -> {
@@ -295,7 +295,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void forks_are_counted_and_say_how_long_they_waited() throws Exception {
+    void the_log_records_the_number_of_forks_and_their_wait_times() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).scope(scope -> {
             scope.fork(10, RunLogTest::sleep);
             scope.fork(20, RunLogTest::sleep);
@@ -307,7 +307,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void a_stopped_run_says_why() {
+    void the_log_records_the_failure_that_stopped_a_run() {
         assertThatThrownBy(() -> crawl.withObserver(recorder(VIRTUAL)).map(List.of(10, 1_000, 1), millis -> {
                     sleep(millis);
                     throw new IOException("disk on fire");
@@ -319,7 +319,7 @@ class RunLogTest {
     }
 
     @VirtualTimeTest
-    void users_text_cannot_end_the_element_that_holds_the_log() throws Exception {
+    void user_text_is_escaped_so_that_it_cannot_close_the_script_element() throws Exception {
         String text = "</script><!--\u001b[2J\ud800 \"\\\n Zürich € 😀";
 
         crawl.withName(text).withObserver(recorder(VIRTUAL)).outcomes(List.of(text), task -> {
@@ -331,7 +331,7 @@ class RunLogTest {
     }
 
     @Test
-    void a_long_log_merges_tasks_and_counts_each_once() throws Exception {
+    void a_long_run_merges_tasks_into_blocks_and_counts_each_task_once() throws Exception {
         int tasks = 150_000;
 
         FanOut.limit(4).withObserver(recorder(System::nanoTime)).outcomes(IntStream.range(0, tasks).boxed().toList(), number -> {

@@ -15,14 +15,14 @@ class StackTextTest {
     }
 
     @Test
-    void the_frames_of_the_task_stay_between_those_of_braid() {
+    void only_the_frames_of_the_task_itself_are_kept() {
         var thrown = withFrames(new IOException("no"), Stream.of("dev.braid.internal.Park", "shop.Task", "dev.braid.internal.Worker", "shop.Main"));
 
         assertThat(StackText.of(thrown)).isEqualTo("java.io.IOException: no\n\tat shop.Task.run(Unknown Source)\n");
     }
 
     @Test
-    void a_recursion_leaves_room_for_the_cause() {
+    void a_deep_stack_trace_is_truncated_but_its_cause_is_kept() {
         var cause = withFrames(new IOException("why"), Stream.of("shop.Db"));
         var thrown = withFrames(new IllegalStateException("no", cause), Collections.nCopies(1_024, "shop.Tree").stream());
 

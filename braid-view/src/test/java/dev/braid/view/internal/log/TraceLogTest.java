@@ -69,7 +69,7 @@ class TraceLogTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void tasks_of_a_lane_follow_each_other_and_attempts_lie_within_their_task(FanOut policy) throws Exception {
+    void tasks_in_a_lane_never_overlap_and_attempts_are_nested_in_their_task(FanOut policy) throws Exception {
         Set<Integer> tried = ConcurrentHashMap.newKeySet();
         var recorder = new Recorder(Duration.ofMillis(1), List.of(new TraceLog(sink, System.nanoTime())));
 
@@ -87,7 +87,7 @@ class TraceLogTest {
     }
 
     @Test
-    void failed_elements_and_exhausted_retries_are_in_the_trace() throws Exception {
+    void the_trace_includes_failed_elements_and_exhausted_retries() throws Exception {
         FanOut traced = FanOut.limit(1).withObserver(new Recorder(Duration.ofDays(1), List.of(new TraceLog(sink, System.nanoTime()))));
 
         Pipeline.of("503", "two", "three")
@@ -111,7 +111,7 @@ class TraceLogTest {
             while (!open.isEmpty() && open.element().end() <= event.start()) {
                 open.pop();
             }
-            assertThat(open.size()).as("events around %s", event).isEqualTo(event.isTask() || !hasTasks ? 0 : 1);
+            assertThat(open.size()).as("events that enclose %s", event).isEqualTo(event.isTask() || !hasTasks ? 0 : 1);
             assertThat(event.end()).isLessThanOrEqualTo(open.isEmpty() ? Long.MAX_VALUE : open.element().end());
             open.push(event);
         }

@@ -148,7 +148,7 @@ class BacklogTest {
     }
 
     @Test
-    void a_slow_writer_loses_nothing_however_long_it_takes() {
+    void no_tasks_are_dropped_while_a_slow_writer_makes_progress() {
         RecordedRun run = start(recorder(() -> now.addAndGet(ofMillis(2).toNanos())));
 
         runTasks(run, TASKS);
@@ -177,7 +177,7 @@ class BacklogTest {
     }
 
     @Test
-    void the_policy_decides_how_long_a_stall_blocks_its_tasks() throws Exception {
+    void a_stalled_writer_blocks_tasks_only_for_the_grace_period_of_the_policy() throws Exception {
         FanOut policy = FanOut.limit(1).withGrace(ofNanos(10_000)).withObserver(recorder(diskResponds::join));
 
         policy.forEach(IntStream.rangeClosed(1, TASKS).iterator(), task -> {
@@ -190,7 +190,7 @@ class BacklogTest {
     }
 
     @Test
-    void P8_an_unlimited_run_is_slowed_down_too() throws Exception {
+    void P8_backpressure_also_applies_to_a_run_without_a_concurrency_limit() throws Exception {
         var maxBacklog = new AtomicLong();
         Recorder recorder = recorder(() -> {
             maxBacklog.accumulateAndGet(finished.get() - trace.size(), Math::max);
@@ -214,7 +214,7 @@ class BacklogTest {
     }
 
     @Test
-    void after_a_stall_both_files_say_how_many_tasks_were_dropped_and_their_totals_are_exact() throws Exception {
+    void the_trace_and_the_report_count_the_tasks_dropped_during_a_stall_exactly() throws Exception {
         RecordedRun run = start(recorder(diskResponds::join));
 
         stall(run);
@@ -234,7 +234,7 @@ class BacklogTest {
     }
 
     @Test
-    void a_task_that_outlasts_the_stall_and_all_later_tasks_are_recorded() throws Exception {
+    void recording_resumes_after_a_stall_and_includes_tasks_that_are_still_running() throws Exception {
         Recorder recorder = recorder(diskResponds::join);
         RecordedRun run = start(recorder);
         stall(run);
@@ -251,7 +251,7 @@ class BacklogTest {
     }
 
     @Test
-    void the_callers_of_many_short_runs_wait_for_a_dashboard_that_is_behind() throws Exception {
+    void the_callers_of_many_short_runs_block_when_the_dashboard_falls_behind() throws Exception {
         var view = new TraceLog(sink(_ -> diskResponds.join()), 0);
         Recorder recorder = Recorder.inBackground(ofDays(1), List.of(view));
 

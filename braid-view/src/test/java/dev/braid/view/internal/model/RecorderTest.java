@@ -78,7 +78,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_takes_the_lane_of_one_that_ended_before_it_though_that_is_reported_later() {
+    void a_task_reuses_the_lane_of_a_finished_task_whose_completion_is_reported_late() {
         RecordedRun run = run(1);
         RecordedTask first = begin(run, 0, 0);
         finish(first, 90);
@@ -95,7 +95,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_gets_another_lane_if_the_end_before_it_is_not_reported_for_long() {
+    void a_task_gets_an_extra_lane_if_no_lane_is_freed_within_a_second() {
         RecordedRun run = run(1);
         begin(run, 0, 0);
         begin(run, 1, 100);
@@ -107,7 +107,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_that_is_reported_late_gets_no_lane_that_was_taken_at_its_start() {
+    void a_task_reported_late_skips_lanes_that_were_busy_when_it_started() {
         RecordedRun run = run(4);
         RecordedTask first = begin(run, 0, 0);
         finish(first, 200);
@@ -122,7 +122,7 @@ class RecorderTest {
     }
 
     @Test
-    void running_tasks_are_passed_on_once_they_have_settled() {
+    void a_started_task_reaches_the_view_only_after_a_short_delay() {
         RecordedRun run = run(4);
         begin(run, 0, 0);
         begin(run, 1, ofMillis(98).toNanos());
@@ -139,7 +139,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_lasts_as_long_as_its_function_whatever_duration_is_reported() throws Exception {
+    void the_recorder_times_the_task_function_and_ignores_the_reported_duration() throws Exception {
         RecordedRun run = run(4);
         now.set(100);
         RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
@@ -156,7 +156,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_first_attempt_begins_with_its_task_and_a_task_that_waits_for_the_next_one_lasts_until_it_is_cancelled() throws Exception {
+    void a_task_stopped_during_backoff_is_timed_from_its_first_attempt_until_it_stops() throws Exception {
         var ticking = new Recorder(ofDays(1), List.of(), now::incrementAndGet);
         RecordedRun run = ticking.observe(new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty()));
         RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
@@ -174,7 +174,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_whose_function_was_never_called_is_counted_too() {
+    void a_task_is_counted_even_if_its_function_was_never_called() {
         RecordedRun run = run(4);
         run.taskStarted(new Task(run.run(), 0), 0, () -> "").ended(new Outcome.Cancelled<>(new IllegalStateException(), Optional.empty(), 0), ofNanos(50));
 
@@ -184,7 +184,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_run_whose_caller_was_interrupted_is_shown_to_its_end() throws Exception {
+    void a_run_is_recorded_completely_even_if_its_caller_is_interrupted() throws Exception {
         var started = new CountDownLatch(1);
         Thread caller = Thread.startVirtualThread(() -> {
             try {
@@ -205,7 +205,7 @@ class RecorderTest {
     }
 
     @Test
-    void the_end_of_a_run_is_shown_though_its_caller_is_interrupted_while_a_view_is_busy() throws Exception {
+    void the_next_update_completes_a_run_whose_caller_was_interrupted_waiting_for_a_busy_view() throws Exception {
         var isBusy = new CountDownLatch(1);
         var isFree = new CountDownLatch(1);
         var slow = new Recorder(ofDays(1), List.of(view, new RunView() {
@@ -247,7 +247,7 @@ class RecorderTest {
     }
 
     @Test
-    void a_run_knows_the_task_around_it_only_if_that_has_the_same_recorder() throws Exception {
+    void a_nested_run_is_linked_to_its_parent_task_only_if_they_share_a_recorder() throws Exception {
         FanOut other = FanOut.limit(1).withObserver(new Recorder(ofDays(1), List.of()));
         List<Optional<RecordedTask>> around = new ArrayList<>();
         var watching = new Recorder(ofDays(1), List.of());

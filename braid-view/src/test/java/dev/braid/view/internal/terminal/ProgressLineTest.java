@@ -28,14 +28,14 @@ class ProgressLineTest {
     }
 
     @Test
-    void there_is_no_forecast_before_a_task_has_ended_and_all_are_known() {
+    void the_time_left_is_unknown_until_a_task_has_finished_and_the_total_is_known() {
         assertThat(ProgressLine.plain(numbers(0, 8, 0, new TaskTotal(8, true), ofSeconds(1)))).isEqualTo("0/8 done, 8 running, time left unknown");
         assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(3, false), ofSeconds(2)))).isEqualTo("1/3+ done, 2 running, 30.0/min, time left unknown");
         assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(0, false), ofSeconds(2)))).isEqualTo("1 done, 2 running, 30.0/min, time left unknown");
     }
 
     @Test
-    void a_bar_is_as_full_as_the_run_is_done_and_never_wider_than_the_terminal() {
+    void the_bar_shows_the_completed_fraction_and_the_line_fits_the_terminal() {
         ProgressNumbers quarter = numbers(250, 750, 0, THOUSAND, ofSeconds(1));
 
         assertThat(ascii.forTerminal(quarter, 100)).isEqualTo("#####............... 250/1000 done, 750 running, 250/s, 3 s left");
@@ -43,11 +43,11 @@ class ProgressLineTest {
         for (int columns = 1; columns < 120; columns++) {
             assertThat(ascii.forTerminal(quarter, columns).length()).isLessThan(columns);
         }
-        assertThat(ascii.forTerminal(quarter, 37)).as("cut between words").isEqualTo("250/1000 done, 750 running, 250/s");
+        assertThat(ascii.forTerminal(quarter, 37)).as("truncated at a comma").isEqualTo("250/1000 done, 750 running, 250/s");
     }
 
     @Test
-    void counting_inputs_gives_a_bar_and_a_forecast_before_all_tasks_are_known() {
+    void counting_inputs_shows_a_bar_and_a_time_estimate_before_the_task_count_is_known() {
         ProgressNumbers inputs = numbers(1, 2, 1, new TaskTotal(4, false), ofSeconds(2)).ofInputs(250, THOUSAND);
 
         assertThat(ascii.forTerminal(inputs, 100))
@@ -63,7 +63,7 @@ class ProgressLineTest {
     }
 
     @Test
-    void the_longest_running_tasks_are_named() {
+    void the_line_lists_long_running_tasks() {
         ProgressNumbers slow = numbers(
                 998, 2, 0, THOUSAND, ofSeconds(60), new LongTask("https://example.org/a", ofSeconds(12)), new LongTask("young", ofSeconds(1)));
 
@@ -71,7 +71,7 @@ class ProgressLineTest {
     }
 
     @Test
-    void the_bar_gives_way_to_the_task_that_the_run_waits_for() {
+    void the_bar_is_omitted_to_make_room_for_the_name_of_a_blocking_task() {
         var stuck = new ProgressNumbers(
                 999, 1, 0, 0, 0, THOUSAND, ofSeconds(60), Optional.empty(), List.of(new LongTask("https://example.org/a", ofSeconds(12))), Optional.empty());
         String text = "999/1000 done, 1 running, waiting for https://example.org/a (12 s)";
@@ -84,7 +84,7 @@ class ProgressLineTest {
     }
 
     @Test
-    void a_name_does_nothing_to_the_terminal() {
+    void task_names_are_sanitized_and_abbreviated_for_the_terminal() {
         assertThat(ProgressLine.printable("a\033[2J\n\u0007\u009b\u202eb")).isEqualTo("a?[2J????b");
         assertThat(ProgressLine.printable("https://example.org/a/very/long/path/to/a/file.html"))
                 .hasSize(40)

@@ -80,7 +80,7 @@ class TerminalProgressTest {
     private record Waits(long pipeline, Duration forInput, Duration forOutput) implements StageWaits {}
 
     @Test
-    void a_pipeline_shows_its_stages_and_the_long_tasks_of_those_that_share_the_view() {
+    void pipeline_progress_shows_stage_counts_and_the_long_running_tasks_of_observed_stages() {
         TerminalProgress view = progress(ProgressForm.PRINTED);
         var recorder = new Recorder(Duration.ofDays(1), List.of(view), now::get);
         RecordedRun pipeline = recorder.observe(new Run(8, "import", OptionalInt.empty(), OptionalLong.of(1)));
@@ -107,7 +107,7 @@ class TerminalProgressTest {
 
         advance(200);
         view.flush();
-        assertThat(printed()).as("of a short run").isEmpty();
+        assertThat(printed()).as("output before the initial delay").isEmpty();
 
         advance(300);
         view.flush();
@@ -122,7 +122,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void lines_without_control_characters_are_printed_now_and_then() {
+    void printed_progress_writes_plain_lines_periodically() {
         TerminalProgress view = progress(ProgressForm.PRINTED);
         RecordedRun run = run(view, "crawl");
 
@@ -136,7 +136,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void printed_lines_get_rarer_in_a_long_run() {
+    void progress_is_printed_less_often_in_a_long_run() {
         TerminalProgress view = progress(ProgressForm.PRINTED);
         run(view, "crawl");
 
@@ -179,7 +179,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void the_time_left_is_unknown_once_a_task_outlasts_it_and_that_task_is_named() {
+    void an_overdue_run_shows_the_blocking_task_instead_of_a_time_estimate() {
         var watched = new Watched(progress(ProgressForm.REDRAWN), 11);
         watched.begin(0, "stuck");
         IntStream.rangeClosed(1, 10).forEach(index -> watched.run(index, 100, DONE));
@@ -189,7 +189,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void the_time_left_counts_down_while_long_tasks_run_and_covers_the_last_of_them() {
+    void the_time_left_counts_down_to_the_expected_finish_of_the_last_task() {
         var watched = new Watched(progress(ProgressForm.REDRAWN), 5);
         List<RecordedTask> first = IntStream.range(0, 4).mapToObj(index -> watched.begin(index, "")).toList();
         advance(40_000);
@@ -201,7 +201,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void the_time_left_is_unknown_while_no_task_ends_though_many_wait() {
+    void the_time_left_becomes_unknown_when_tasks_stop_finishing() {
         var watched = new Watched(progress(ProgressForm.REDRAWN), 1_000);
         watched.run(0, 100, DONE);
         watched.begin(1, "stuck");
@@ -210,7 +210,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void with_ordered_output_the_task_that_holds_back_others_is_named_and_their_failures_are_announced_once() {
+    void ordered_output_shows_the_blocking_task_and_announces_each_held_back_failure_once() {
         TerminalProgress view = progress(ProgressForm.REDRAWN);
         view.watchOrder();
         var watched = new Watched(view, 100);
@@ -220,7 +220,7 @@ class TerminalProgressTest {
         watched.run(2, 10, DONE);
         watched.run(3, 10, failure);
 
-        assertThat(watched.after(500)).as("a short wait").doesNotContain("held back", "failed (");
+        assertThat(watched.after(500)).as("output after a short wait").doesNotContain("held back", "failed (");
         assertThat(watched.after(600))
                 .startsWith("crawl: t3 failed (exit status 3): disk ?[2Jfull (output will follow in input order)\n\r")
                 .contains("2 failed, 2 outputs held back by slow (1 s)");
@@ -230,7 +230,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void of_several_runs_the_first_is_shown_until_it_ends() {
+    void only_the_oldest_active_run_is_shown() {
         TerminalProgress view = progress(ProgressForm.REDRAWN);
         RecordedRun first = run(view, "first");
         RecordedRun second = run(view, "second");
@@ -247,7 +247,7 @@ class TerminalProgressTest {
     }
 
     @Test
-    void the_environment_decides_on_form_and_colours() {
+    void environment_variables_control_redrawing_colors_and_glyphs() {
         assertThat(variables("TERM", "xterm").canRedraw()).isTrue();
         assertThat(variables("TERM", "dumb").canRedraw()).isFalse();
         assertThat(variables().canRedraw()).isFalse();
