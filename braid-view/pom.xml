@@ -28,7 +28,7 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Its files are copied into this jar, below. As a dependency it is in the bill of materials. -->
+      <!-- The files of uPlot are copied into this jar below. It is declared here so that it appears in the bill of materials. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>
@@ -46,7 +46,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The charts of the page, and their licence. They become part of the page, so nobody needs the WebJar itself. -->
+            <!-- Copies the uPlot chart library and its license into this jar, so that users do not need the WebJar. -->
             <id>charts</id>
             <phase>process-resources</phase>
             <goals>

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 
-/** Crawls four sites, of which one is slow, and writes a report for the pictures of the manual. The sites are this program's own server. */
+/** Crawls four sites, one of them slow, and writes a report for the manual's screenshots. The program serves the sites itself. */
 final class Crawl {
 
     private static final List<String> SITES = List.of("news", "shop", "blog", "wiki");

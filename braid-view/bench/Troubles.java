@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/** Writes the reports of runs in trouble into a folder, to be looked at. Ends itself as if it were killed, with status 137. */
+/** Writes reports of problem runs to a directory for visual inspection. Exits with status 137 to simulate being killed. */
 final class Troubles {
 
     private static Path folder;
@@ -50,7 +50,7 @@ final class Troubles {
                 }
             });
         } catch (DeadlineExceededException _) {
-            // the report shows it
+            // Expected: the report shows the timeout.
         }
     }
 

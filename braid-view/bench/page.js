@@ -1,4 +1,4 @@
-// Opens reports in a browser, moves their timelines, and prints what the browser's own trace says about it. Started by `page`.
+// Opens reports in a browser, pans and zooms their timelines, and prints frame times from the browser's trace. Run it with `bench/page`.
 
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,7 +11,7 @@ const TARGET = new URL('../target/bench/', import.meta.url);
 const { chromium } = createRequire(TARGET)('playwright-core');
 const seconds = Number(process.argv[2]);
 
-/** A report as Braid writes it, except for the security policy. */
+/** Builds a report the way Braid does, but without the Content Security Policy. */
 function reportOf(lines) {
   const uplot = name => readFileSync(`${process.env.UPLOT}/${name}`, 'utf8');
   const page = read('page.html')
@@ -21,7 +21,7 @@ function reportOf(lines) {
   return `${page}<script type="application/x-ndjson" class="braid-run">\n${lines.replaceAll('<', '\\u003c')}</script>\n`;
 }
 
-/** Runs in the page, before its scripts: notes the first frame that begins after the timeline has been drawn. */
+/** Records the time of the first frame after the timeline is drawn. Runs in the browser, before the page's own scripts. */
 function watchForData() {
   requestAnimationFrame(function look() {
     if (document.querySelector('#waterfall')?.style.height) globalThis.shownAfter = performance.now();
@@ -29,7 +29,7 @@ function watchForData() {
   });
 }
 
-/** Pans to and fro at three scales, then zooms in and out with the wheel. */
+/** Pans back and forth at three zoom levels, then zooms in and out with the mouse wheel. */
 async function move(page) {
   const { x: left, y: top, width } = await page.locator('#waterfall').boundingBox();
   const x = left + width / 2, y = top + 100;
@@ -52,8 +52,8 @@ async function move(page) {
 }
 
 /**
- * For each frame, in milliseconds: the time from its beginning to that of the next, and how long the main thread worked meanwhile. The
- * task that makes a frame begins a little before it, and belongs to it.
+ * Returns the interval between frames and the main thread's busy time per frame, both in milliseconds. A browser task is attributed to the
+ * frame in which it finishes, because the task that produces a frame starts slightly before that frame.
  */
 function framesOf(trace) {
   const begins = trace.filter(event => event.name === 'AnimationFrame' && event.ph === 'b');
@@ -75,7 +75,7 @@ async function measure(browser, file) {
   await page.goto(`file://${file}`);
   const shownAfter = await (await page.waitForFunction(() => globalThis.shownAfter)).jsonValue();
   await page.waitForTimeout(1000);
-  // Asks for every frame, so that one that comes late is seen as such even if the pointer rests.
+  // Request frames continuously, so that late frames are detected even while the pointer is not moving.
   await page.evaluate(() => requestAnimationFrame(function next() {
     requestAnimationFrame(next);
   }));
@@ -86,7 +86,7 @@ async function measure(browser, file) {
   return { shownAfter, ...framesOf(trace.traceEvents) };
 }
 
-/** The 99th percentile and the maximum. */
+/** Formats the 99th percentile and the maximum. */
 function extremes(times) {
   const sorted = [...times].sort((a, b) => a - b);
   const percentile = sorted[Math.ceil(0.99 * sorted.length) - 1];

@@ -20,7 +20,7 @@ const browser = await chromium.launch({ executablePath: process.env.BROWSER });
 for (const { report, folder = manual, picture, width, height, colorScheme } of [...SHOTS, ...TROUBLES]) {
   const page = await browser.newPage({ viewport: { width, height }, colorScheme });
   await page.goto(`file://${reports}/${report}.html`);
-  await page.waitForFunction(() => document.querySelector('#tasks td, #runs td')); // the last parts that appear
+  await page.waitForFunction(() => document.querySelector('#tasks td, #runs td'));  // these tables are rendered last
   await page.screenshot({ path: `${folder}/${picture}.png` });
   await page.close();
 }

@@ -1,4 +1,4 @@
-// Opens pages in the browser that BROWSER names.
+// Helpers for the browser tests. The BROWSER environment variable holds the path of the browser executable.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 
-/** Only guards against a hang. */
+/** The timeout is generous because it only has to catch hangs. */
 const TIMEOUT = 240_000;
 
 const browser = await chromium.launch({
@@ -16,7 +16,7 @@ const browser = await chromium.launch({
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser.close());
 
-/** Opens a page, which collects its errors. `prepare` is called with it before it loads. */
+/** Opens a page and collects its errors in `page.errors`. `prepare` is called with the page before the URL loads. */
 export async function open(url, { prepare, ...options } = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, ...options });
   page.setDefaultTimeout(TIMEOUT);
@@ -28,7 +28,7 @@ export async function open(url, { prepare, ...options } = {}) {
   return page;
 }
 
-/** Waits until an element has this text. */
+/** Waits until an element that matches `selector` contains `text`. */
 export async function awaitText(page, selector, text) {
   await page.locator(selector).filter({ hasText: text }).first().waitFor();
 }
@@ -39,9 +39,9 @@ export async function awaitTrue(condition, message) {
   while (!await condition()) assert.ok(Date.now() < deadline, message);
 }
 
-/** Finds nothing that keeps people from using the page, according to axe-core. */
+/** Asserts that axe-core finds no accessibility violations. */
 export async function assertAccessible(page) {
-  // Evaluated by the browser's debugger, because the page's own policy forbids further scripts.
+  // Inject axe-core through the debugger, because the page's Content Security Policy blocks additional scripts.
   await page.evaluate(readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   const { violations } = await page.evaluate(() => globalThis.axe.run());
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.html).join(' ')}`), []);

@@ -1,4 +1,4 @@
-// A person watches a run on the live page, and cancels it. The program that runs it waits for the words that this prints.
+// Tests the live dashboard. BrowserTest drives the run, and releases more tasks when this script prints "more" or "last".
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

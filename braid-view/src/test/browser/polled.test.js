@@ -1,4 +1,4 @@
-// The page of an application that serves it itself.
+// Tests the embedded dashboard, which an application serves from its own web server.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +14,7 @@ test('a polling dashboard shows live updates and can cancel a run', async () => 
   assert.deepEqual(page.errors, []);
 });
 
-/** Runs in the page. The page follows the newest run for its first 2 s, and this lets the test decide when they are over. */
+/** Runs in the browser. Intercepts the 2 s timer after which the dashboard stops following the newest run, so the test can fire it. */
 function holdOpeningTimers() {
   const { setTimeout } = globalThis;
   globalThis.heldTimers = [];
@@ -23,7 +23,8 @@ function holdOpeningTimers() {
 
 test('the dashboard opens the newest run and does not switch when another run starts', async () => {
   const lines = ['{"braid":1,"at":0}', ...[1, 2, 3, 4].map(run => JSON.stringify({ run, began: run, name: `run ${run}`, tasks: 1 }))];
-  let known = 1;  // lines that the application has; the first four come one by one, as kept ones do
+  // The number of lines that the server has. The first four arrive one at a time, to simulate loading the history.
+  let known = 1;
   const page = await open(process.env.PAGE, {
     prepare: async opened => {
       await opened.addInitScript(holdOpeningTimers);

@@ -1,4 +1,4 @@
-// Reports as people open them: from a file, without a network.
+// Tests HTML reports that are opened from a local file, without a server.
 
 import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
@@ -74,7 +74,7 @@ test('one finger pans the timeline or scrolls the page, and two fingers zoom', a
     type,
     touchPoints: points.map(([x, y], id) => ({ x, y, id })),
   });
-  /** Moves fingers in small steps, each from one point to another. */
+  /** Simulates a touch drag in small steps. Each argument is the [from, to] path of one finger. */
   async function drag(...fingers) {
     await touch('touchStart', ...fingers.map(([from]) => from));
     for (let part = 0.1; part < 1.05; part += 0.1) {
@@ -85,7 +85,7 @@ test('one finger pans the timeline or scrolls the page, and two fingers zoom', a
   const overview = () => page.locator('#overview').screenshot();
   await page.locator('#overview').scrollIntoViewIfNeeded();
   const { y: top } = await page.locator('#waterfall').boundingBox();
-  const y = top + 30;  // on the first lane, as there may be no other
+  const y = top + 30;  // use the first lane, which may be the only one
 
   const whole = await overview();
   await drag([[150, y], [60, y]], [[200, y], [300, y]]);

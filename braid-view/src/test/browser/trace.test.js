@@ -1,4 +1,4 @@
-// speedscope reads the trace file.
+// Tests that speedscope can read Braid's trace files.
 
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';

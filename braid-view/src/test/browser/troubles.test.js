@@ -1,4 +1,4 @@
-// Runs in trouble, as Braid has recorded them: the first screen says what went wrong, and the page leads to the rest.
+// Tests the reports of problem runs. Each must show what went wrong without scrolling, and link to the details.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -122,7 +122,7 @@ test('a queued task shows the name of its permit pool as plain text', async () =
   assert.deepEqual(page.errors, []);
 });
 
-/** Opens a report of `braid run`, or a comparison of two. Each element of `commands` has the fields of one run's command line. */
+/** Opens a `braid run` report, or a comparison if `commands` has two elements. Each element holds one run's command fields. */
 function reportWithCommands(commands, options) {
   const lines = commands.flatMap((fields, side) => [
     ...commands.length > 1 ? [{ file: `${side}.jsonl` }] : [],

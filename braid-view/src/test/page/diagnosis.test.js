@@ -81,7 +81,7 @@ test('tasks are grouped by cluster member, and a slow member is reported', () =>
   assert.deepEqual(said(log), ['b is slow: its median is 90 ms, versus 20 ms elsewhere']);
 });
 
-/** Stages of one second with one lane each: [name, milliseconds working, waiting for input, for output, for its window]. */
+/** Builds a log of one-second, single-lane stages. Each stage is [name, work, input wait, output wait, window wait], in milliseconds. */
 const pipeline = (...stages) => logOf(...stages.map(([name, working, input, output, window], run) => (
   runOf(run + 1, [['x', working]], {
     name, limit: 1, called: run,

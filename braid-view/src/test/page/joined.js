@@ -1,4 +1,4 @@
-// The page's sources, joined as a report joins them.
+// Bundles the page's JavaScript modules the same way that Page.java does.
 
 import { readFileSync } from 'node:fs';
 
@@ -8,7 +8,7 @@ const COMMENT = /^ *(\/\/.*|\/\*\*.*\*\/)\n/gm;
 
 export const read = name => readFileSync(new URL(name, SOURCES), 'utf8');
 
-/** One script of all modules: each stands after those that it imports. */
+/** Concatenates all modules into one script, in dependency order. */
 export function joinedScript(name = 'main.js', seen = new Set()) {
   if (seen.has(name)) return '';
   seen.add(name);

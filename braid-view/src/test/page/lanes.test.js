@@ -82,7 +82,7 @@ test('drawing part of a run produces the same pixels as cropping the whole run',
     view.show(view.from + span / 4, view.from + span / 2);
     lanes.paint(lane, view, part.fill(0), ranks(run));
     const different = part.filter((rank, x) => rank !== whole[1000 + x]).length;
-    assert.ok(different <= 3, `${different} pixels differ`);        // rounding at edges
+    assert.ok(different <= 3, `${different} pixels differ`);  // allow for rounding at the edges of bars
   }
 });
 

@@ -1,15 +1,18 @@
-// Small logs, written by hand.
+// Helpers that build small logs for tests.
 
 import { Log } from '../../main/resources/dev/braid/view/internal/page/log.js';
 
-/** A log of lines, each given as text or as an object. */
+/** Builds a log from lines, which can be strings or objects. */
 export function logOf(...lines) {
   const log = new Log();
   log.readAll(['{"braid":1,"at":0}', ...lines.flat().map(line => typeof line === 'string' ? line : JSON.stringify(line))].join('\n'));
   return log;
 }
 
-/** The lines of a run whose tasks all begin with it. A task is [name, milliseconds, outcome, more]; `end` is null for a run without one. */
+/**
+ * Returns the log lines of a run whose tasks all start at time 0. A task is [name, milliseconds, outcome, optional fields]. Pass `end:
+ * null` for an unfinished run.
+ */
 export function runOf(run, tasks, { causes = [], end = { outcome: 'completed' }, ...first } = {}) {
   const ended = tasks.map(([name, millis, outcome = 0, more], index) => [index, index, 0, 1000 * millis, outcome, name, more]);
   const last = Math.max(0, ...ended.map(([, , , took]) => took));

@@ -20,7 +20,7 @@ test('the page uses no features that its Content Security Policy forbids', () =>
   assert.doesNotMatch(read('page.css'), /@import|url\(/);
 });
 
-/** By WCAG 2. */
+/** Returns the contrast ratio of two colors, as defined by WCAG 2. */
 function contrast(...colours) {
   const linear = value => value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   const luminance = colour => [0.2126, 0.7152, 0.0722]

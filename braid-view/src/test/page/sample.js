@@ -1,8 +1,8 @@
-// Makes data of runs, the same for the same seed. `node sample.js crawl > crawl.ndjson` writes one.
+// Generates sample logs deterministically from a seed. Usage: node sample.js crawl > crawl.ndjson
 
 import { pathToFileURL } from 'node:url';
 
-/** Mulberry32: small, and good enough for pictures. */
+/** Returns a Mulberry32 random number generator, which is small and good enough for sample data. */
 export function random(seed) {
   return () => {
     seed = (seed + 0x6d2b79f5) | 0;
@@ -15,12 +15,12 @@ export function random(seed) {
 const HEAD = { braid: 1, at: 1766340000000 };
 const PERIOD = 250_000;
 
-/** A duration around a median, with a long tail. */
+/** Returns a random duration from a long-tailed distribution with the given median. */
 const around = (next, median, spread = 0.6) => Math.round(median * Math.exp(spread * (next() + next() + next() + next() - 2) * 1.7));
 
 /**
- * Runs `count` tasks on `limit` lanes, and writes what a run writes. `task(i, next)` says how long task i takes and how it
- * ends: { took, outcome, name, more }. `more` may be a function of the task's start.
+ * Simulates `count` tasks on `limit` lanes and returns the run's log lines. `task(i, next)` describes task i as
+ * { took, outcome, name, more }, where `more` may be a function of the task's start time.
  */
 export function simulate({
   id, name, limit, count, task, began = 0, seed = 1, outer, outcome = 'completed', cause, causes = [], listed = 100_000,
@@ -40,7 +40,7 @@ export function simulate({
   return [...lines, { at: end, line: last }];
 }
 
-/** The tasks in the order of their ends. Each runs on the lane that is free first. */
+/** Assigns each task to the lane that becomes free first, and returns the tasks in completion order. */
 function schedule({ limit, count, task, began, seed }) {
   const next = random(seed);
   const free = new Float64Array(limit).fill(began);
@@ -56,15 +56,15 @@ function schedule({ limit, count, task, began, seed }) {
   return tasks.sort((a, b) => a.end - b.end);
 }
 
-/** Writes tasks one by one: first as running, if they are when a line is written, then as ended. Beyond `listed` they come in blocks. */
+/** Builds the task updates of a log. The first `listed` tasks are written individually, and most later tasks are merged into blocks. */
 class LineWriter {
-  #ended;  // in the order of their ends
-  #begun;  // in the order of their starts
+  #ended;  // all tasks, in completion order
+  #begun;  // all tasks, in start order
   #listed;
   #done = 0;
   #seen = 0;
   #open = [];
-  #told = new Set();  // tasks that a line has called running
+  #told = new Set();  // the tasks that have been logged as running
 
   constructor(tasks, listed) {
     this.#ended = tasks;
@@ -76,7 +76,7 @@ class LineWriter {
     return this.#done === this.#ended.length;
   }
 
-  /** What has happened since the last line. */
+  /** Returns the task updates between the previous line and `now`. */
   upTo(now) {
     const ended = [], blocks = new Map(), times = new Map();
     for (; !this.isDone && this.#ended[this.#done].end <= now; this.#done++) {
@@ -129,7 +129,7 @@ function written(title, ...runs) {
 
 const stack = (kind, text, ...frames) => `${kind}: ${text}\n${frames.map(frame => `\tat ${frame}`).join('\n')}`;
 
-/** 600 pages of three hosts, one of them slow; retries and hedges. */
+/** Simulates a crawl of 600 pages with retries and hedges. One of the three hosts is slow. */
 export function crawl(seed = 7) {
   const hosts = ['https://north.example/', 'https://south.example/', 'https://archive.example/'];
   const refused = stack('java.net.ConnectException', 'Connection refused',
@@ -159,7 +159,7 @@ export function crawl(seed = 7) {
       return { took: 260_000 + took, name, more: start => ({ waited, attempts: attempts(start) }) };
     }
     if (isSlow && luck > 0.5) {
-      const rest = took >> 2;  // what the hedge takes
+      const rest = took >> 2;  // the duration of the hedge
       const attempts = start => [[start, 400_000 + rest, 2, 0], [start + 400_000, rest, 0, 1]];
       return { took: 400_000 + rest, name, more: start => ({ waited, attempts: attempts(start) }) };
     }
@@ -169,7 +169,7 @@ export function crawl(seed = 7) {
   return written('crawl', simulate({ id: 1, name: 'crawl', limit: 16, count: 600, seed, causes, task: fetchPage }));
 }
 
-/** 2,000 lines of `braid run`, 14 of which failed. */
+/** Simulates `braid run` with 2,000 jobs, 14 of which fail. */
 export function command(seed = 3) {
   const causes = [{ cause: 1, kind: 'exit 1', text: 'exited with 1' }, { cause: 2, kind: 'signal 9', text: 'killed by signal 9' }];
   const failing = new Set(Array.from({ length: 14 }, (_, i) => 71 + i * 137));
@@ -187,7 +187,7 @@ export function command(seed = 3) {
     simulate({ id: 1, name: 'convert', limit: 8, count: 2000, seed, causes, task: convert }));
 }
 
-/** Many short tasks; beyond `listed` they come in blocks. */
+/** Simulates many short tasks. After the first `listed` tasks, they are merged into blocks. */
 export function many(count = 100_000, seed = 5, listed = 100_000) {
   const causes = [{ cause: 1, kind: 'java.io.IOException', text: 'HTTP/1.1 header parser received no bytes' }];
   const failure = { took: 15_000, outcome: 1, more: { cause: 1 } };
@@ -195,7 +195,7 @@ export function many(count = 100_000, seed = 5, listed = 100_000) {
   return written(`${count} requests`, simulate({ id: 1, name: 'requests', limit: 32, count, seed, listed, causes, task: request }));
 }
 
-/** A pipeline of three stages, and runs in some tasks of the second, one of which fails. */
+/** Simulates a three-stage pipeline. Some tasks in the second stage start nested runs, and one of those runs fails. */
 export function nested(seed = 9) {
   const stage = (id, name, began, median) => simulate({
     id, name, began, count: 40, limit: 6, seed: seed + id, outer: [1],
@@ -224,13 +224,13 @@ export function nested(seed = 9) {
     rows(12, 19, 2_100_000, { causes }));
 }
 
-/** A crawl whose process was killed in the middle of a line. */
+/** Simulates a crawl whose process was killed while it was writing a log line. */
 export function cutOff(seed = 7) {
   const text = crawl(seed);
   return text.slice(0, Math.floor(text.length * 0.6));
 }
 
-/** Names and messages that try to do more than be read. */
+/** Simulates a run whose names and messages attempt to inject HTML and control characters. */
 export function hostile() {
   const names = [
     '<img src=x onerror=alert(1)>', '\u202egpj.exe', '\u001b[31mred\u001b[0m', 'שלום עולם',
@@ -243,7 +243,7 @@ export function hostile() {
   return written('<b>hostile</b>', simulate({ id: 1, name: '<i>run</i>', limit: 2, count: names.length, causes, task }));
 }
 
-/** 60 tasks on two members of a cluster. */
+/** Simulates 60 tasks on a cluster with two members. */
 export function cluster(seed = 2) {
   const causes = [{ cause: 1, kind: 'dev.braid.MemberLeftException', text: 'member b left' }];
   function render(i, next) {

@@ -1,4 +1,4 @@
-// Prints what the page says about the log in a file, for LedgerTest.
+// Prints the counts that the page computes from a log file. Used by LedgerTest.
 
 import { readFileSync } from 'node:fs';
 import { analyse } from '../../main/resources/dev/braid/view/internal/page/analysis.js';

@@ -34,7 +34,7 @@ import java.util.List;
  */
 public final class LivePage implements Observer, AutoCloseable {
 
-    /** Why a run was cancelled. */
+    /** The exception message for a run that is cancelled from the dashboard. */
     static final String CAUSE = "cancelled from the live dashboard";
 
     private static final OfRun NOBODY = new OfRun() {};
@@ -43,7 +43,7 @@ public final class LivePage implements Observer, AutoCloseable {
     private final PageServer server;
     private final Recorder recorder;
 
-    /** Written by the closing thread; later runs are not recorded. */
+    /** Set by the thread that calls {@link #close}. Runs that start afterward are not recorded. */
     private volatile boolean isClosed;
 
     private LivePage(PageServer server, Recorder recorder) {

@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** Creates observers that write runs to a file. */
 final class ViewFile {
 
-    /** Short, because the caller of a run waits at its end until the rest is written. */
+    /** The update interval is short because, when a run finishes, its caller has to wait until the remaining events are written. */
     private static final Duration INTERVAL = Duration.ofMillis(25);
 
     private static final System.Logger LOG = System.getLogger("dev.braid.view");
 
     private ViewFile() {}
 
-    /** @param method the method that was called, for the message of an exception */
+    /** @param method the name of the public method that was called, for use in exception messages */
     static Observer observe(String method, Path file, FileFormat format) {
         Objects.requireNonNull(file, "file");
         try {
@@ -37,7 +37,7 @@ final class ViewFile {
     }
 
     static Observer recordTo(OutputFile file, String name, FileFormat format) throws IOException {
-        // Writes fail under the recorder's lock, where a slow logging back end would block every call that shares the file.
+        // Log write failures later: they occur under the recorder's lock, where a slow logger would block every call that shares the file.
         Queue<IOException> unlogged = new ConcurrentLinkedQueue<>();
         Runnable logFailure = () -> {
             IOException failure = unlogged.poll();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How views read users' exceptions. */
+/** Tests how views read the exceptions that user code throws. */
 class ExceptionTextTest {
 
     @TempDir

@@ -40,7 +40,7 @@ class LivePageTest {
         return (HttpURLConnection) URI.create("http://127.0.0.1:" + address.getPort() + path + "?" + address.getQuery()).toURL().openConnection();
     }
 
-    /** Sends a request as it is, and returns the first line of the answer. */
+    /** Sends a raw HTTP request and returns the status line of the response. */
     private String send(String request) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
             socket.getOutputStream().write((request + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -48,7 +48,7 @@ class LivePageTest {
         }
     }
 
-    /** Follows the events until one contains a text, and returns all of them. */
+    /** Reads the event stream until a line contains {@code text}, and returns all lines read. */
     private List<String> eventsUntil(String text, String lastId) throws Exception {
         HttpURLConnection connection = connect("/events");
         connection.setRequestProperty("Last-Event-ID", lastId);
@@ -119,7 +119,8 @@ class LivePageTest {
             assertThat(silent.getInputStream().read()).isEqualTo('H');
 
             String name = "x".repeat(900);
-            List<String> names = crawl.map(IntStream.range(0, 20_000).mapToObj(i -> i + name).toList(), task -> task); // more than any buffer
+            // Produce more data than the socket buffers can hold.
+            List<String> names = crawl.map(IntStream.range(0, 20_000).mapToObj(i -> i + name).toList(), task -> task);
 
             assertThat(names).hasSize(20_000);
         }

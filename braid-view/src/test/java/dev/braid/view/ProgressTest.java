@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The progress of a program in a process of its own: in a terminal (tmux), and without one. */
+/** Tests the progress output of a child process, both in a terminal (tmux) and without a terminal. */
 @Tag("slow")
 class ProgressTest {
 
@@ -32,7 +32,10 @@ class ProgressTest {
     @TempDir
     private Path folder = Path.of("");
 
-    /** Prints lines in two parts, on both streams, long enough for many redraws. Before and after that it waits for a file. */
+    /**
+     * Prints to standard output and standard error for long enough to span many redraws, using two writes per line. Waits for a signal file
+     * before the first line and after the last line.
+     */
     static final class Program {
 
         public static void main(String[] args) throws InterruptedException {
@@ -77,7 +80,7 @@ class ProgressTest {
         awaitScreen(screen -> screen.contains("0/180 done"));
     }
 
-    /** Returns the screen with all that has scrolled out of it. */
+    /** Waits until the screen contents, including the scrollback, match the predicate, and returns them. */
     private String awaitScreen(Predicate<String> isWanted) throws Exception {
         String screen = "";
         for (int tries = 0; tries < 15_000 && !isWanted.test(screen); tries++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that views write. */
+/** Tests the files that {@link Report} and {@link Trace} write. */
 class ReportTest {
 
     private static final FanOut CRAWL = FanOut.limit(4).withName("crawl");

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People look at runs, in a real browser. Skipped without Node or a browser. */
+/** Tests reports, traces and the live dashboard in a real browser. Skipped if Node or the browser is not installed. */
 @Tag("slow")
 class BrowserTest {
 
@@ -87,7 +87,7 @@ class BrowserTest {
                             last.await();
                         }
                         if (number >= 450) {
-                            new CountDownLatch(1).await(); // until the run is cancelled
+                            new CountDownLatch(1).await(); // blocks until the run is cancelled
                         }
                         if (number % 50 == 7) {
                             throw new IOException("connection refused");
@@ -97,7 +97,7 @@ class BrowserTest {
         }
     }
 
-    /** Runs {@code run} until the test in a browser cancels it on the page. If that test fails, so does this. */
+    /** Executes {@code run} until the browser test cancels it from the dashboard. Fails if the browser test fails. */
     private static void cancelInBrowser(String test, String address, Consumer<String> onLine, TaskRunnable<?> run) {
         CancellableContext context = Context.current().withCancel();
         CompletableFuture<Void> person = CompletableFuture.runAsync(() -> {
@@ -113,7 +113,7 @@ class BrowserTest {
         person.join();
     }
 
-    /** With characters that mean something in HTML and in a query. */
+    /** A token with characters that need escaping in HTML and in query strings. */
     private static final String TOKEN = "a&b=\"c\"+<d>%41";
 
     @Test
@@ -204,7 +204,7 @@ class BrowserTest {
         NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});
     }
 
-    /** Loses 7 of 400 rows: 5 are malformed, and for 2 the service stays busy. */
+    /** Imports 400 rows and loses 7 of them: 5 are malformed, and 2 exhaust their retries because the service stays busy. */
     private static void importRows(FanOut policy) throws InterruptedException {
         Retry whileBusy = Retry.times(2).onResult(Integer.valueOf(503)::equals);
         Pipeline.range(0, 400)

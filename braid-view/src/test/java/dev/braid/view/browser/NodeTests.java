@@ -23,7 +23,7 @@ public final class NodeTests {
 
     private NodeTests() {}
 
-    /** Returns the program's file; the calling test is skipped if it is not on the path. */
+    /** Returns the path of the first of these programs that is on the PATH. Skips the calling test if none is found. */
     public static String require(String... names) {
         Optional<Path> found = Stream.of(names)
                 .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
@@ -33,7 +33,7 @@ public final class NodeTests {
         return found.orElseThrow().toString();
     }
 
-    /** Copies the browser tests to a folder, and installs there what they need. */
+    /** Copies the browser tests to the build directory and installs their npm dependencies there. */
     static void install() throws Exception {
         require("node");
         require("npm");
@@ -46,7 +46,7 @@ public final class NodeTests {
         run(FOLDER, List.of("npm", "install", "--no-audit", "--no-fund", "--no-package-lock", "--loglevel=error"), Map.of(), line -> {});
     }
 
-    /** Runs a test in a browser, which is skipped if there is none. */
+    /** Runs a browser test, or skips the calling test if no browser is installed. */
     static void runInBrowser(String test, Map<String, String> variables, Consumer<String> onLine) throws Exception {
         var all = new HashMap<>(variables);
         // The headless shell needs less CPU time than the whole browser.
@@ -54,7 +54,7 @@ public final class NodeTests {
         run(FOLDER, List.of("node", test), all, onLine);
     }
 
-    /** Runs a command, whose output explains a failure. */
+    /** Runs a command and asserts that it succeeds. The command's output becomes the failure message. */
     public static void run(Path folder, List<String> command, Map<String, String> variables, Consumer<String> onLine) throws Exception {
         var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().putAll(variables);

@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The tasks of a scenario, and their own record of what they did. For use in virtual time, where one thread runs at a time. */
+/** Implements a scenario's tasks and records what they actually did. Requires virtual time, where only one thread runs at a time. */
 final class Ledger {
 
     static final int BUSY = 503;
 
-    /** What one attempt does. */
+    /** The behavior of one attempt. */
     enum Step {
         RETURN,
         RETURN_BUSY,
@@ -69,7 +69,7 @@ final class Ledger {
         }
     }
 
-    /** Returns the tally; {@code isBusyFailure} tells whether the policy fails a task that is left with a busy reply. */
+    /** Returns the actual outcome counts. If {@code isBusyFailure} is true, a task whose final result is BUSY counts as failed. */
     Tally tally(boolean isBusyFailure) {
         long busy = count(Ending.RETURNED_BUSY);
         return new Tally(
@@ -80,7 +80,10 @@ final class Ledger {
                 malformed);
     }
 
-    /** A task has succeeded if any attempt has, because a hedge's loser finishes last. Otherwise its last attempt decides. */
+    /**
+     * Counts the tasks with the given outcome. A task normally has the outcome of its last attempt, but any successful attempt takes
+     * precedence, because the losing attempt of a hedged task finishes last.
+     */
     private long count(Ending wanted) {
         return endings.values().stream().filter(all -> (all.contains(Ending.RETURNED) ? Ending.RETURNED : all.getLast()) == wanted).count();
     }
@@ -90,7 +93,7 @@ final class Ledger {
         return attempts.values().stream().mapToLong(count -> count - 1).sum();
     }
 
-    /** Returns how many tasks succeeded in more than one attempt. */
+    /** Returns how many tasks succeeded after being retried or hedged. */
     long succeededLater() {
         return endings.values().stream().filter(all -> all.size() > 1 && all.contains(Ending.RETURNED)).count();
     }

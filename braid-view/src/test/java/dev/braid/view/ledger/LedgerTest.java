@@ -47,15 +47,15 @@ class LedgerTest {
         /** Every tenth row fails upstream, and {@code dropFailed} handles the failures of both stages. */
         DROPPING,
 
-        /** As {@link #DROPPING}, with {@code recover}. */
+        /** Like {@link #DROPPING}, but {@code recover} handles the failures. */
         RECOVERING
     }
 
     /**
-     * One row of the table.
+     * A test scenario, which is run with every {@link Form}.
      *
      * @param isBusyFailure whether the policy fails a task whose retries are exhausted
-     * @param ofMap the ledger of {@code map}, which shows that the scenario does what its name says
+     * @param ofMap the expected tally for {@code map}, which verifies that the scenario behaves as intended
      */
     record Scenario(FanOut policy, boolean isBusyFailure, Tally ofMap, Script script) {}
 

@@ -1,7 +1,7 @@
 package dev.braid.view.ledger;
 
 /**
- * How the tasks of one run ended, according to one source.
+ * The task counts of one run by outcome, as reported by one source.
  *
  * @param exhausted the tasks that returned a rejected result
  * @param upstream the elements that failed before they reached the run

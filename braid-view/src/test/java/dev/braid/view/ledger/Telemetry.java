@@ -46,7 +46,10 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongBiFunction;
 import java.util.regex.Pattern;
 
-/** All observers at once, and what each says about the run named {@code work} and the stage named {@code parse}. For virtual time. */
+/**
+ * Attaches all observers to a policy, and reads back each observer's counts for the run {@code work} and the stage {@code parse}. Requires
+ * virtual time.
+ */
 final class Telemetry implements StatusLine, LineSink {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -76,12 +79,12 @@ final class Telemetry implements StatusLine, LineSink {
         return observed;
     }
 
-    /** Updates the views, as their thread does in real time. */
+    /** Updates the views. Outside virtual time, the recorder's background thread does this. */
     void update() {
         recorder.update();
     }
 
-    /** Builds a tally from a function that counts the tasks with an outcome, with or without an error. */
+    /** Builds a tally from {@code tasks}, which returns the task count for a given outcome and error flag. */
     private static Tally tally(ToLongBiFunction<String, Boolean> tasks, long upstream) {
         return new Tally(
                 tasks.applyAsLong("success", false),
@@ -170,7 +173,7 @@ final class Telemetry implements StatusLine, LineSink {
                 .sum();
     }
 
-    /** Reads the last line, such as {@code 40 read, 33 delivered in 8 s; parse: 4 failed; work: 33 done, 3 failed}. */
+    /** Parses the final progress line, such as {@code 40 read, 33 delivered in 8 s; parse: 4 failed; work: 33 done, 3 failed}. */
     Tally ofProgressLine() {
         String work = progressLine.replaceFirst(".*work: ", "");
         return new Tally(
@@ -185,7 +188,7 @@ final class Telemetry implements StatusLine, LineSink {
         return Pattern.compile(pattern).matcher(text).results().mapToLong(found -> Long.parseLong(found.group(1))).sum();
     }
 
-    /** Returns the numbers that the report's own scripts compute from its data, by name. */
+    /** Runs the report's JavaScript on the log and returns the counts that it computes, keyed by name. */
     Map<String, Long> ofReport(Path file) throws Exception {
         Map<String, Long> numbers = new HashMap<>();
         List<String> command = List.of(NodeTests.require("node"), "src/test/page/tally.js", Files.write(file, logLines).toString());

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** The formats of files that show runs. */
+/** The file formats in which runs can be recorded. */
 public enum FileFormat {
-    /** The page of a report. */
+    /** An HTML report. */
     REPORT {
         @Override
         public RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException {
@@ -17,7 +17,7 @@ public enum FileFormat {
         }
     },
 
-    /** Trace events. */
+    /** A JSON array of trace events. */
     TRACE {
         @Override
         public RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException {
@@ -25,15 +25,15 @@ public enum FileFormat {
         }
     };
 
-    /** Lines about single tasks would make the file long. */
+    /** How long task updates are batched. Writing one line per task would bloat the file. */
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * Begins a file, now.
+     * Writes the file header and returns a view that records runs to the file. Timestamps are relative to this call.
      *
-     * @param file used by the view alone
-     * @param onFailure called once, when the file cannot be written further
-     * @throws IOException if the beginning cannot be written
+     * @param file the output file, which only the returned view may use
+     * @param onFailure called once if a later write fails
+     * @throws IOException if the header cannot be written
      */
     public abstract RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException;
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Writes to a file until that fails, and reports the failure once: a run does not end because its report cannot be written. */
+/** Reports the first failed write to a file and ignores later writes, so that an unwritable report does not fail the run. */
 final class GuardedFile {
 
     private final OutputFile file;
@@ -16,7 +16,7 @@ final class GuardedFile {
         this.onFailure = onFailure;
     }
 
-    /** Appends a text in place of the last bytes. */
+    /** Removes the last {@code removedBytes} bytes and appends {@code text}. */
     void write(int removedBytes, String text) {
         if (isBroken) {
             return;

@@ -2,11 +2,11 @@ package dev.braid.view.internal.file;
 
 import java.io.IOException;
 
-/** A file that grows at its end. For use by one thread at a time. */
+/** A file that is written by appending. Not thread-safe. */
 public interface OutputFile {
 
     void write(byte[] bytes) throws IOException;
 
-    /** Gives up the last bytes that were written. The next write, which must be at least as long, replaces them. */
+    /** Discards the last {@code count} bytes. The next write overwrites them, so it must be at least that long. */
     void removeLast(int count) throws IOException;
 }

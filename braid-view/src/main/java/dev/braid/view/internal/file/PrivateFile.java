@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** A file that only its owner can read. An interrupt of a writing thread does not close it, unlike the files of NIO. */
+/** A file that only its owner can read. Unlike an NIO channel, it stays open if the writing thread is interrupted. */
 public final class PrivateFile implements OutputFile {
 
     private static final Set<PosixFilePermission> OWNER_ONLY = Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -23,9 +23,9 @@ public final class PrivateFile implements OutputFile {
     }
 
     /**
-     * Creates a file, or empties an old one.
+     * Creates the file, or truncates it if it exists.
      *
-     * @throws IOException if that fails; the message says why
+     * @throws IOException if the file cannot be created or truncated
      */
     public static PrivateFile replace(Path name) throws IOException {
         boolean hasPermissions = name.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -51,6 +51,6 @@ public final class PrivateFile implements OutputFile {
 
     @Override
     public void removeLast(int count) throws IOException {
-        file.seek(file.getFilePointer() - count); // to shorten the file would wait for the disk
+        file.seek(file.getFilePointer() - count); // truncating the file would block on the disk
     }
 }

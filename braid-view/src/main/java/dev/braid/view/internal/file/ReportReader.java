@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the log out of a report, which may have been cut off. */
+/** Extracts the run log from an HTML report, even if the report is truncated. */
 public final class ReportReader {
 
     private static final String HEAD = "{\"braid\":";
@@ -16,9 +16,9 @@ public final class ReportReader {
     private final String head;
 
     /**
-     * Reads up to the beginning of the log.
+     * Creates a reader and skips to the start of the log.
      *
-     * @throws IOException if the text cannot be read, or is no report of one run; the message says what
+     * @throws IOException if the input cannot be read or is not a report of a single run
      */
     public ReportReader(InputStream text) throws IOException {
         this.lines = new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8));
@@ -33,7 +33,7 @@ public final class ReportReader {
         this.head = first;
     }
 
-    /** Reads the rest, and passes the log on. */
+    /** Copies the log to {@code sink}. */
     public void writeTo(LineSink sink) throws IOException {
         for (String line = head; line != null; line = lines.readLine()) {
             if (isData(line)) {
@@ -44,7 +44,10 @@ public final class ReportReader {
         sink.end(0);
     }
 
-    /** Braid writes no angle bracket into a log. One that somebody else has written could end the element that holds the log. */
+    /**
+     * Returns whether the line is log data that is safe to embed. Braid always escapes {@code <}, so a line that contains it has been
+     * altered and could close the enclosing script element.
+     */
     private static boolean isData(String line) {
         return line.startsWith("{") && line.indexOf('<') < 0;
     }

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Writes a report: the page, then the log of its runs as it grows, in elements that the page reads. A browser opens the file at any time: at its
- * end, it closes the last element itself.
+ * Writes an HTML report: first the page, and then the growing run log in script elements. The file can be viewed at any time, because
+ * browsers close an unterminated element at the end of the file.
  */
 public final class ReportWriter implements LineSink {
 
@@ -19,14 +19,14 @@ public final class ReportWriter implements LineSink {
     private final GuardedFile file;
     private StringBuilder pending = new StringBuilder();
 
-    /** Whether the last element has no end yet. */
+    /** Whether the last script element still needs its closing tag. */
     private boolean isOpen;
 
     /**
-     * Writes the page.
+     * Creates a writer and writes the HTML page.
      *
-     * @param file used by this object alone
-     * @param onFailure called once, when the file cannot be written further; the rest of the log is lost
+     * @param file the output file, which only this writer may use
+     * @param onFailure called once if a later write fails, in which case the rest of the log is lost
      * @throws IOException if the page cannot be written
      */
     public ReportWriter(OutputFile file, Consumer<IOException> onFailure) throws IOException {
@@ -34,7 +34,7 @@ public final class ReportWriter implements LineSink {
         this.file = new GuardedFile(file, onFailure);
     }
 
-    /** Begins one of two logs that the page compares: first the old one, then the new one. */
+    /** Starts one of the two logs in a comparison. The old log must be written before the new log. */
     public void beginCompared(String fileName) {
         add(0, JsonLine.of(json -> json.writeStringField("file", fileName)));
     }

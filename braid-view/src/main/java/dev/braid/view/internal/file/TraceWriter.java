@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Writes lines as a JSON array, which is complete after each flush. */
+/** Writes lines as the elements of a JSON array. The file is valid JSON after each flush. */
 public final class TraceWriter implements LineSink {
 
     private static final String BEGIN = "[\n";
@@ -17,15 +17,15 @@ public final class TraceWriter implements LineSink {
     private boolean isEmpty = true;
 
     /**
-     * Writes an empty array.
+     * Creates a writer and writes an empty array.
      *
-     * @param file used by this object alone
-     * @param onFailure called once, when the file cannot be written further; the rest of the lines is lost
+     * @param file the output file, which only this writer may use
+     * @param onFailure called once if a later write fails, in which case the remaining lines are lost
      * @throws IOException if the array cannot be written
      */
     public TraceWriter(OutputFile file, Consumer<IOException> onFailure) throws IOException {
         file.write((BEGIN + END).getBytes(StandardCharsets.US_ASCII));
-        file.removeLast(END.length()); // fails here rather than later, if that is impossible, as in a pipe
+        file.removeLast(END.length()); // fail early if the file is not seekable, such as a pipe
         file.write(END.getBytes(StandardCharsets.US_ASCII));
         this.file = new GuardedFile(file, onFailure);
     }

@@ -1,4 +1,4 @@
-/** Files that views write. */
+/** File I/O for HTML reports and traces. */
 @NullMarked
 package dev.braid.view.internal.file;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides who may see the page: a browser on this machine whose user has its address, which contains a secret. A page of another site has
- * neither, also if its name leads to this machine: the browser then sends that name as the host.
+ * Restricts the live dashboard to local browsers that present the secret token from its URL. The Host and Origin headers are checked too,
+ * which blocks requests from other sites, including DNS rebinding attacks.
  */
 final class AccessRules {
 
@@ -27,7 +27,7 @@ final class AccessRules {
         this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
     }
 
-    /** Returns what the address of the page ends in. */
+    /** Returns the query string of the dashboard's URL, which contains the token. */
     String query() {
         return PARAMETER + token;
     }
@@ -38,7 +38,7 @@ final class AccessRules {
         return hosts.contains(host) && (origin.isEmpty() || origin.equals(List.of("http://" + host))) && isToken(exchange.getRequestURI().getRawQuery());
     }
 
-    /** Takes as long for a nearly right token as for any other. */
+    /** Checks the token in constant time to prevent timing attacks. */
     private boolean isToken(String query) {
         return MessageDigest.isEqual(String.valueOf(query).getBytes(StandardCharsets.UTF_8), query().getBytes(StandardCharsets.UTF_8));
     }

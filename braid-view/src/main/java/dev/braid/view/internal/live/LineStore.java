@@ -17,25 +17,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the lines of a log for browsers, which read at their own pace and may come late. Safe for use by many threads.
+ * Buffers log lines for browsers, which read at their own pace and may connect late. Thread-safe.
  *
- * <p>When the store is full, it forgets the runs that finished first. But if the tasks of runs in progress take more than half of it, their
- * lines are replaced with a summary instead, so that an endless run neither fills the heap nor displaces all other runs.
+ * <p>When the store is full, it evicts the oldest finished runs. However, if the task lines of active runs occupy more than half of the
+ * store, those lines are replaced with a summary instead, so that an endless run neither fills the heap nor displaces all other runs.
  */
 public final class LineStore implements LineSink {
 
-    /** How many characters are kept. */
+    /** The default capacity, in characters. */
     private static final int MAX_LENGTH = 32_000_000;
 
-    /** The bookkeeping for a line, in bytes. It counts toward the cap, because it is most of the memory that short lines take. */
+    /** The memory overhead per line, in bytes. It counts toward the capacity because it dominates the size of short lines. */
     static final int LINE_OVERHEAD = 140;
 
     private static final int MAX_ENDED_RUNS = 1_000;
 
-    /** A read returns no further lines once it has so many characters. */
+    /** A read stops adding lines once it has reached this many characters. */
     private static final int MAX_READ = 1_000_000;
 
-    /** A line with its number, which grows. */
+    /** A line and its sequence number. */
     record Entry(long number, String text) {
 
         int length() {
@@ -66,12 +66,12 @@ public final class LineStore implements LineSink {
     private long lastNumber;
     private boolean isClosed;
 
-    /** Creates a store for an application. */
+    /** Creates a store with the default capacity. */
     public LineStore() {
         this(MAX_LENGTH);
     }
 
-    /** @param maxLength how many characters are kept */
+    /** @param maxLength the capacity, in characters */
     public LineStore(long maxLength) {
         this.maxLength = maxLength;
     }
@@ -117,7 +117,7 @@ public final class LineStore implements LineSink {
         return byRun.computeIfAbsent(run, _ -> new StoredRun());
     }
 
-    /** Returns the length that was added. */
+    /** Appends a line and returns how much capacity it uses. */
     private int append(String line, List<Entry> ofRun) {
         if (isClosed) {
             return 0;
@@ -179,10 +179,10 @@ public final class LineStore implements LineSink {
     }
 
     /**
-     * Returns the next lines, a limited number. Waits if there is none yet; returns an empty list if none comes for a while, or if the store is
-     * closed.
+     * Returns the next batch of lines, waiting for a line if necessary. The batch is empty if the wait times out or the store is closed
+     * before a line arrives.
      *
-     * @param last the number of the last line that the reader has
+     * @param last the sequence number of the last line that the reader has received
      */
     List<Entry> read(long last, Duration patience) throws InterruptedException {
         lock.lock();
@@ -197,7 +197,7 @@ public final class LineStore implements LineSink {
         }
     }
 
-    /** Returns the next lines, and after them one that has the number of the last: {@code {"next":57}}. */
+    /** Returns the next batch of lines, followed by the cursor for the next request, such as {@code {"next":57}}. */
     public String textAfter(long number) {
         lock.lock();
         try {
@@ -209,7 +209,7 @@ public final class LineStore implements LineSink {
         }
     }
 
-    /** Must be called with the lock. */
+    /** The caller must hold the lock. */
     private List<Entry> after(long number) {
         List<Entry> next = new ArrayList<>();
         long read = 0;
@@ -229,7 +229,7 @@ public final class LineStore implements LineSink {
         }
     }
 
-    /** Takes no more lines, and lets readers end, once they have all. */
+    /** Stops accepting lines and wakes up waiting readers. Stored lines can still be read. */
     void close() {
         lock.lock();
         try {

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.LongPredicate;
 
-/** Serves the page and its lines to browsers on this machine. Each request has a virtual thread, so a slow browser holds up nothing. */
+/** Serves the live dashboard to local browsers. Each request runs on its own virtual thread, so a slow browser blocks nothing else. */
 public final class PageServer implements AutoCloseable {
 
-    /** A silent connection gets a comment this often, which finds out whether the browser is still there. */
+    /** How often a heartbeat is sent on an idle connection, to detect that the browser has disconnected. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
     private static final int LAST_SECONDS = 1;
@@ -36,10 +36,10 @@ public final class PageServer implements AutoCloseable {
     /**
      * Starts a server.
      *
-     * @param port 0 for any free one
-     * @param canceller cancels a run by its id; returns whether that was in progress
-     * @param onSocket called after a socket was opened
-     * @throws IOException if the port cannot be used; the message says why
+     * @param port the local port, or 0 for any free port
+     * @param canceller cancels the run with the given ID and returns whether the run was active
+     * @param onSocket called after a socket has been opened
+     * @throws IOException if the port cannot be bound
      */
     public PageServer(int port, LineStore lines, LongPredicate canceller, Runnable onSocket) throws IOException {
         this.lines = lines;
@@ -53,7 +53,7 @@ public final class PageServer implements AutoCloseable {
         startAsDaemon();
     }
 
-    /** The server's own thread inherits from the starting one that it does not keep the program running. */
+    /** Starts the server from a daemon thread, so that the server's thread is a daemon too and does not keep the JVM alive. */
     private void startAsDaemon() throws IOException {
         Thread starter = Thread.ofPlatform().daemon().start(server::start);
         try {
@@ -64,7 +64,7 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    /** Returns the address of the page. Whoever has it can see the runs and cancel them. */
+    /** Returns the dashboard's URL. Anyone on this machine who knows it can view and cancel runs. */
     public URI address() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/?" + access.query());
     }
@@ -101,7 +101,7 @@ public final class PageServer implements AutoCloseable {
         exchange.getResponseBody().write(body);
     }
 
-    /** Sends lines as server-sent events until the browser leaves or the server is closed. */
+    /** Sends lines as server-sent events until the browser disconnects or the server is closed. */
     private void sendLines(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
         exchange.sendResponseHeaders(OK, 0);
@@ -118,7 +118,7 @@ public final class PageServer implements AutoCloseable {
                 out.flush();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closed
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -126,7 +126,7 @@ public final class PageServer implements AutoCloseable {
         return header != null && header.matches("\\d{1,18}") ? Long.parseLong(header) : 0;
     }
 
-    /** Ends all connections, after a moment in which browsers receive the last lines. */
+    /** Closes all connections after a short delay that lets browsers receive the last lines. */
     @Override
     public void close() {
         lines.close();

@@ -1,4 +1,4 @@
-/** Serves the page to browsers while runs are in progress. */
+/** Serves the live dashboard to browsers. */
 @NullMarked
 package dev.braid.view.internal.live;
 

@@ -5,7 +5,7 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.TaskEnd;
 import java.util.List;
 
-/** Counts the tasks that were retried or hedged, and how often that helped. */
+/** Counts the tasks that were retried or hedged, and how many of them succeeded as a result. */
 final class AttemptCounts {
 
     private long retried;
@@ -40,7 +40,7 @@ final class AttemptCounts {
         return retried == 0 && hedged == 0;
     }
 
-    /** Returns the counts in the order of the log. */
+    /** Returns the counts in the order that the log format specifies. */
     long[] toArray() {
         return new long[] {retried, succeededAfterRetry, hedged, wonByHedge};
     }

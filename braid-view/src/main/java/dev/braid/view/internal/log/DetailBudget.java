@@ -3,7 +3,7 @@ package dev.braid.view.internal.log;
 import dev.braid.view.internal.model.FailureDetails;
 import dev.braid.view.internal.model.ShortText;
 
-/** Gives the stacks and outputs of one run whole until they are many, and from then on their beginnings and ends. */
+/** Limits the space that a run's stack traces and process output take. Once the budget is spent, each further text is abbreviated. */
 final class DetailBudget {
 
     private static final int WHOLE_CHARACTERS = 16_000_000;
@@ -13,7 +13,7 @@ final class DetailBudget {
 
     private long used;
 
-    /** Returns the stack of an exception, or what stands in its place. */
+    /** Returns the exception's stack trace or {@linkplain FailureDetails#detail detail text}, and charges it to the budget. */
     String take(Throwable thrown) {
         String detail = thrown instanceof FailureDetails details
                 ? details.detail()

@@ -6,28 +6,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Groups failures of one run: those of one kind whose messages have one {@linkplain MessagePattern pattern} have the same cause. */
+/** Groups a run's failures by cause. Failures share a cause if their kind and {@linkplain MessagePattern message pattern} match. */
 final class FailureCauses {
 
     private static final int MAX_CAUSES = 1_000;
 
-    /** Further failures have this cause once there are many. */
+    /** The catch-all cause for new kinds of failure once {@link #MAX_CAUSES} is reached. */
     private static final String OTHERS = "other failures";
 
     /** The cause of failures that were dropped because the recorder had stalled. */
     private static final String UNKNOWN = "unknown cause";
 
     /**
-     * A cause, with the first failure by it as an example.
+     * A cause of failures. The message and detail come from its first occurrence.
      *
-     * @param number from 1
+     * @param number the ID of the cause, starting at 1
      */
     record Cause(int number, String kind, String pattern, String message, String detail) {}
 
     /**
      * A failure of a task or an attempt.
      *
-     * @param isFirst whether it is the first with this cause
+     * @param isFirst whether this is the first failure with this cause
      */
     record Failure(Cause cause, boolean isFirst, String message) {}
 
@@ -58,7 +58,7 @@ final class FailureCauses {
         return new Failure(cause, true, message);
     }
 
-    /** Returns the cause of failures that were only counted. */
+    /** Returns the placeholder cause for failures that were counted but not recorded. */
     Cause unknown() {
         Cause cause = causes.get(UNKNOWN);
         if (cause == null) {
@@ -69,7 +69,7 @@ final class FailureCauses {
         return cause;
     }
 
-    /** Returns the causes that have come since the last call. */
+    /** Returns the causes that were added since the last call. */
     List<Cause> takeNew() {
         List<Cause> taken = List.copyOf(newCauses);
         newCauses.clear();

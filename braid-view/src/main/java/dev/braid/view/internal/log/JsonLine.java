@@ -10,12 +10,12 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON that may stand in an HTML page: no text can end the element that holds it. */
+/** Writes JSON that is safe to embed in HTML: {@code <} is escaped, so no string can close the enclosing script element. */
 public final class JsonLine {
 
     private static final JsonFactory FACTORY = new JsonFactoryBuilder().characterEscapes(new HtmlEscapes()).build();
 
-    /** Writes an object. */
+    /** Writes the fields of a JSON object. */
     @FunctionalInterface
     public interface Fields {
 
@@ -24,7 +24,7 @@ public final class JsonLine {
 
     private JsonLine() {}
 
-    /** Returns an object with these fields, without a line break. */
+    /** Returns a single-line JSON object with the given fields. */
     public static String of(Fields fields) {
         var text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -32,7 +32,7 @@ public final class JsonLine {
             fields.write(json);
             json.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // a StringWriter throws none
+            throw new UncheckedIOException(e); // a StringWriter never throws IOException
         }
         return text.toString();
     }
@@ -50,7 +50,7 @@ public final class JsonLine {
 
         @Override
         public @Nullable SerializableString getEscapeSequence(int character) {
-            return null; // stays as it is
+            return null; // non-ASCII characters need no escaping
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.braid.view.internal.log;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts durations. Each power of two microseconds has eight buckets, so that a percentile is off by a twelfth at most. */
+/** A logarithmic histogram of durations in microseconds. With eight buckets per power of two, percentiles are accurate to about 9%. */
 final class LatencyHistogram {
 
     private static final int BUCKETS_PER_POWER = 8;

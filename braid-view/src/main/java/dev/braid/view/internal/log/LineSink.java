@@ -6,8 +6,8 @@ public interface LineSink {
     /**
      * Adds a line.
      *
-     * @param run the run that it belongs to; 0 for the beginning of the log
-     * @param line without its end
+     * @param run the ID of the run that the line belongs to, or 0 for the log header
+     * @param line the text, without a line terminator
      */
     void add(long run, String line);
 
@@ -22,10 +22,10 @@ public interface LineSink {
         add(run, summary);
     }
 
-    /** No more lines follow for a moment: those so far should reach their reader. */
+    /** Makes the lines added so far available to readers. */
     void flush();
 
-    /** No more lines follow for this run. */
+    /** Signals that the run's last line has been added. */
     default void end(long run) {
         flush();
     }

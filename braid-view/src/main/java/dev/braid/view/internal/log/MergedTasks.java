@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one line of the log says about the tasks that it does not list individually.
+ * The aggregate statistics of the tasks that a log line does not list individually.
  *
- * @param failures the number of failed tasks, by the number of their cause
+ * @param failures the number of failed tasks, keyed by cause ID
  */
 record MergedTasks(List<TaskBlock> blocks, LatencyHistogram latencies, SortedMap<Integer, Long> failures, AttemptCounts attempts) {
 
@@ -30,7 +30,7 @@ record MergedTasks(List<TaskBlock> blocks, LatencyHistogram latencies, SortedMap
         }
     }
 
-    /** Adds all of {@code other} except for its blocks. */
+    /** Adds the counts of {@code other}, but not its blocks. */
     void countAll(MergedTasks other) {
         latencies.addAll(other.latencies);
         attempts.addAll(other.attempts);

@@ -3,19 +3,22 @@ package dev.braid.view.internal.log;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Takes the parts out of a message that differ from task to task: {@code row 17 has no key} becomes {@code row … has no key}. */
+/** Masks the parts of a message that vary between tasks: {@code row 17 has no key} becomes {@code row … has no key}. */
 final class MessagePattern {
 
     private static final String VARIABLE = "…";
 
-    /** An address, a text in quotation marks, or a word. */
+    /** Matches a URL, a quoted string or a word. */
     private static final Pattern PART = Pattern.compile(
             "\\w{1,20}://[^\\s\"'<>)]*[^\\s\"'<>),.:;]|\"[^\"\\n]*+\"|(?<!\\w)['‘`][^'’`\\n]*+['’`](?!\\w)|[^\\s,;:=()\\[\\]{}<>\"']++");
 
-    /** Numbers, ids, paths, addresses, and the names of files and hosts. Names of classes have a capital after their last dot. */
+    /**
+     * Matches quoted strings, numbers, IDs, paths, addresses, file names and host names. Class names are told apart from file names by the
+     * uppercase letter after their last dot.
+     */
     private static final Pattern VARIABLE_PART = Pattern.compile("^[\"'‘`]|[0-9/\\\\@]|^[a-f-]{8,}$|\\w\\.[a-z][a-z0-9]*\\.?$");
 
-    /** The status of a response is part of the cause: 404 is another failure than 503. */
+    /** Matches the text before an HTTP status code. Status codes are not masked, because 404 and 503 are different failures. */
     private static final Pattern BEFORE_STATUS = Pattern.compile("(?i)\\b(status|http(/[0-9.]+)?|code|error|response|returned)[\\s:=]{1,3}$");
 
     private static final Pattern STATUS = Pattern.compile("[1-5][0-9][0-9]\\.?");
@@ -24,7 +27,7 @@ final class MessagePattern {
 
     private MessagePattern() {}
 
-    /** @param task the name of the task, which is variable wherever it is no part of a word */
+    /** @param task the task's name, which is masked too, except where it is part of a longer word */
     static String of(String message, String task) {
         String text = task.isEmpty() || !message.contains(task)
                 ? message
@@ -36,7 +39,8 @@ final class MessagePattern {
         String word = part.group();
         boolean isStatus = STATUS.matcher(word).matches()
                 && BEFORE_STATUS.matcher(message).region(Math.max(0, part.start() - STATUS_CONTEXT), part.start()).find();
-        boolean isCode = word.startsWith("\"") && message.contains("\" is null"); // a NullPointerException quotes the code that tells it from others
+        // Keep the source code that a NullPointerException quotes, because it identifies the failure.
+        boolean isCode = word.startsWith("\"") && message.contains("\" is null");
         return !isStatus && !isCode && (word.contains(VARIABLE) || VARIABLE_PART.matcher(word).find());
     }
 }

@@ -18,7 +18,7 @@ final class PipelineEntries {
     private final RecordedRun run;
     private final DetailBudget details;
 
-    /** The failure counts as of the last line. */
+    /** The failure counts that were last written. */
     private Map<Group, Long> written = Map.of();
 
     private int writtenSamples;
@@ -28,7 +28,7 @@ final class PipelineEntries {
         this.details = details;
     }
 
-    /** Returns whether elements have failed since the last line. Other counts change all the time, and are not worth a line. */
+    /** Returns whether elements have failed since the last line. The other counts change constantly, so they do not trigger a line. */
     boolean hasNews() {
         return run.pipeline().isPresent() && !written.equals(run.failedElements().counts());
     }
@@ -57,7 +57,7 @@ final class PipelineEntries {
         json.writeEndArray();
     }
 
-    /** Returns one line's fields for each sample that has come since the last call. */
+    /** Returns the fields of a log line for each sample that was added since the last call. */
     List<JsonLine.Fields> takeNewSamples() {
         List<Sample> all = run.failedElements().samples();
         List<Sample> fresh = all.subList(writtenSamples, all.size());

@@ -26,19 +26,24 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 
-/** Writes the lines of one run. Collects tasks, because a line for each would be long. */
+/** Writes the log lines of one run. Tasks are batched, because one line per task would bloat the log. */
 final class RunLines {
 
-    /** Tasks that wait are written early when there are so many, because the caller of the run waits for the last ones. */
+    /** A batch is written early if it exceeds this many tasks, because the run's caller has to wait while the final batch is written. */
     private static final int MAX_TASKS = 1_000;
 
-    /** In nanoseconds. Each line lists the running tasks, and keeps them from being merged. */
+    /**
+     * The minimum time between lines once tasks are being merged, in nanoseconds. Each line lists the running tasks, and a listed task can
+     * no longer be merged.
+     */
     private static final long LONG_RUN_INTERVAL = 1_000_000_000;
 
-    /** Of so many cancelled tasks, the longest first, the log says where they were. */
+    /** The maximum number of cancelled tasks per line whose stack traces are logged. The longest-running tasks are chosen. */
     private static final int MAX_EXPLAINED = 20;
 
-    /** Few enough that even tasks with long names do not fill the dashboard again at once. */
+    /**
+     * How many tasks are listed individually after a summary. It is low enough that even long names do not refill the dashboard at once.
+     */
     private static final int SINGLE_TASKS_AFTER_SUMMARY = 10_000;
 
     private final LineSink lines;
@@ -52,23 +57,23 @@ final class RunLines {
     private final Map<RecordedTask, Failure> failures = new LinkedHashMap<>();
     private TaskMerger merger = new TaskMerger(TaskMerger.SINGLE_TASKS);
 
-    /** All tasks that have been written. */
+    /** A summary of all finished tasks that have been written. */
     private final TaskSummary written = new TaskSummary();
 
     private long dropped;
 
-    /** The number of tasks that the last line has told. */
+    /** The total task count that was last written. */
     private long total;
 
-    /** Whether the last line has told how much time is left. */
+    /** Whether the last line included an estimate of the time remaining. */
     private boolean hasTimeLeft;
 
-    /** The queues as of the last line. */
+    /** The queue lengths that were last written. */
     private Map<String, Integer> queues = Map.of();
 
     private long lastWritten;
 
-    /** @param micros converts the recorder's time to that of the log */
+    /** @param micros converts a reading of the recorder's clock to a log timestamp */
     RunLines(LineSink lines, RecordedRun run, LongUnaryOperator micros) {
         this.lines = lines;
         this.run = run;
@@ -116,7 +121,7 @@ final class RunLines {
         });
     }
 
-    /** Adds tasks to those that wait to be written. */
+    /** Adds tasks to the pending batch. */
     void add(List<RecordedTask> newlyBegun, List<RecordedTask> newlyEnded, long now) {
         begun.addAll(newlyBegun);
         for (RecordedTask task : newlyEnded) {
@@ -139,10 +144,10 @@ final class RunLines {
     }
 
     /**
-     * Writes what waits, if the last time is long enough ago.
+     * Writes the pending batch if enough time has passed since the last line.
      *
-     * @param interval the least time between two lines with news
-     * @param silence the time after which a line without news is written too
+     * @param interval the minimum time between two lines
+     * @param silence the time after which a line is written even if nothing has changed
      */
     void writeIfDue(long now, long interval, long silence) {
         long since = now - lastWritten;
@@ -165,7 +170,7 @@ final class RunLines {
             entries.writeEnded(json, ended, failures, explained());
             entries.writeMerged(json, merged);
         });
-        causes.takeNew().forEach(this::writeCause); // those of attempts are known only now
+        causes.takeNew().forEach(this::writeCause); // writing the entries above may have added the causes of failed attempts
         pipeline.takeNewSamples().forEach(this::write);
         ended.forEach(task -> written.add(task, failures.get(task)));
         written.addAll(merged);
@@ -206,7 +211,7 @@ final class RunLines {
         writeQueues(json);
     }
 
-    /** Writes the cumulative values that both an update and the last line have. */
+    /** Writes the cumulative values that appear both in updates and in the run's final line. */
     private void writeTotals(JsonGenerator json) throws IOException {
         writeStage(json);
         pipeline.writeCounts(json);
@@ -256,7 +261,9 @@ final class RunLines {
         }
     }
 
-    /** Returns the cancelled tasks whose stacks are wanted: none in a run that only had enough results. */
+    /**
+     * Returns the cancelled tasks whose stack traces should be logged. The set is empty if the run stopped because it had enough results.
+     */
     private Set<RecordedTask> explained() {
         boolean isSatisfied = run.summary().filter(summary -> summary.end() == End.SATISFIED).isPresent();
         return ended.stream()
@@ -278,7 +285,7 @@ final class RunLines {
         });
     }
 
-    /** Writes the rest, and how the run ended, if it has. */
+    /** Writes the pending batch and, if the run has finished, its outcome. */
     void end(long now) {
         merger.finish();
         if (hasTasks()) {

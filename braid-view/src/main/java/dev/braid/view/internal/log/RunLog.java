@@ -20,25 +20,25 @@ public final class RunLog implements RunView {
     private static final int VERSION = 1;
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** How often a run without news gets a line, so that a log that is cut off tells how long it lasted. */
+    /** How often an idle run writes a heartbeat line, so that a truncated log still shows how long the run lasted. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private final LineSink lines;
     private final Duration interval;
     private final LongSupplier clock;
 
-    /** The recorder's time at time 0 of the log. */
+    /** The reading of the recorder's clock at the start of the log. */
     private final long epoch;
 
-    /** The runs in progress, by id. */
+    /** The active runs, keyed by ID. */
     private final Map<Long, RunLines> runs = new HashMap<>();
 
     /**
-     * Begins a log.
+     * Creates a log and writes its header.
      *
-     * @param interval the least time between two lines about the tasks of a run
-     * @param epochMillis the time of day at which the log begins
-     * @param clock the time of the recorder, now
+     * @param interval the minimum time between two task updates of a run
+     * @param epochMillis the wall-clock time at which the log starts
+     * @param clock the recorder's clock, in nanoseconds
      */
     public RunLog(LineSink lines, Duration interval, long epochMillis, LongSupplier clock) {
         this.lines = lines;
@@ -51,7 +51,7 @@ public final class RunLog implements RunView {
         }));
     }
 
-    /** Begins a log, now. */
+    /** Creates a log that starts now and uses the system clock. */
     public static RunLog begin(LineSink lines, Duration interval) {
         return new RunLog(lines, interval, System.currentTimeMillis(), System::nanoTime);
     }

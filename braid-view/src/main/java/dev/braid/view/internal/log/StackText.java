@@ -4,21 +4,21 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.regex.Pattern;
 
-/** Prints the stack of an exception and its causes, without the frames that say nothing about the task. */
+/** Formats the stack trace of an exception and its causes, omitting frames that are irrelevant to the task. */
 final class StackText {
 
-    /** Of each exception, so that a recursion leaves room for the causes. */
+    /** The frame limit applies per exception, so that a deep recursion does not crowd out the causes. */
     private static final int MAX_FRAMES = 100;
 
     private static final Pattern FRAME = Pattern.compile("\\s+(at|\\.\\.\\.) ");
     private static final Pattern JDK_FRAME = Pattern.compile("\\s+at java\\.base/");
 
-    /** Braid adds suppressed exceptions that name the task, which the page does itself. */
+    /** Matches Braid's internal frames and its suppressed notes. The notes only identify the task, which the report already shows. */
     private static final Pattern OF_BRAID = Pattern.compile("\\s+(at (\\S*/)?|Suppressed: )dev\\.braid\\.(pipeline\\.)?internal\\.");
 
     private final StringBuilder text = new StringBuilder();
 
-    // Of the current exception.
+    // These fields describe the exception that is currently being formatted.
     private int frames;
     private boolean hasOwnFrame;
     private boolean isBelowTask;
@@ -44,7 +44,9 @@ final class StackText {
             endFrames();
             isBelowTask = isOfBraid;
         } else if (isOfBraid) {
-            isBelowTask |= hasOwnFrame; // from Braid's call of the task on, all stacks are the same; above it, the task has called Braid
+            // A Braid frame below user code is where Braid called the task, and the remaining frames are the same for all tasks. A Braid
+            // frame above user code only means that the task called Braid.
+            isBelowTask |= hasOwnFrame;
         } else if (!isBelowTask) {
             frames++;
             hasOwnFrame |= !JDK_FRAME.matcher(line).lookingAt();

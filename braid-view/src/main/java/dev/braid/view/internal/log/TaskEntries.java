@@ -19,12 +19,12 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes tasks as arrays, which take a third of the space of objects. A name that begins like the one before it in the same list is written as
- * the number of characters that they share, and the rest.
+ * Writes tasks as JSON arrays, which take a third of the space of objects. Names are prefix-compressed: a name that shares a prefix with
+ * the previous name in the list is written as {@code [prefix length, suffix]}.
  */
 final class TaskEntries {
 
-    /** Less is not worth the array. */
+    /** The shortest prefix that is worth compressing. */
     private static final int MIN_SHARED = 6;
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -36,7 +36,7 @@ final class TaskEntries {
     private String lastName = "";
     private String lastReason = "";
 
-    /** @param micros converts the recorder's time to that of the log */
+    /** @param micros converts a reading of the recorder's clock to a log timestamp */
     TaskEntries(LongUnaryOperator micros, FailureCauses causes, DetailBudget details) {
         this.micros = micros;
         this.causes = causes;
@@ -62,7 +62,7 @@ final class TaskEntries {
         json.writeEndArray();
     }
 
-    /** @param isNeeded whether something follows, so that an empty name must be there too */
+    /** @param isNeeded whether more array elements follow, in which case even an empty name must be written */
     private void writeName(JsonGenerator json, String name, boolean isNeeded) throws IOException {
         if (isNeeded || !name.isEmpty()) {
             writeShortened(json, name, lastName);
@@ -88,7 +88,7 @@ final class TaskEntries {
         while (shared < most && name.charAt(shared) == other.charAt(shared)) {
             shared++;
         }
-        return shared > 0 && Character.isHighSurrogate(name.charAt(shared - 1)) ? shared - 1 : shared; // half a character is none
+        return shared > 0 && Character.isHighSurrogate(name.charAt(shared - 1)) ? shared - 1 : shared; // do not split a surrogate pair
     }
 
     private void writeStart(JsonGenerator json, RecordedTask task) throws IOException {
@@ -98,7 +98,7 @@ final class TaskEntries {
         json.writeNumber(micros.applyAsLong(task.start()));
     }
 
-    /** @param explained the cancelled tasks whose stacks are wanted */
+    /** @param explained the cancelled tasks whose stack traces should be written */
     void writeEnded(JsonGenerator json, List<RecordedTask> tasks, Map<RecordedTask, Failure> failures, Set<RecordedTask> explained)
             throws IOException {
         if (tasks.isEmpty()) {
@@ -126,7 +126,7 @@ final class TaskEntries {
                 });
     }
 
-    /** Writes the name and what only some tasks have. */
+    /** Writes the task's name and optional fields. */
     private void writeRest(JsonGenerator json, RecordedTask task, @Nullable Failure failure, @Nullable Throwable cancellation)
             throws IOException {
         List<RecordedAttempt> attempts = task.attempts();
@@ -176,7 +176,7 @@ final class TaskEntries {
         }
     }
 
-    /** Writes what differs from the first failure with this cause, which the cause's own line describes. Stacks count as equal. */
+    /** Writes only the fields that differ from the first failure with the same cause. Stack traces are assumed to be identical. */
     private void writeFailure(JsonGenerator json, Failure failure, Throwable thrown) throws IOException {
         Cause cause = failure.cause();
         json.writeNumberField("cause", cause.number());
@@ -242,7 +242,7 @@ final class TaskEntries {
         }
     }
 
-    /** Writes pairs of a number and its count. */
+    /** Writes the map as a flat array of alternating keys and counts. */
     private static void writeCounts(JsonGenerator json, String field, SortedMap<Integer, Long> counts) throws IOException {
         if (counts.isEmpty()) {
             return;

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the log of a long run small. The first tasks, the slowest, the first failures and the first retried tasks have entries of their
- * own; of the others, those of a lane are merged into blocks, which get larger with the run.
+ * Keeps the log of a long run small. Only the first tasks, the slowest tasks, the first failures and the first retried tasks are listed
+ * individually. All other tasks are merged into per-lane blocks, which get larger as the run continues.
  */
 final class TaskMerger {
 
@@ -22,13 +22,13 @@ final class TaskMerger {
     private static final int SINGLE_RETRIED = 10_000;
     private static final int SLOWEST = 1_000;
 
-    /** A block holds this part of the tasks so far, so that their number grows with the logarithm of the tasks. */
+    /** The block size is the task count so far divided by this value, so the number of blocks grows logarithmically. */
     private static final int BLOCKS = 5_000;
 
     private final int singleTasks;
     private final Map<Integer, TaskBlock> open = new HashMap<>();
 
-    /** The complete blocks that were not taken, and the durations and failures of all tasks that were merged since then. */
+    /** The blocks that were closed and the statistics that were collected since the last call to {@link #take}. */
     private MergedTasks merged = new MergedTasks();
 
     /** The durations of the slowest tasks so far, the shortest first. */
@@ -38,10 +38,10 @@ final class TaskMerger {
     private long failures;
     private long retried;
 
-    /** Tasks that the log has as running. Their ends must be there too. */
+    /** The tasks that the log lists as running. They cannot be merged, because the log must also show that they finished. */
     private final Set<RecordedTask> listed = new HashSet<>();
 
-    /** @param singleTasks how many tasks get entries of their own before merging starts */
+    /** @param singleTasks how many tasks are listed individually before merging starts */
     TaskMerger(int singleTasks) {
         this.singleTasks = singleTasks;
     }
@@ -51,9 +51,9 @@ final class TaskMerger {
     }
 
     /**
-     * Returns whether the task gets an entry of its own; otherwise it is now part of a block.
+     * Returns true if the task should be listed individually. Otherwise, merges it into a block and returns false.
      *
-     * @param failure null if it has not failed
+     * @param failure the task's failure, or null if it did not fail
      */
     boolean isSingle(RecordedTask task, @Nullable Failure failure) {
         tasks++;
@@ -94,7 +94,7 @@ final class TaskMerger {
         return tasks > singleTasks;
     }
 
-    /** Returns whether blocks are complete that were not taken. */
+    /** Returns whether any closed blocks are ready to be taken. */
     boolean hasBlocks() {
         return !merged.blocks().isEmpty();
     }
@@ -104,12 +104,12 @@ final class TaskMerger {
         merged.addDropped(dropped, causes);
     }
 
-    /** Ends all blocks. */
+    /** Closes all open blocks. */
     void finish() {
         List.copyOf(open.values()).forEach(this::close);
     }
 
-    /** Returns what has been merged since the last call. */
+    /** Returns the tasks that were merged since the last call. */
     MergedTasks take() {
         MergedTasks taken = merged;
         merged = new MergedTasks();

@@ -19,30 +19,31 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes runs as trace events, the format that Perfetto, Chrome and speedscope read. A run is a process there, and a lane one of its threads.
+ * Writes runs in the trace event format that Perfetto, Chrome and speedscope read. Each run appears as a process, and each lane as a
+ * thread.
  */
 public final class TraceLog implements RunView {
 
-    /** Hedges overlap with the first attempt, so they have threads of their own, whose numbers begin here. */
+    /** The offset of the thread IDs for hedges. A hedge needs a separate trace thread because it overlaps the first attempt. */
     private static final int FIRST_HEDGE_THREAD = 1_000_000;
 
     private static final long NANOS_PER_MICRO = 1_000;
 
     private final LineSink events;
 
-    /** The recorder's time at time 0 of the trace. */
+    /** The reading of the recorder's clock at the start of the trace. */
     private final long epoch;
 
-    /** The event that is being written. There is one for each task, and a JSON generator would make it cost several times as much. */
+    /** The buffer for the current event. Every task produces an event, and a JSON generator would be several times slower. */
     private final StringBuilder event = new StringBuilder();
 
-    /** The threads that have a name, by run. */
+    /** The trace threads whose names have been written, keyed by run ID. */
     private final Map<Long, Set<Integer>> namedThreads = new HashMap<>();
 
     /**
-     * Begins a trace.
+     * Starts a trace.
      *
-     * @param epoch the recorder's time, now
+     * @param epoch the current reading of the recorder's clock
      */
     public TraceLog(LineSink events, long epoch) {
         this.events = events;
@@ -119,13 +120,13 @@ public final class TraceLog implements RunView {
         event.append(",\"pid\":").append(run.run().id()).append(",\"tid\":").append(thread);
     }
 
-    /** Appends the fields of a span, up to the beginning of its arguments. */
+    /** Appends the fields of a span and opens its {@code args} object. */
     private void appendSpan(String category, long start, long nanos) {
         event.append(",\"cat\":\"").append(category).append("\",\"ts\":").append(micros(start));
         event.append(",\"dur\":").append(micros(start + nanos) - micros(start)).append(",\"args\":{");
     }
 
-    /** Returns whole microseconds: with fractions, an importer's sum of start and duration may reach into the next event. */
+    /** Converts a time to whole microseconds. With fractions, rounding errors in a trace viewer could make adjacent events overlap. */
     private long micros(long time) {
         return (time - epoch) / NANOS_PER_MICRO;
     }

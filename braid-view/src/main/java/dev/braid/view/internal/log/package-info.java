@@ -1,4 +1,4 @@
-/** Runs as lines of JSON, which the page of a report reads. */
+/** Encodes runs as JSON lines for HTML reports, the live dashboard and traces. */
 @NullMarked
 package dev.braid.view.internal.log;
 

@@ -61,7 +61,7 @@ final class Backlog {
         return isStalled;
     }
 
-    /** Returns how many events have been passed on. */
+    /** Returns how many events the recorder has passed to its views. */
     synchronized long progress() {
         return removed;
     }
@@ -75,7 +75,8 @@ final class Backlog {
         Context context = Context.current();
         try (Context.Registration _ = context.onCancel(_ -> wakeAll())) {
             long graceNanos = ObserverThrottle.graceNanos();
-            ObserverThrottle.runWithProgress(System::nanoTime, () -> awaitNextRound(context, graceNanos)); // it detects stalls itself
+            // awaitNextRound detects stalls itself, so the throttle is told that there is always progress.
+            ObserverThrottle.runWithProgress(System::nanoTime, () -> awaitNextRound(context, graceNanos));
         }
     }
 
@@ -105,7 +106,7 @@ final class Backlog {
         notifyAll();
     }
 
-    /** Called by the recorder for events that it has passed on. */
+    /** Called by the recorder after it has passed events to its views. */
     synchronized void remove(int events) {
         if (events == 0) {
             return;

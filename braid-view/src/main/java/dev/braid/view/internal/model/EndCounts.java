@@ -2,7 +2,7 @@ package dev.braid.view.internal.model;
 
 import java.util.Arrays;
 
-/** Counts tasks by how they ended. For use by one thread at a time. */
+/** Counts tasks by outcome. Not thread-safe. */
 @SuppressWarnings("EnumOrdinal") // a map would box a count for each task
 public final class EndCounts {
 

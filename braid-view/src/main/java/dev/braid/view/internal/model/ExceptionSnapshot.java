@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of an exception's texts, causes and suppressed exceptions. Views run under a lock that unrelated calls share, so the thread that
- * reports an exception calls its {@code getMessage}, {@code toString} and {@code getCause} for them. Only the stack frames are read later,
- * because that is slow and few stacks are shown.
+ * A copy of an exception's message, causes and suppressed exceptions. Views run under a lock that unrelated calls share, so they must not
+ * call user code such as {@code getMessage}, {@code toString} or {@code getCause}. The thread that reports the exception calls those
+ * methods instead. Only the stack frames are read lazily, because reading them is slow and few stack traces are shown.
  */
 @SuppressWarnings({"serial", "OverrideThrowableToString"}) // never serialized; prints as the original does
 final class ExceptionSnapshot extends Throwable {
 
-    /** A {@code getCause} that creates a new exception on each call forms an infinite chain. */
+    /** Limits the snapshot's size, because a {@code getCause} that creates a new exception on each call forms an infinite chain. */
     private static final int MAX_COPIES = 200;
 
     private final Throwable original;
@@ -31,7 +31,7 @@ final class ExceptionSnapshot extends Throwable {
         this.copies = copies;
     }
 
-    /** Returns a snapshot, or {@code thrown} itself if it is one of Braid's own descriptions. */
+    /** Returns a snapshot, or {@code thrown} itself if it implements {@link FailureDetails} and therefore runs no user code. */
     static Throwable of(Throwable thrown) {
         return thrown instanceof FailureDetails ? thrown : copy(thrown, new IdentityHashMap<>(2));
     }
@@ -75,7 +75,7 @@ final class ExceptionSnapshot extends Throwable {
         return copy;
     }
 
-    /** A rejected result can be large, and a view holds many snapshots until it has written them. */
+    /** Strips any rejected result from the exception. Results can be large, and a view holds many snapshots until it writes them. */
     private static Throwable withoutResult(Throwable thrown) {
         if (!(thrown instanceof RetriesExhaustedException exhausted)) {
             return thrown;

@@ -10,10 +10,10 @@ public final class FailedElements {
 
     private static final int SAMPLES_PER_GROUP = 10;
 
-    /** The failures of one stage with one exception class, and {@link TaskEnd#FAILED} or {@link TaskEnd#EXHAUSTED}. */
+    /** The key by which failures are grouped. {@code end} is either {@link TaskEnd#FAILED} or {@link TaskEnd#EXHAUSTED}. */
     public record Group(String stage, String kind, TaskEnd end) {}
 
-    /** One failure; {@code failure} is a snapshot. */
+    /** An example failure from a group, with a snapshot of its exception. */
     public record Sample(Group group, Throwable failure) {}
 
     // Guarded by this.
@@ -23,7 +23,7 @@ public final class FailedElements {
     void add(String stage, Throwable failure, TaskEnd end) {
         var group = new Group(stage, FailureText.kind(failure), end);
         if (count(group) <= SAMPLES_PER_GROUP) {
-            addSample(new Sample(group, ExceptionSnapshot.of(failure))); // runs user code, so not under the lock
+            addSample(new Sample(group, ExceptionSnapshot.of(failure))); // taking a snapshot runs user code, so no lock may be held
         }
     }
 

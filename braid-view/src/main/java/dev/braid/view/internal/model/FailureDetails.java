@@ -1,15 +1,15 @@
 package dev.braid.view.internal.model;
 
-/** Implemented by exceptions that describe the end of something other than Java code, such as a process. */
+/** Implemented by exceptions that describe a failure outside Java code, such as a failed process. */
 public interface FailureDetails {
 
-    /** Returns the kind of failure, in place of the exception's class: {@code exit status 3}. */
+    /** Returns the kind of failure, such as {@code exit status 3}. It is shown instead of the exception's class name. */
     String kind();
 
-    /** Returns what helps to understand it, in place of the stack: an output. */
+    /** Returns the text to show instead of the stack trace, such as the output of the process. */
     String detail();
 
-    /** Returns the command that runs the task again; empty if there is none. */
+    /** Returns the command that reruns the task, or an empty string if there is none. */
     default String command() {
         return "";
     }

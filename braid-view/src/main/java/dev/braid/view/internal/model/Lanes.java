@@ -9,20 +9,24 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each running task the lowest lane that was free at its start, so that tasks of a lane never overlap. Not safe for use by many threads. */
+/**
+ * Assigns tasks to lanes, the rows of the timeline. Each task gets the lowest lane that was free when it started, so tasks in the same lane
+ * never overlap. Not thread-safe.
+ */
 final class Lanes {
 
     private final List<@Nullable RecordedTask> tasks = new ArrayList<>();
     private final BitSet used = new BitSet();
 
-    /** By lane: when its last task ended. */
+    /** The time at which each lane's last task finished. */
     private long[] freeSince = new long[1];
 
     private int count;
 
     void add(RecordedTask task) {
         int lane = used.nextClearBit(0);
-        while (lane < tasks.size() && freeSince[lane] > task.start()) { // the task was reported late
+        // If the task was reported late, a lane that is free now may have been busy when the task started.
+        while (lane < tasks.size() && freeSince[lane] > task.start()) {
             lane = used.nextClearBit(lane + 1);
         }
         used.set(lane);
@@ -43,7 +47,7 @@ final class Lanes {
         count--;
     }
 
-    /** Returns how many tasks have a lane. */
+    /** Returns the number of occupied lanes. */
     int count() {
         return count;
     }

@@ -4,7 +4,7 @@ import dev.braid.Observer.PipelineProgress;
 import dev.braid.Observer.StageCounts;
 import java.util.List;
 
-/** The counts of a pipeline at one moment. */
+/** A snapshot of a pipeline's counts. */
 record PipelineCounts(long pipeline, long read, long delivered, List<StageCounts> stages) implements PipelineProgress {
 
     static PipelineCounts of(PipelineProgress progress) {

@@ -6,10 +6,13 @@ import dev.braid.Outcome;
 import dev.braid.Propagator;
 import org.jspecify.annotations.Nullable;
 
-/** An attempt of a task, which lies within the task's time. Its thread writes it before the task's end; the recorder reads it after that. */
+/**
+ * One attempt of a recorded task, which lies within the task's time span. The attempt's thread writes the fields before the task finishes,
+ * and the recorder reads them afterward.
+ */
 public final class RecordedAttempt implements OfAttempt {
 
-    /** A task may be tried without end, and an exception takes much memory. */
+    /** Only this many attempts per task keep their exceptions, because exceptions are large and a task may be retried forever. */
     private static final int MAX_FAILURES = 100;
 
     private final RecordedTask task;
@@ -23,7 +26,7 @@ public final class RecordedAttempt implements OfAttempt {
     private TaskEnd end = TaskEnd.CANCELLED;
     private @Nullable Throwable failure;
 
-    /** @param number how many attempts came before it */
+    /** @param number the zero-based index of this attempt */
     RecordedAttempt(RecordedTask task, Attempt attempt, int number) {
         this.task = task;
         this.hedge = attempt.hedge();
@@ -40,7 +43,7 @@ public final class RecordedAttempt implements OfAttempt {
         };
     }
 
-    /** Begins the attempt, unless it has begun: until now it has waited for permits and for its turn. */
+    /** Records the start time on the first call. Time spent waiting for permits or a rate limit comes before the start. */
     public void begin() {
         if (!hasBegun) {
             hasBegun = true;
@@ -48,7 +51,7 @@ public final class RecordedAttempt implements OfAttempt {
         }
     }
 
-    /** Ends the attempt's time, unless that has ended. Its outcome is reported later. */
+    /** Records the finish time on the first call. The outcome is reported separately, to {@link #ended}. */
     public void finish() {
         if (!hasReturned) {
             begin();
@@ -64,7 +67,7 @@ public final class RecordedAttempt implements OfAttempt {
         failure = end == TaskEnd.FAILED && keepsFailure ? TaskEnd.thrown(outcome) : null;
     }
 
-    /** Counts the attempt as failed if it has returned a result. */
+    /** Marks a successful attempt as failed because the retry rule rejected its result. */
     void reject(@Nullable Object result) {
         if (end == TaskEnd.SUCCEEDED) {
             end = TaskEnd.FAILED;
@@ -72,12 +75,12 @@ public final class RecordedAttempt implements OfAttempt {
         }
     }
 
-    /** Returns whether this attempt ran beside a slow one. */
+    /** Returns whether this attempt is a hedge, started alongside a slow attempt. */
     public boolean isHedge() {
         return hedge;
     }
 
-    /** Returns when it began, in the recorder's time. */
+    /** Returns the start time on the recorder's clock. */
     public long start() {
         return start;
     }
@@ -90,7 +93,7 @@ public final class RecordedAttempt implements OfAttempt {
         return end;
     }
 
-    /** Returns why it failed; null if it has not, or if many attempts came before it. */
+    /** Returns the attempt's exception, or null if it did not fail or was not among the task's first 100 attempts. */
     public @Nullable Throwable failure() {
         return failure;
     }

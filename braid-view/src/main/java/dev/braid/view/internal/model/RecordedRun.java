@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run that a {@link Recorder} observes. The threads of tasks only add events; the recorder takes them and keeps the counts, so that a task
- * costs its thread little.
+ * A run that a {@link Recorder} observes. To keep the overhead per task low, task threads only enqueue events. The recorder drains the
+ * events and maintains the counts.
  */
 public final class RecordedRun implements OfRun {
 
@@ -34,28 +34,28 @@ public final class RecordedRun implements OfRun {
     private final LongAdder retries = new LongAdder();
     private final Map<String, Integer> queues = new ConcurrentHashMap<>();
 
-    /** Null if the run itself knows it; set before the first task begins. */
+    /** Overrides the run's own task count if not null. Set before the first task starts. */
     private volatile @Nullable Supplier<TaskTotal> total;
 
-    /** Null unless this is a stage of a pipeline; written by the threads that begin and end the run. */
+    /** Null unless this run is a pipeline stage. Written by the threads that start and finish the run. */
     private volatile @Nullable StageWaits stageWaits;
 
-    /** Null unless this is a whole pipeline; written by the threads that begin and end the run. */
+    /** Null unless this run is a whole pipeline. Written by the threads that start and finish the run. */
     private volatile @Nullable PipelineProgress pipeline;
 
     private final FailedElements failedElements = new FailedElements();
     private final TaskEvents events;
 
-    // Used by the recorder alone, one thread at a time.
+    // Accessed only by the recorder, one thread at a time.
     private long begun;
     private final Lanes lanes = new Lanes();
     private final EndCounts ended = new EndCounts();
     private final TimeLeft timeLeft;
 
-    /** Written by the thread that ends the run, which then calls the recorder. */
+    /** Null while the run is active. Written by the thread that finishes the run, before it notifies the recorder. */
     private volatile @Nullable Summary summary;
 
-    /** Written before {@link #summary}. */
+    /** Published by the subsequent volatile write to {@link #summary}. */
     private @Nullable String cause;
 
     RecordedRun(Recorder recorder, Run run, @Nullable RecordedTask around, long called, long start) {
@@ -68,7 +68,7 @@ public final class RecordedRun implements OfRun {
         this.timeLeft = new TimeLeft(start);
     }
 
-    // Events
+    // Observer callbacks
 
     @Override
     public void stageStarted(StageWaits waits) {
@@ -95,7 +95,7 @@ public final class RecordedRun implements OfRun {
         forked.increment();
     }
 
-    /** Called by an observer around this one that does not know the method with a text. */
+    /** Supports delegating observers that forward only this overload, which does not provide the task's name. */
     @Override
     public RecordedTask taskStarted(Task task, Object element) {
         return taskStarted(task, element, () -> "");
@@ -110,12 +110,12 @@ public final class RecordedRun implements OfRun {
         events.addBegun(task);
     }
 
-    /** Adds a task that has ended. Blocks if events arrive faster than the views take them. */
+    /** Enqueues a finished task. Blocks if events arrive faster than the views consume them. */
     void addEnded(RecordedTask task) {
         events.addEnded(task);
     }
 
-    /** Counts tasks by their reason without its trailing numbers in parentheses, which differ from task to task. */
+    /** Updates the number of tasks that are queued for {@code reason}, ignoring its suffix in parentheses, which varies between tasks. */
     void countQueued(String reason, int change) {
         int numbers = reason.lastIndexOf(" (");
         queues.merge(numbers < 0 ? reason : reason.substring(0, numbers), change, (a, b) -> a + b == 0 ? null : a + b);
@@ -134,9 +134,9 @@ public final class RecordedRun implements OfRun {
         recorder.end(this);
     }
 
-    // For the recorder
+    // Methods for the recorder
 
-    /** Passes on what has happened since the last call, up to a time. */
+    /** Passes the pending events up to the time {@code until} to the views. */
     void update(long until, List<RunView> views) {
         events.collect();
         while (passOnNextEvents(until, views)) {
@@ -151,16 +151,16 @@ public final class RecordedRun implements OfRun {
         }
     }
 
-    /** Passes on all remaining events of a run that has finished. */
+    /** Passes all remaining events of a finished run to the views. */
     void updateToEnd(List<RunView> views) {
         try {
             update(Long.MAX_VALUE, views);
         } finally {
-            events.clear(); // if a view has thrown, the rest would fill the backlog forever
+            events.clear(); // if a view threw, the remaining events would otherwise stay in the backlog forever
         }
     }
 
-    /** Returns whether there may be more. */
+    /** Passes one batch of events to the views and returns whether there may be more. */
     private boolean passOnNextEvents(long until, List<RunView> views) {
         List<RecordedTask> newlyBegun = new ArrayList<>();
         List<RecordedTask> newlyEnded = new ArrayList<>();
@@ -190,28 +190,28 @@ public final class RecordedRun implements OfRun {
         return recorder;
     }
 
-    // For views
+    // Methods for views
 
     public Run run() {
         return run;
     }
 
-    /** Returns when it began, in the recorder's time. */
+    /** Returns the start time on the recorder's clock. */
     public long start() {
         return start;
     }
 
-    /** Returns when it was called: before it began, if it is a stage of a pipeline. */
+    /** Returns the time at which the run was requested. For a pipeline stage, this is earlier than its start. */
     public long called() {
         return called;
     }
 
-    /** Returns the task in which it began, if that has the same recorder. */
+    /** Returns the task that started this run, if the same recorder observes that task. */
     public Optional<RecordedTask> around() {
         return Optional.ofNullable(around);
     }
 
-    /** Returns how many tasks there are, as far as known. */
+    /** Returns the number of tasks known so far. */
     public TaskTotal total() {
         Supplier<TaskTotal> own = total;
         if (own != null) {
@@ -220,12 +220,12 @@ public final class RecordedRun implements OfRun {
         return run.tasks().isPresent() ? new TaskTotal(run.tasks().getAsLong(), true) : new TaskTotal(forked.sum(), false);
     }
 
-    /** Sets what returns the number of tasks, for a run that does not know it. */
+    /** Sets the supplier of the task count, for a run that does not know the count itself. */
     public void setTotal(Supplier<TaskTotal> total) {
         this.total = total;
     }
 
-    /** Returns how many attempts followed a failed one. */
+    /** Returns the number of retries so far. */
     public long retries() {
         return retries.sum();
     }
@@ -235,12 +235,12 @@ public final class RecordedRun implements OfRun {
         return new TreeMap<>(queues);
     }
 
-    /** Returns how many tasks have begun. */
+    /** Returns how many tasks have started. */
     public long begun() {
         return begun;
     }
 
-    /** Returns how many tasks have ended, and how. */
+    /** Returns the number of finished tasks for each outcome. */
     public EndCounts ended() {
         return ended;
     }
@@ -250,32 +250,35 @@ public final class RecordedRun implements OfRun {
         return lanes.running();
     }
 
-    /** Returns how long the run will probably last from {@code now} on; empty if that is unknown. */
+    /** Returns the estimated time remaining at {@code now}, or empty if it is unknown. */
     public Optional<Duration> timeLeft(long now) {
         return timeLeft.estimate(total(), now);
     }
 
-    /** Returns how long it has waited for the stages around it, if it is a stage of a pipeline. */
+    /** If this run is a pipeline stage, returns how long it has waited for the adjacent stages. */
     public Optional<StageWaits> stageWaits() {
         return Optional.ofNullable(stageWaits);
     }
 
-    /** Returns its counts, if it is a whole pipeline. */
+    /** If this run is a whole pipeline, returns its element counts. */
     public Optional<PipelineProgress> pipeline() {
         return Optional.ofNullable(pipeline);
     }
 
-    /** Returns the failures in its stages that are not recorded as tasks, if it is a whole pipeline. */
+    /** If this run is a whole pipeline, returns the failures in its stages that are not recorded as tasks. */
     public FailedElements failedElements() {
         return failedElements;
     }
 
-    /** Returns the numbers of the whole run, if it has ended. */
+    /** Returns the run's summary, or empty if the run is still active. */
     public Optional<Summary> summary() {
         return Optional.ofNullable(summary);
     }
 
-    /** Returns the text of the summary's cause, if any. Views must not call the cause itself: see {@link ExceptionSnapshot}. */
+    /**
+     * Returns a description of the exception that stopped the run, if any. Views must use this text instead of calling the exception's
+     * methods, as {@link ExceptionSnapshot} explains.
+     */
     public Optional<String> cause() {
         return Optional.ofNullable(cause);
     }

@@ -12,11 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that has begun. Its threads write what they observe; the recorder reads it after the task has ended, except for what is known from
- * the start.
+ * The recorded state of a started task. The task's threads write the state, and the recorder reads it after the task has finished. Only the
+ * values that are known from the start are read earlier.
  *
- * <p>Its time is that of its function, from the first call to the last return, by the recorder's clock alone. The duration that observers
- * receive is of no use here: it begins earlier, by as much as the loading of classes takes.
+ * <p>The task is timed on the recorder's clock, from the first call of its function to the last return. The duration that observers receive
+ * is unsuitable, because it is measured from an earlier point and can include class loading.
  */
 public final class RecordedTask implements OfTask {
 
@@ -26,40 +26,41 @@ public final class RecordedTask implements OfTask {
     private final long index;
     private final String name;
 
-    /** When the task was observed first; its permits and its turn may come later. */
+    /** The time at which the task was first observed, before any wait for permits or a rate limit. */
     private final long observed;
 
     private final long waitedBefore;
 
-    /** Used by the recorder or the replay alone; negative until it has seen the start. */
+    /** The task's lane, or -1 until its start event is processed. Accessed only by the recorder or the replay. */
     int lane = -1;
 
-    // Written under the lock when its function is called for the first time, before the recorder gets the task.
+    // Written under the lock when the task's function is first called, before the start event is enqueued.
     private boolean hasBegun;
     private long start;
 
-    // Written under the lock until it has ended, before the recorder gets the task for the second time.
+    // Written under the lock, before the completion event is enqueued.
     private boolean hasReturned;
     private long endTime;
     private TaskEnd end = TaskEnd.CANCELLED;
     private @Nullable Throwable thrown;
 
-    /** Written by the task's thread before it begins. */
+    /** Written by the task's thread before the task starts. */
     private String key = "";
 
-    /** Set by the task's thread just before the task ends, which clears it. */
+    /** Set by the task's thread just before the task finishes, and cleared by {@link #ended}. */
     private @Nullable RetriesExhaustedException exhaustion;
 
-    /** Written last when the task ends. Until then it runs. */
+    /** Set by the thread that finishes the task, after it has written all other fields. */
     private volatile boolean hasEnded;
 
-    /** Where the task ran; written by the thread of an attempt. */
+    /** The cluster member that ran the task. Written by each attempt's thread. */
     private volatile String member = "";
 
-    /** All attempts, if the policy has several. Guarded by this. */
+    /** The task's attempts, or null if the policy has neither retries nor hedges. Guarded by this. */
     private @Nullable List<RecordedAttempt> attempts;
 
-    // The current wait and the longest finished one. Only one attempt waits at a time: a hedge starts after the first attempt's wait.
+    // These fields track the current wait and the longest finished wait. Only one attempt waits at a time, because a hedge starts only
+    // after the first attempt has stopped waiting.
     private @Nullable String queueReason;
     private long queuedAt;
     private @Nullable QueueWait longestWait;
@@ -70,10 +71,11 @@ public final class RecordedTask implements OfTask {
         this.name = ShortText.of(name, MAX_NAME);
         this.observed = observed;
         this.start = observed;
-        this.waitedBefore = task.run().tasks().isPresent() ? 0 : task.waited().toNanos(); // tasks of a collection all wait from the start
+        // All tasks of a collection wait from the start of the run, so that wait is not worth reporting.
+        this.waitedBefore = task.run().tasks().isPresent() ? 0 : task.waited().toNanos();
     }
 
-    /** Creates a task that has run already, without waiting. */
+    /** Creates an already finished task with no wait time, for a {@link Replay}. */
     RecordedTask(RecordedRun run, Task task, String name, int lane, long start, Outcome<?> outcome, Duration elapsed) {
         this(run, task, name, start);
         this.lane = lane;
@@ -82,10 +84,11 @@ public final class RecordedTask implements OfTask {
         setEnd(TaskEnd.of(outcome), TaskEnd.thrown(outcome));
     }
 
-    /** The function is about to be called. */
+    /** Called just before the task's function runs. */
     @Override
     public Propagator.Restore enter() {
-        if (hasReturned()) { // for the report of the end, where there are several observers
+        // If there are several observers, this method is called again when the outcome is reported. Do not time that call.
+        if (hasReturned()) {
             return run.recorder().enter(this);
         }
         begin();
@@ -100,7 +103,7 @@ public final class RecordedTask implements OfTask {
         return hasReturned;
     }
 
-    /** Begins the task, unless it has begun. Returns the time, now: a first attempt begins with its task. */
+    /** Records the start time on the first call. Returns the current time, so that the first attempt can share the task's start time. */
     public synchronized long begin() {
         dequeue();
         return beginOnce();
@@ -116,9 +119,9 @@ public final class RecordedTask implements OfTask {
         return now;
     }
 
-    /** Ends the task's time, unless another attempt follows. Returns the time, now. */
+    /** Records the current time as the finish time and returns it. A later attempt overwrites the finish time. */
     public synchronized long finish() {
-        long now = beginOnce(); // if the function was never called
+        long now = beginOnce(); // the function may never have been called
         if (!hasEnded) {
             hasReturned = true;
             endTime = now;
@@ -138,7 +141,7 @@ public final class RecordedTask implements OfTask {
 
     @Override
     public synchronized void retried(Outcome<?> attempt, Duration backOff) {
-        hasReturned = false; // it may be cancelled while it waits
+        hasReturned = false; // if the task is cancelled during the backoff, it needs a new finish time
         run.countRetry();
         if (attempt instanceof Outcome.Success<?> success) {
             rejectLastAttempt(success.value());
@@ -147,7 +150,8 @@ public final class RecordedTask implements OfTask {
 
     private synchronized void rejectLastAttempt(@Nullable Object result) {
         if (attempts != null) {
-            attempts.subList(Math.max(0, attempts.size() - 2), attempts.size()).forEach(last -> last.reject(result)); // or its hedge
+            // The result came from one of the last two attempts, because the attempt may have been hedged.
+            attempts.subList(Math.max(0, attempts.size() - 2), attempts.size()).forEach(last -> last.reject(result));
         }
     }
 
@@ -220,37 +224,37 @@ public final class RecordedTask implements OfTask {
         return index;
     }
 
-    /** Returns the name of what the task works on; empty if that has none. */
+    /** Returns the name of the task's element, or an empty string if it has none. */
     public String name() {
         return name;
     }
 
-    /** Returns the name; for a task without one that of its run, and its number. */
+    /** Returns the task's name, or the run name and task index if the task is unnamed. */
     public String label() {
         return name.isEmpty() ? run.run().name() + "/" + index : name;
     }
 
-    /** Returns the lowest row in which no other task ran at the same time. */
+    /** Returns the task's row in the timeline, which is the lowest row that was free when the task started. */
     public int lane() {
         return lane;
     }
 
-    /** Returns when it began, in the recorder's time. */
+    /** Returns the start time on the recorder's clock. */
     public long start() {
         return start;
     }
 
-    /** Returns how long it waited for a thread, for permits and for its turn. */
+    /** Returns how long the task waited for a thread, permits and rate limits before it started. */
     public long waitedNanos() {
         return waitedBefore + start - observed;
     }
 
-    /** Returns the longest wait of its attempts for permits or a rate limit; null if none has waited. */
+    /** Returns the longest wait of any attempt for permits or a rate limit, or null if no attempt waited. */
     public synchronized @Nullable QueueWait longestWait() {
         return longestWait;
     }
 
-    /** Returns how long it took, if it has ended. */
+    /** Returns the task's duration. Valid only after the task has finished. */
     public long nanos() {
         return endTime - start;
     }
@@ -259,7 +263,7 @@ public final class RecordedTask implements OfTask {
         return endTime;
     }
 
-    /** Returns whether it has ended. Only then its end is known. */
+    /** Returns whether the task has finished. Its outcome and duration are not valid until then. */
     public boolean hasEnded() {
         return hasEnded;
     }
@@ -268,27 +272,27 @@ public final class RecordedTask implements OfTask {
         return end;
     }
 
-    /** Returns the exception that failed it, or that says why its result was rejected; otherwise null. */
+    /** Returns the exception that explains why the task failed or exhausted its retries, or null for any other outcome. */
     public @Nullable Throwable failure() {
         return end == TaskEnd.FAILED || end == TaskEnd.EXHAUSTED ? thrown : null;
     }
 
-    /** Returns the exception with which it ended when it was cancelled, whose stack says where it was; null if there is none. */
+    /** Returns the exception that a cancelled task threw, or null. Its stack trace shows where the task was when it was cancelled. */
     public @Nullable Throwable cancellation() {
         return end == TaskEnd.CANCELLED ? thrown : null;
     }
 
-    /** Returns the key by which its run limits tasks; empty if it has none. */
+    /** Returns the task's key under a per-key concurrency limit, or an empty string if it has none. */
     public String key() {
         return key;
     }
 
-    /** Returns the member of a cluster that ran it last; empty if it ran here. */
+    /** Returns the cluster member that last ran the task, or an empty string if the task ran locally. */
     public String member() {
         return member;
     }
 
-    /** Returns its attempts so far; empty if its policy has neither retries nor hedges. */
+    /** Returns the attempts so far. The list is empty if the policy has neither retries nor hedges. */
     public synchronized List<RecordedAttempt> attempts() {
         return attempts == null ? List.of() : List.copyOf(attempts);
     }

@@ -15,22 +15,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records runs and passes them on to views: while runs are in progress, a thread of its own does so at regular intervals, and at the end of a
- * run its caller. So a view is complete when the call returns; if nobody needs that, {@link #inBackground} leaves all to the thread.
+ * Records runs and passes their events to views. A background thread updates the views periodically while runs are active. When a run
+ * finishes, its caller performs the final update, so the views are complete when the call returns. A recorder created with
+ * {@link #inBackground} spares callers that work.
  *
  * <p>Task threads only enqueue start and completion events. Several times per second, the recorder drains the queue in order and assigns
- * each task a lane. For a page that the application serves itself, the next page request does the final drain instead of the caller. The
- * recorder reads its own clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane
- * never overlap.
+ * each task a lane. For an embedded dashboard, the next page request does the final drain instead of the caller. The recorder reads its own
+ * clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane never overlap.
  *
- * <p>If the views fall behind, the {@link Backlog} makes tasks wait, or drops them if a view has stalled.
+ * <p>If the views fall behind, the {@link Backlog} makes tasks wait. If a view has stalled, tasks are counted but not recorded.
  */
 public final class Recorder implements Observer {
 
-    /** How long the thread waits for another run. */
+    /** How long the idle background thread waits for another run before it exits. */
     private static final Duration IDLE = Duration.ofSeconds(5);
 
-    /** Events that are younger are passed on later, because an earlier one may still come. */
+    /** Events are held back until they are this old, because an earlier event may still arrive. */
     private static final Duration UNSETTLED = Duration.ofMillis(5);
 
     /** The pause between two updates while the backlog is half full. */
@@ -45,11 +45,11 @@ public final class Recorder implements Observer {
     private final Runnable followUp;
     private final Backlog backlog;
 
-    /** What the thread's code belongs to, as this recorder knows it: there may be others. */
+    /** The origin of any run that the current thread starts. Not static, because each recorder tracks its own tasks. */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Caller> caller = new ThreadLocal<>();
 
-    /** Beginnings and ends of runs that the views do not know yet. */
+    /** The start and completion events of runs that have not been passed to the views yet. */
     private final Queue<Runnable> runEvents = new ConcurrentLinkedQueue<>();
 
     /** Held while views are called. Fair, so that the recorder's thread cannot starve a caller that wants to finish its run. */
@@ -60,29 +60,29 @@ public final class Recorder implements Observer {
     private @Nullable Thread thread;
 
     /**
-     * Where a run is called.
+     * The origin of a run.
      *
-     * @param task the task whose code calls it; null if there is none
-     * @param time when it was called, if it begins later on another thread, as the stages of a pipeline do; otherwise null
+     * @param task the task that starts the run, or null for a top-level run
+     * @param time the time of the call if the run starts later on another thread, as a pipeline stage does, or null otherwise
      */
     private record Caller(@Nullable RecordedTask task, @Nullable Long time) {}
 
-    /** @param interval the time between two calls of the views */
+    /** @param interval the time between view updates */
     public Recorder(Duration interval, List<RunView> views) {
         this(interval, views, System::nanoTime);
     }
 
-    /** Creates a recorder that costs callers as little as possible. Whoever reads a view calls {@link #update} before. */
+    /** Creates a recorder that never updates views on a run's calling thread. Call {@link #update} before reading a view. */
     public static Recorder inBackground(Duration interval, List<RunView> views) {
         return new Recorder(interval, views, System::nanoTime, false, () -> {});
     }
 
-    /** Creates a recorder that runs {@code followUp} each time it has called the views, without its lock and possibly concurrently. */
+    /** Creates a recorder that runs {@code followUp} after each view update. The action runs outside the lock, possibly concurrently. */
     public static Recorder withFollowUp(Duration interval, List<RunView> views, Runnable followUp) {
         return new Recorder(interval, views, System::nanoTime, true, followUp);
     }
 
-    /** @param clock like {@link System#nanoTime} */
+    /** @param clock a monotonic nanosecond clock, such as {@link System#nanoTime} */
     public Recorder(Duration interval, List<RunView> views, LongSupplier clock) {
         this(interval, views, clock, true, () -> {});
     }
@@ -104,7 +104,7 @@ public final class Recorder implements Observer {
         return clock.getAsLong();
     }
 
-    // Events
+    // Observer callbacks
 
     @Override
     public Propagator.Snapshot capture() {
@@ -133,7 +133,7 @@ public final class Recorder implements Observer {
         return thread;
     }
 
-    /** Makes the task that of the calling thread. */
+    /** Makes {@code task} the current task of the calling thread. */
     Propagator.Restore enter(RecordedTask task) {
         return enter(new Caller(task, null));
     }
@@ -145,8 +145,8 @@ public final class Recorder implements Observer {
     }
 
     /**
-     * Shows the end of a run. The caller does that itself, so that views are complete when the call returns; if it is interrupted while a view is
-     * busy, the recorder's thread does it.
+     * Reports a finished run to the views. The run's caller normally does this itself, so that the views are complete when the call
+     * returns. If the caller is interrupted while it waits for a busy view, the background thread takes over.
      */
     void end(RecordedRun run) {
         synchronized (this) {
@@ -185,7 +185,7 @@ public final class Recorder implements Observer {
         }
     }
 
-    /** Passes on what has happened. */
+    /** Passes the pending events to the views. */
     public void update() {
         viewing.lock();
         try {
@@ -200,7 +200,7 @@ public final class Recorder implements Observer {
         followUp.run();
     }
 
-    // Calling the views
+    // View updates
 
     private void updateUntilIdle() {
         try {
@@ -212,7 +212,8 @@ public final class Recorder implements Observer {
                     update();
                 }
             }
-        } catch (RuntimeException | Error e) { // of a view; the next run or a full backlog starts another thread
+        } catch (RuntimeException | Error e) {
+            // A view threw. The next run or a full backlog starts a new thread.
             synchronized (this) {
                 thread = null;
             }
@@ -231,19 +232,19 @@ public final class Recorder implements Observer {
         return !runs.isEmpty() || !runEvents.isEmpty();
     }
 
-    /** Must be called with the lock. */
+    /** The caller must hold the {@link #viewing} lock. */
     private void updateViews() {
         List<RecordedRun> inProgress;
         synchronized (this) {
             inProgress = List.copyOf(runs);
         }
-        showRunEvents(); // after the copy, so that the views know all these runs
+        showRunEvents(); // must follow the copy, so that the views have seen the start of every copied run
         long settled = nanoTime() - UNSETTLED.toNanos();
         inProgress.forEach(run -> run.update(settled, views));
         views.forEach(RunView::flush);
     }
 
-    /** Must be called with the lock. */
+    /** The caller must hold the {@link #viewing} lock. */
     private void showRunEvents() {
         for (Runnable event = runEvents.poll(); event != null; event = runEvents.poll()) {
             event.run();

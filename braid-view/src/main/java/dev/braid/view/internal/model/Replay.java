@@ -8,19 +8,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Shows a run that took place earlier, task by task, without keeping any. The tasks may come in any order, because the lane of each is known;
- * a {@link Recorder} has to find the lanes, and needs the order for that. For use by one thread at a time.
+ * Replays a past run to a view, one task at a time, without retaining the tasks. Unlike a {@link Recorder}, it accepts tasks in any order,
+ * because their lanes are already known. Not thread-safe.
  */
 public final class Replay {
 
-    /** The view is flushed after so many tasks. */
+    /** The number of tasks between flushes of the view. */
     private static final int TASKS_AT_A_TIME = 1_000;
 
     private final RunView view;
     private final RecordedRun run;
     private long tasks;
 
-    /** @param start in the time of the view */
+    /** @param start the run's start time on the view's clock */
     public Replay(RunView view, Run run, long start) {
         this.view = view;
         this.run = new RecordedRun(new Recorder(Duration.ZERO, List.of(view)), run, null, start, start);
@@ -28,7 +28,7 @@ public final class Replay {
         view.begin(this.run);
     }
 
-    /** Shows a task that has ended; {@code member} is empty unless it ran on a cluster. */
+    /** Passes a finished task to the view. {@code member} is empty unless the task ran on a cluster. */
     public void addEnded(long index, String name, String member, int lane, long start, Outcome<?> outcome, Duration elapsed) {
         var task = new RecordedTask(run, new Task(run.run(), index), name, lane, start, outcome, elapsed);
         task.ranAt(member);
@@ -36,7 +36,7 @@ public final class Replay {
         count();
     }
 
-    /** Counts a task that never began. */
+    /** Counts a task that never started. */
     public void addNotStarted() {
         count();
     }
@@ -48,12 +48,12 @@ public final class Replay {
         }
     }
 
-    /** Shows the last tasks of a run whose end is unknown. */
+    /** Completes the replay of a run whose outcome is unknown, and flushes its remaining tasks. */
     public void breakOff() {
         view.breakOff(run);
     }
 
-    /** Shows the end of the run. */
+    /** Completes the replay and passes the run's summary to the view. */
     public void end(Summary summary) {
         run.ended(summary);
     }

@@ -3,31 +3,31 @@ package dev.braid.view.internal.model;
 import java.util.List;
 
 /**
- * Shows runs. A {@link Recorder} calls it some times a second and when a run ends, one call at a time, on its own thread or on that of the
- * run's caller.
+ * Displays or stores recorded runs. A {@link Recorder} calls the view several times per second and whenever a run finishes. Calls never
+ * overlap, and come from either the recorder's thread or the run's caller.
  */
 public interface RunView {
 
-    /** A run has begun. */
+    /** Called when a run has started. */
     void begin(RecordedRun run);
 
     /**
-     * Tasks of a run have begun or ended since the last call.
+     * Called with the tasks that have started or finished since the last call.
      *
-     * @param begun tasks that have begun and still run, in order
-     * @param ended tasks that have ended, in order
+     * @param begun the newly started tasks that are still running, in start order
+     * @param ended the newly finished tasks, in completion order
      */
     void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended);
 
     /** Receives the totals of tasks that ran while the recorder was stalled, as a block on lane 0. They never reach {@link #update}. */
     default void dropped(RecordedRun run, TaskBlock tasks) {}
 
-    /** A run has ended: {@link RecordedRun#summary} is known, and all its tasks were passed to {@link #update}. */
+    /** Called when a run has finished, after its last {@link #update}. {@link RecordedRun#summary} is available by then. */
     void end(RecordedRun run);
 
-    /** No more will be known of a run, though it has not ended. */
+    /** Called instead of {@link #end} if the recording of a run stops before the run has finished. */
     default void breakOff(RecordedRun run) {}
 
-    /** All that happened so far was passed on; there may be nothing new. */
+    /** Called after each batch of events, even if the batch was empty. */
     default void flush() {}
 }

@@ -1,11 +1,11 @@
 package dev.braid.view.internal.model;
 
-/** Shortens users' texts, which may have any length. */
+/** Abbreviates user-supplied text, which can be arbitrarily long. */
 public final class ShortText {
 
     private ShortText() {}
 
-    /** Returns the text, or its beginning with an ellipsis. */
+    /** Returns the text, truncated with an ellipsis if it exceeds {@code maxLength}. */
     public static String of(String text, int maxLength) {
         if (text.length() <= maxLength) {
             return text;
@@ -13,7 +13,7 @@ public final class ShortText {
         return beginning(text, maxLength - 1) + "…";
     }
 
-    /** Returns the text, or its beginning and its end with {@code gap} between them. */
+    /** Returns the text, with its middle replaced by {@code gap} if it exceeds {@code maxLength}. */
     public static String withoutMiddle(String text, int maxLength, String gap) {
         if (text.length() <= maxLength) {
             return text;

@@ -3,7 +3,7 @@ package dev.braid.view.internal.model;
 import dev.braid.Observer.StageWaits;
 import java.time.Duration;
 
-/** The waits of a stage of a pipeline at one moment. */
+/** A snapshot of a pipeline stage's wait times. */
 record StageTimes(long pipeline, Duration forInput, Duration forOutput, Duration forWindow) implements StageWaits {
 
     static StageTimes of(StageWaits waits) {

@@ -1,6 +1,6 @@
 package dev.braid.view.internal.model;
 
-/** The totals of several tasks that are not listed individually. For use by one thread at a time. */
+/** The totals of several tasks that are not listed individually. Not thread-safe. */
 public final class TaskBlock {
 
     private final int lane;
@@ -17,7 +17,7 @@ public final class TaskBlock {
 
     public void add(RecordedTask task) {
         counts.add(task.end());
-        start = Math.min(start, task.start()); // those of a replay may come in another order
+        start = Math.min(start, task.start()); // replayed tasks may arrive out of order
         end = Math.max(end, task.start() + task.nanos());
         busyNanos += task.nanos();
     }

@@ -3,7 +3,7 @@ package dev.braid.view.internal.model;
 import dev.braid.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** How a task or an attempt ended. */
+/** The outcome of a task or an attempt. */
 public enum TaskEnd {
     SUCCEEDED,
 

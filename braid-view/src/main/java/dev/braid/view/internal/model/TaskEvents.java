@@ -14,15 +14,16 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginnings and ends of tasks. Any thread adds some, without a lock, and one thread at a time takes them in the order of time. That is not
- * the order in which they were added: a task may begin in the place of another whose end is reported a little later.
+ * A queue of task start and completion events. Any thread can add events without locking, and one thread at a time takes them in timestamp
+ * order. That order can differ from insertion order: a task may start in a free slot before the completion of the slot's previous task is
+ * reported.
  */
 final class TaskEvents {
 
-    /** How long a beginning waits for the report of the end before it, in a run whose lanes are all taken. Then it gets another lane. */
+    /** If all lanes are occupied, a start event waits this long for a late completion event before its task gets an extra lane. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
-    /** The most events that are taken at a time, so that a slow writer still shows progress within the grace period. */
+    /** The maximum batch size. It is small enough that even a slow writer shows progress within the grace period. */
     private static final int MAX_TAKEN = 2_000;
 
     private final Backlog backlog;
@@ -30,15 +31,15 @@ final class TaskEvents {
     private final Queue<RecordedTask> newlyEnded = new ConcurrentLinkedQueue<>();
 
     /**
-     * The running tasks that started while the recorder was stalled. A task is recorded if the recorder removes it from here, and dropped
-     * if its own thread does. So a task that hangs is never dropped.
+     * The running tasks that started while the recorder was stalled. Such a task is recorded if the recorder recovers and removes it from
+     * this set, and dropped if it finishes first. A task that hangs is therefore never dropped.
      */
     private final Set<RecordedTask> startedInStall = ConcurrentHashMap.newKeySet();
 
     /** The tasks that were dropped since the last {@link #takeDropped}. Guarded by this. */
     private @Nullable TaskBlock dropped;
 
-    // In order; used by the taking thread.
+    // Sorted by time, and accessed only by the thread that takes events.
     private final ArrayList<RecordedTask> begun = new ArrayList<>();
     private final ArrayList<RecordedTask> ended = new ArrayList<>();
 
@@ -55,7 +56,7 @@ final class TaskEvents {
         }
     }
 
-    /** Adds the end of a task, and then waits if the backlog is full. */
+    /** Adds a task's completion event, and then waits if the backlog is full. */
     void addEnded(RecordedTask task) {
         if (!startedInStall.isEmpty() && startedInStall.remove(task)) {
             drop(task);
@@ -84,7 +85,8 @@ final class TaskEvents {
     void collect() {
         begun.trimToSize(); // otherwise one burst would enlarge the lists for the rest of the run
         ended.trimToSize();
-        move(newlyEnded, ended, RecordedTask::endTime); // first, so that the beginning of each of these is there too
+        // Collect completion events first, so that each one's start event is sure to be collected too.
+        move(newlyEnded, ended, RecordedTask::endTime);
         for (RecordedTask task : List.copyOf(startedInStall)) {
             if (startedInStall.remove(task)) {
                 backlog.add();
@@ -95,10 +97,10 @@ final class TaskEvents {
     }
 
     /**
-     * Takes the next events up to a time, and returns whether there may be more. At the same time, tasks end before others begin.
+     * Takes the next batch of events and returns whether there may be more. If timestamps are equal, completions come before starts.
      *
-     * @param until {@link Long#MAX_VALUE} if no more events come
-     * @param isFull returns whether no task can begin before another one ends
+     * @param until the latest timestamp to take, or {@link Long#MAX_VALUE} if no more events will be added
+     * @param isFull returns whether the run is at its concurrency limit
      */
     boolean take(long until, BooleanSupplier isFull, Consumer<RecordedTask> onBegun, Consumer<RecordedTask> onEnded) {
         long patience = backlog.isHalfFull() ? 0 : PATIENCE_NANOS; // an extra lane is better than making tasks wait

@@ -1,9 +1,9 @@
 package dev.braid.view.internal.model;
 
 /**
- * How many tasks a run has.
+ * The number of tasks in a run.
  *
- * @param count those that are known so far
- * @param isFinal whether no more can come
+ * @param count the number of tasks known so far
+ * @param isFinal whether all tasks are known
  */
 public record TaskTotal(long count, boolean isFinal) {}

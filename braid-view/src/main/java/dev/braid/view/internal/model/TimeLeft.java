@@ -3,13 +3,13 @@ package dev.braid.view.internal.model;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Estimates when a run ends, from the tasks that have ended. For use by one thread at a time. */
+/** Estimates a run's remaining time from its finished tasks. Not thread-safe. */
 final class TimeLeft {
 
-    /** An estimate that has passed for so long was wrong. */
+    /** An estimate is discarded once the run has exceeded it by this much. */
     private static final long TOLERANCE_NANOS = 1_000_000_000;
 
-    /** A run is stalled if no task has ended for so many times as long as is usual. */
+    /** A run counts as stalled if the wait for the next task to finish exceeds the usual wait by this factor. */
     private static final int STALLED_FACTOR = 3;
 
     private static final long MIN_STALLED_NANOS = 2_000_000_000;
@@ -42,7 +42,10 @@ final class TimeLeft {
         ended += tasks.counts().total();
     }
 
-    /** Returns the time left; empty before the tasks are all known and one has ended, and while the run takes longer than its tasks suggest. */
+    /**
+     * Returns the estimated time remaining. The result is empty until the task count is final and a task has finished, and also while the
+     * run is stalled or overdue.
+     */
     Optional<Duration> estimate(TaskTotal total, long now) {
         if (!total.isFinal() || ended == 0) {
             return Optional.empty();

@@ -3,7 +3,7 @@ package dev.braid.view.internal.model;
 import dev.braid.internal.text.ResultText;
 import org.jspecify.annotations.Nullable;
 
-/** Why an attempt that returned was tried again. Quotes only results that cannot hold secrets. */
+/** The failure recorded for an attempt whose result was rejected. The message quotes the result only if it cannot contain secrets. */
 final class UnwantedResult extends Exception implements FailureDetails {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** The model of runs that all views share: which tasks ran when, on which lane, and how they ended. */
+/** The model of runs that all views share. It records the timing, lane and outcome of each task. */
 @NullMarked
 package dev.braid.view.internal.model;
 

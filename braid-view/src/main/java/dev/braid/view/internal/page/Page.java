@@ -15,33 +15,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Joins the sources of the page into one HTML file that needs no other. Its modules become one: imports are left out, and each module stands
- * after those that it imports. So no two modules may have a top-level name in common.
+ * Bundles the page's sources into one self-contained HTML file. The JavaScript modules are concatenated in dependency order with their
+ * imports removed, so top-level names must be unique across all modules.
  */
 public final class Page {
 
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([\\w-]+\\.js)';\\n");
     private static final Pattern EXPORT = Pattern.compile("(?m)^export (?=class|const|function|async|let)");
 
-    /** A line that is only a comment. Every report contains the scripts, so these are left out. */
+    /** Matches a line that contains only a comment. Such lines are stripped to save space, because every report embeds the scripts. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(//.*|/\\*\\*.*\\*/)\\n");
 
     private Page() {}
 
-    /** Returns the page of a report, up to the place where the data follow. */
+    /** Returns the HTML of a report, to which the caller appends the data. */
     public static String html() {
         return html("");
     }
 
-    /** Returns a page that gets its data from the server that sends it. */
+    /** Returns the HTML of a live dashboard that receives its data as server-sent events. */
     public static String liveHtml() {
         return html("connect-src 'self'; ").replaceFirst("<html", "<html data-live");
     }
 
     /**
-     * Returns a page that asks for its data, below its own address.
+     * Returns the HTML of a live dashboard that polls a subpath of its own URL for data.
      *
-     * @param headers what it sends with a cancel, beside the usual headers
+     * @param headers the extra headers to send with each cancellation request
      */
     public static String polledHtml(Map<String, String> headers) {
         String query = headers.entrySet().stream()
@@ -72,7 +72,7 @@ public final class Page {
         return String.join("", modules.values());
     }
 
-    /** Adds a module after those that it imports. */
+    /** Adds a module, preceded by its dependencies. */
     private static void addModule(String name, Map<String, String> modules) {
         if (modules.containsKey(name)) {
             return;
@@ -90,7 +90,7 @@ public final class Page {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError(e); // every JDK has it
+            throw new AssertionError(e); // every JDK supports SHA-256
         }
     }
 

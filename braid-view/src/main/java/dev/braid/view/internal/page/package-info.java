@@ -1,4 +1,4 @@
-/** The page that shows runs. Its sources are plain files among the resources of this package. */
+/** The web page behind HTML reports and the live dashboard. Its HTML, CSS and JavaScript sources are resources of this package. */
 @NullMarked
 package dev.braid.view.internal.page;
 

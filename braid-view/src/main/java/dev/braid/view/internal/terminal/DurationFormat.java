@@ -3,12 +3,12 @@ package dev.braid.view.internal.terminal;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Formats durations for people. */
+/** Formats durations in a human-readable form. */
 public final class DurationFormat {
 
     private DurationFormat() {}
 
-    /** Returns a duration with a precision that suits people: {@code 12 ms}, {@code 1.4 s}, {@code 3 min 20 s}, {@code 5 h 12 min}. */
+    /** Formats a duration with a suitable unit and precision: {@code 12 ms}, {@code 1.4 s}, {@code 3 min 20 s}, {@code 5 h 12 min}. */
     public static String format(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 100) {

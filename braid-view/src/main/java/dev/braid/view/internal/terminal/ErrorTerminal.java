@@ -13,28 +13,32 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Standard error of a program that prints whatever and whenever it likes. Safe for use by many threads.
+ * Shows a status line on standard error, while the program remains free to print at any time. Thread-safe.
  *
- * <p>The status has the terminal's last row to itself: the rows above it become the scrolling region, in which the cursor stays. Each change
- * is one write that puts the cursor back. A status in the cursor's own row would not do: to redraw it erases what a task has begun to print.
+ * <p>The terminal's last row is reserved for the status line. The rows above it become the scrolling region, where the cursor stays. Each
+ * update is a single write that restores the cursor position. Drawing the status in the cursor's row would not work, because each redraw
+ * would erase any partial line that a task has printed.
  */
 public final class ErrorTerminal implements StatusLine {
 
-    /** Where the kernel says what standard error is; other systems than Linux have no such file. */
+    /** A symbolic link to the target of standard error. It exists only on Linux. */
     private static final Path STANDARD_ERROR = Path.of("/proc/self/fd/2");
 
     private static final String SAVE_CURSOR = "\0337";
     private static final String RESTORE_CURSOR = "\0338";
 
-    /** Scrolls if the cursor is in the last row, and keeps its column. */
+    /** Scrolls up one line if the cursor is in the last row, without changing the cursor's column. */
     private static final String MAKE_ROOM = "\033D\033[A";
 
     private static final String WHOLE_REGION = "\033[r";
 
-    /** The status is drawn only right after a measurement: a terminal that is resized forgets its scrolling region. */
+    /**
+     * How often the terminal size is measured. The status is drawn only right after a measurement, because resizing a terminal resets its
+     * scrolling region.
+     */
     private static final long MEASURE_NANOS = 300_000_000;
 
-    /** One for all observers, because there is one last row. */
+    /** All observers share this instance, because the terminal has only one last row. */
     private static final ErrorTerminal OF_PROCESS =
             new ErrorTerminal(new FileOutputStream(FileDescriptor.err), TerminalSize::measure, System::nanoTime);
 
@@ -49,7 +53,7 @@ public final class ErrorTerminal implements StatusLine {
     private boolean hasHook;
     private boolean isClosed;
 
-    /** The size for which the last row is reserved; empty if it is not. Guarded by this. */
+    /** The terminal size at the time the last row was reserved, or empty if the row is not reserved. Guarded by this. */
     private Optional<TerminalSize> reserved = Optional.empty();
 
     ErrorTerminal(OutputStream out, Supplier<Optional<TerminalSize>> sizes, LongSupplier clock) {
@@ -64,7 +68,7 @@ public final class ErrorTerminal implements StatusLine {
     }
 
     /** Returns whether standard error is a terminal. */
-    @SuppressWarnings("SystemConsoleNull") // it can still be null
+    @SuppressWarnings("SystemConsoleNull") // System.console() can still return null
     public static boolean isTerminal() {
         try {
             return Files.readSymbolicLink(STANDARD_ERROR).toString().matches("/dev/(pts/|tty|console).*");
@@ -74,7 +78,7 @@ public final class ErrorTerminal implements StatusLine {
         }
     }
 
-    /** Returns the width; 0 if the size is unknown, so that no status can be shown. */
+    /** Returns the terminal width, or 0 if it is unknown, in which case no status can be shown. */
     @Override
     public synchronized int columns() {
         if (clock.getAsLong() - measuredAt >= MEASURE_NANOS) {
@@ -100,7 +104,8 @@ public final class ErrorTerminal implements StatusLine {
             return "";
         }
         releaseAtExit();
-        String released = reserved.isPresent() ? SAVE_CURSOR + WHOLE_REGION + RESTORE_CURSOR + "\033[J" : ""; // the status is somewhere below
+        // After a resize, the old status line is somewhere below the cursor, so erase to the end of the screen.
+        String released = reserved.isPresent() ? SAVE_CURSOR + WHOLE_REGION + RESTORE_CURSOR + "\033[J" : "";
         reserved = Optional.of(now);
         return released + MAKE_ROOM + SAVE_CURSOR + "\033[1;" + (now.rows() - 1) + "r" + RESTORE_CURSOR;
     }
@@ -111,7 +116,7 @@ public final class ErrorTerminal implements StatusLine {
             try {
                 Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("braid-view-terminal").unstarted(this::close));
             } catch (IllegalStateException e) {
-                // the program is ending; the end of the run releases the row
+                // The JVM is already shutting down. The row is released when the run finishes.
             }
         }
     }
@@ -127,7 +132,7 @@ public final class ErrorTerminal implements StatusLine {
         return codes;
     }
 
-    /** A cursor that is sent beyond the last row stops there. */
+    /** Returns the escape sequence that writes {@code text} in the last row. Terminals clamp row 9999 to their actual height. */
     private static String inLastRow(String text) {
         return SAVE_CURSOR + "\033[9999;1H\033[0m\033[K" + text + RESTORE_CURSOR;
     }
@@ -141,7 +146,7 @@ public final class ErrorTerminal implements StatusLine {
         try {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // the terminal is gone
+            // The terminal has been closed, so there is nowhere to show progress.
         }
     }
 }

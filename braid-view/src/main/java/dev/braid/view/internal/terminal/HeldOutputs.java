@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/** The ended tasks of a run with ordered output that wait for an earlier task. For use by one thread at a time. */
+/** Tracks the finished tasks whose output is held back by an earlier task, in a run with ordered output. Not thread-safe. */
 final class HeldOutputs {
 
-    /** A shorter wait is not worth a word. */
+    /** Waits shorter than this are not reported. */
     private static final long MIN_NANOS = 1_000_000_000;
 
-    /** So many failures are announced while one task holds them back; the others are counted. */
+    /** The maximum number of failures to announce while one task holds back their output. Further failures are only counted. */
     private static final int MAX_FAILURES = 10;
 
     private final Queue<Long> indexes = new PriorityQueue<>();
 
-    /** Failed tasks that were not announced. */
+    /** The failed tasks that have not been announced yet. */
     private final List<RecordedTask> failed = new ArrayList<>();
 
     private Optional<RecordedTask> holder = Optional.empty();
@@ -48,13 +48,13 @@ final class HeldOutputs {
         }
     }
 
-    /** Returns how many outputs wait for which task, if that has been running for a while. */
+    /** Returns the blocking task and the number of outputs that it holds back, once that task has run for at least a second. */
     Optional<HeldCount> count(long now) {
         return holder.filter(task -> !indexes.isEmpty() && now - task.start() >= MIN_NANOS)
                 .map(task -> new HeldCount(indexes.size(), LongTask.of(task, now)));
     }
 
-    /** Returns the failed tasks whose outputs have waited for a while, each once. */
+    /** Removes and returns the failed tasks whose output has been held back for at least a second. */
     List<RecordedTask> takeFailed(long now) {
         List<RecordedTask> due = failed.stream().filter(task -> now - task.start() - task.nanos() >= MIN_NANOS).toList();
         failed.removeAll(due);

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Formats the progress of a run as one line, with what matters most first. */
+/** Formats the progress of a run as one line, with the most important information first. */
 public final class ProgressLine {
 
     private static final int BAR_WIDTH = 20;
@@ -28,10 +28,10 @@ public final class ProgressLine {
 
     private static final String EXHAUSTED = "with retries exhausted";
 
-    /** Younger tasks are not named. */
+    /** A task is listed as long-running once it has run for this long. */
     private static final Duration LONG = Duration.ofSeconds(5);
 
-    /** Where the time left is unknown, the oldest task is named from this age on. */
+    /** If the time remaining is unknown, the oldest task is shown as blocking the run once it has run for this long. */
     private static final Duration BLOCKING = Duration.ofSeconds(1);
 
     private final Style style;
@@ -42,7 +42,7 @@ public final class ProgressLine {
         this.glyphs = glyphs;
     }
 
-    /** Returns the progress, not wider than the terminal. It has a bar if that leaves room for the task that the run waits for. */
+    /** Returns a progress line that fits the terminal. The bar is omitted if it would leave no room for the task that blocks the run. */
     String forTerminal(ProgressNumbers numbers, int columns) {
         int needed = blocker(numbers).isEmpty() ? 0 : String.join(", ", mainParts(numbers)).length() + BAR_WIDTH + 2;
         boolean hasBar = columns >= Math.max(MIN_COLUMNS_FOR_BAR, needed) && numbers.total().isFinal() && numbers.total().count() > 0;
@@ -118,7 +118,7 @@ public final class ProgressLine {
         return text.toString();
     }
 
-    /** Returns the announcement of a failure whose output waits for an earlier task. */
+    /** Returns the message that announces a failed task whose output is held back by an earlier task. */
     String heldFailure(RecordedTask task) {
         Throwable failure = Objects.requireNonNull(task.failure());
         String message = withoutControls(ShortText.of(FailureText.message(failure).replace('\n', ' '), MAX_MESSAGE_LENGTH));
@@ -127,7 +127,7 @@ public final class ProgressLine {
                 + style.faint(" (output will follow in input order)");
     }
 
-    /** Returns the counts, and the task that the run waits for. */
+    /** Returns the essential parts of the line: the task counts and the blocking task, if any. */
     private static List<String> mainParts(ProgressNumbers numbers) {
         long total = numbers.total().count();
         boolean isFinal = numbers.total().isFinal();
@@ -144,7 +144,7 @@ public final class ProgressLine {
         return parts;
     }
 
-    /** Returns the task that holds back outputs, or that makes the time left unknown. */
+    /** Returns the task that blocks the run, either by holding back output or by being overdue. */
     private static Optional<LongTask> blocker(ProgressNumbers numbers) {
         boolean isOverdue = numbers.left().isEmpty() && numbers.total().isFinal() && numbers.ended() > 0;
         return numbers.held()
@@ -192,7 +192,7 @@ public final class ProgressLine {
                 : String.format(Locale.ROOT, "%.1f/min", perSecond * 60);
     }
 
-    /** Returns a name, without the middle of a long one, and without characters that would act on the terminal. */
+    /** Makes a name safe to print by replacing control characters. A long name is abbreviated in the middle. */
     public static String printable(String name) {
         return withoutControls(ShortText.withoutMiddle(name, MAX_NAME_LENGTH, "…"));
     }

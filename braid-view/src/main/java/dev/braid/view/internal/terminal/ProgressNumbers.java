@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The numbers of a run in progress.
+ * A snapshot of an active run's progress.
  *
- * @param ended how many tasks have ended, those that failed included
- * @param exhausted how many returned a rejected result
- * @param retries how many attempts followed a failed one
+ * @param ended the number of finished tasks, including failed tasks
+ * @param exhausted the number of tasks that returned a rejected result
+ * @param retries the number of retries
  * @param elapsed the time since the start of the run
- * @param left empty if it is unknown
+ * @param left the estimated time remaining, or empty if it is unknown
  * @param longest the tasks that have been running longest, the oldest first
- * @param held the outputs that wait for an earlier task, if there are any
- * @param countsInputs whether {@code ended} and {@code total} count the inputs of the tasks
+ * @param held the outputs that an earlier task holds back, if any
+ * @param countsInputs whether {@code ended} and {@code total} count inputs instead of tasks
  */
 record ProgressNumbers(
         long ended,
@@ -50,7 +50,7 @@ record ProgressNumbers(
         }
     }
 
-    /** How many outputs wait for a task. */
+    /** The number of outputs that are held back, and the task that blocks them. */
     record HeldCount(long outputs, LongTask by) {}
 
     static ProgressNumbers of(RecordedRun run, Optional<HeldCount> held, long now) {

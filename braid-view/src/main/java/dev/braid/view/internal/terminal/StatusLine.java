@@ -1,14 +1,14 @@
 package dev.braid.view.internal.terminal;
 
-/** The last line of a terminal, which can be replaced. Called by one thread at a time. */
+/** A replaceable status line at the bottom of a terminal. Called by one thread at a time. */
 public interface StatusLine {
 
-    /** Returns the width of the terminal; 0 while another program uses it. */
+    /** Returns the terminal width, or 0 while another program is using the terminal. */
     int columns();
 
-    /** Replaces the line by this text; an empty one removes it. */
+    /** Replaces the status line with {@code text}, or removes the line if the text is empty. */
     void show(String text);
 
-    /** Prints a line that stays, above. */
+    /** Prints a permanent line above the status line. */
     void print(String text);
 }

@@ -1,6 +1,6 @@
 package dev.braid.view.internal.terminal;
 
-/** Colours text if the terminal supports it and the user wants it. */
+/** Colors text if the terminal supports color and the user has not disabled it. */
 public enum Style {
     PLAIN,
     COLOURED;

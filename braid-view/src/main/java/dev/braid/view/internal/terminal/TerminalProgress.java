@@ -16,10 +16,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Shows the progress of a run in a terminal. If there are several, shows the one that has lasted longest and is in no other. */
+/** Shows the progress of a run in a terminal. If several runs are active, it shows the oldest top-level run. */
 public final class TerminalProgress implements RunView, AutoCloseable {
 
-    /** Keeps a line that is too long from taking two rows; its last character is then in the last column. */
+    /** Turns off line wrapping, so that an overlong line stays in one row. Excess characters overwrite the last column. */
     private static final String CUT = "\033[?7l";
 
     private static final String WRAP = " \033[?7h";
@@ -30,9 +30,9 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     private final Function<RecordedRun, String> prefix;
     private final LongSupplier clock;
 
-    // Guarded by this: views are called by one thread at a time, but any thread may close this.
+    // Guarded by this. View methods are called by one thread at a time, but any thread may call close().
     private final List<RecordedRun> runs = new ArrayList<>();
-    private long lastShown; // 0 if the progress of the first run was not shown
+    private long lastShown; // 0 until the oldest run's progress has been shown
     private boolean isClosed;
     private Optional<HeldOutputs> held = Optional.empty();
     private UnaryOperator<ProgressNumbers> unit = UnaryOperator.identity();
@@ -40,8 +40,8 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     /**
      * Creates a view.
      *
-     * @param prefix returns what stands before the numbers of a run
-     * @param clock the time of the recorder, now
+     * @param prefix returns the text to print before a run's progress
+     * @param clock the recorder's clock, in nanoseconds
      */
     public TerminalProgress(StatusLine target, ProgressForm form, ProgressLine format, Function<RecordedRun, String> prefix, LongSupplier clock) {
         this.target = target;
@@ -51,12 +51,15 @@ public final class TerminalProgress implements RunView, AutoCloseable {
         this.clock = clock;
     }
 
-    /** For a single run that prints the outputs of its tasks in order: shows which task holds back others, and announces their failures. */
+    /**
+     * Makes this view show which task is holding back output, and announce the failures among the tasks that are held back. Intended for a
+     * single run that prints its output in input order.
+     */
     public synchronized void watchOrder() {
         held = Optional.of(new HeldOutputs());
     }
 
-    /** For a single run whose tasks each have many inputs: measures the progress in inputs. */
+    /** Makes this view count inputs instead of tasks. Intended for a single run in which each task processes many inputs. */
     public synchronized void countInputs(LongSupplier ended, Supplier<TaskTotal> total) {
         unit = numbers -> numbers.ofInputs(ended.getAsLong(), total.get());
     }
@@ -110,7 +113,7 @@ public final class TerminalProgress implements RunView, AutoCloseable {
         return unit.apply(ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now));
     }
 
-    /** Returns a pipeline's line. It can name the tasks of those stages that share this view. */
+    /** Returns a pipeline's progress line. It lists long-running tasks only for the stages that also use this view. */
     private String lineOf(PipelineProgress pipeline, long now) {
         List<RecordedRun> stages =
                 runs.stream().filter(run -> run.stageWaits().filter(waits -> waits.pipeline() == pipeline.pipeline()).isPresent()).toList();
@@ -136,7 +139,7 @@ public final class TerminalProgress implements RunView, AutoCloseable {
                 .orElseGet(() -> ProgressLine.result(summary, run.ended().of(TaskEnd.EXHAUSTED)));
     }
 
-    /** Removes the line for good, after waiting for one that is being drawn. */
+    /** Removes the status line permanently. Waits for any redraw that is in progress. */
     @Override
     public synchronized void close() {
         isClosed = true;

@@ -13,10 +13,13 @@ record TerminalSize(int rows, int columns) {
 
     private static final Pattern ANSWER = Pattern.compile("(\\d{1,5}) (\\d{1,5})\\s*");
 
-    /** A smaller one has no row to spare. */
+    /** A terminal with fewer rows has no room for a status line. */
     private static final int MIN_ROWS = 3;
 
-    /** Asks {@code stty} for that of this process; a call into C would need a permission of the application's. Empty if it is unknown. */
+    /**
+     * Returns the size of this process's terminal, or empty if it is unknown. Runs {@code stty}, because a native call would require the
+     * application to enable native access.
+     */
     static Optional<TerminalSize> measure() {
         var stty = new ProcessBuilder("stty", "size").redirectInput(new File("/dev/tty")).redirectError(ProcessBuilder.Redirect.DISCARD);
         try (InputStream out = stty.start().getInputStream()) {

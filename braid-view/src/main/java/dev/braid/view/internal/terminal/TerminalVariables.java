@@ -3,13 +3,13 @@ package dev.braid.view.internal.terminal;
 import java.util.function.UnaryOperator;
 
 /**
- * What the environment says about the terminal.
+ * Derives the terminal's capabilities from environment variables.
  *
- * @param get returns a variable; empty if it is not set
+ * @param get returns the value of a variable, or an empty string if it is not set
  */
 public record TerminalVariables(UnaryOperator<String> get) {
 
-    /** Returns those of this process. */
+    /** Returns an instance that reads the environment of this process. */
     public static TerminalVariables ofProcess() {
         return new TerminalVariables(name -> {
             String value = System.getenv(name);
@@ -17,7 +17,7 @@ public record TerminalVariables(UnaryOperator<String> get) {
         });
     }
 
-    /** Returns whether a line can be redrawn in place and a person sees it. */
+    /** Returns whether the terminal is interactive and can redraw a line in place. */
     public boolean canRedraw() {
         return !isDumb() && !isCi();
     }

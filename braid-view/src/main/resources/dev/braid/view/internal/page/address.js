@@ -1,8 +1,8 @@
-// What the page shows, as the part of its address after #: run=3&task=17. So a link to a task works, also in a file.
+// Stores the page's state in the URL fragment, such as #run=3&task=17, so that links to tasks work even in a local file.
 
 const FIELDS = ['run', 'task', 'search', 'only', 'cause', 'key', 'host', 'member'];
 
-export const ALL_RUNS = 'all';  // in place of the id of a run
+export const ALL_RUNS = 'all';  // used instead of a run ID to select all runs
 
 export function parseAddress(hash) {
   const given = new URLSearchParams(hash.slice(1));

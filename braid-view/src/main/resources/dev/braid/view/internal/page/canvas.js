@@ -1,19 +1,19 @@
-// What the canvases have in common: sharp pixels, and the colours of the style sheet.
+// Shared canvas helpers for high-DPI rendering and for reading colors from the style sheet.
 
-const PRINTED = 3;  // pixels of paper for one of the page
+const PRINTED = 3;  // the pixel ratio for printing
 
-/** Colours by their names in the style sheet. */
+/** Returns an object that looks up colors by their CSS variable names. */
 export function colours() {
   const style = getComputedStyle(document.documentElement);
   return new Proxy({}, { get: (_, name) => style.getPropertyValue(`--${name}`).trim() });
 }
 
-/** Gives a canvas its height and as many pixels as the screen has; returns its pen, cleared. */
+/** Sets a canvas's height, matches its resolution to the screen, clears it, and returns its 2D context. */
 export function prepare(canvas, height) {
   const density = document.querySelector('.printing') ? PRINTED : devicePixelRatio;
   const wide = Math.round(canvas.clientWidth * density), tall = Math.round(height * density);
   canvas.style.height = `${height}px`;
-  if (canvas.width !== wide) canvas.width = wide;  // slow, even if it is the same
+  if (canvas.width !== wide) canvas.width = wide;  // assigning the size is slow even if it is unchanged
   if (canvas.height !== tall) canvas.height = tall;
   const pen = canvas.getContext('2d');
   pen.setTransform(density, 0, 0, density, 0, 0);

@@ -1,9 +1,9 @@
-// Failures and retries by their causes, over any number of runs.
+// Groups the failures and retries of any number of runs by cause.
 
 import { FAILED } from './run.js';
 
-const VARIABLE = '…';  // in the pattern of a cause
-const CAUSED_BY = '\nCaused by: ';  // between a message and that of its root cause
+const VARIABLE = '…';  // marks a variable part of a message pattern
+const CAUSED_BY = '\nCaused by: ';  // separates a message from its root cause
 
 const patternOf = cause => cause?.pattern ?? cause?.text ?? '';
 const keyOf = cause => `${cause?.kind}: ${patternOf(cause)}`;
@@ -21,12 +21,12 @@ class CauseGroups {
   add(cause, message, run, row) {
     const group = this.of(cause), last = group.tasks.at(-1);
     group.messages.add(message);
-    if (last?.run === run && last.row === row) return;  // another attempt
+    if (last?.run === run && last.row === row) return;  // count a task only once, even if several attempts failed
     group.tasks.push({ run, row, cause });
     group.count++;
   }
 
-  /** The groups, the most frequent first: { key, kind, text, detail, tasks, count }. */
+  /** The groups as { key, kind, text, detail, tasks, count }, largest first. */
   get sorted() {
     return [...this.#groups.values()].sort((a, b) => b.count - a.count).map(({ key, cause, tasks, messages, count }) => (
       { key, kind: cause?.kind ?? '', text: commonText(patternOf(cause), [...messages]), detail: cause?.detail, tasks, count }));
@@ -34,7 +34,7 @@ class CauseGroups {
 }
 
 /**
- * The failures by cause, the most frequent first. `count` has also those that are not listed as tasks. A group of a pipeline's failed
+ * Groups failures by cause, most frequent first. `count` includes failures that are not listed individually. A group of failed pipeline
  * elements has a `stage` and `samples` instead of tasks.
  */
 export function failureGroups(runs) {
@@ -51,7 +51,7 @@ export function failureGroups(runs) {
   return [...groups.sorted, ...elementGroups(runs)].sort((a, b) => b.count - a.count);
 }
 
-/** The failed elements of pipelines, by stage and exception class. The first sample stands for the group. */
+/** Groups failed pipeline elements by stage and exception class. The first sample represents its group. */
 function elementGroups(runs) {
   const groups = new Map();
   for (const run of runs) {
@@ -73,7 +73,7 @@ export function areExhausted({ tasks, isExhausted }) {
   return isExhausted ?? (tasks.length > 0 && tasks.every(({ run, row }) => run.isExhausted(row)));
 }
 
-/** The index of a task, and the message of a failure in a run within it. A task that only passes that on is no second failure. */
+/** Returns a "parent task index, message" key for each failure in a nested run, so that a rethrown failure is not counted twice. */
 function failuresWithin(outer) {
   const found = new Set();
   for (const run of outer.inner) {
@@ -84,7 +84,7 @@ function failuresWithin(outer) {
   return found;
 }
 
-/** The tasks that were tried again, by why an attempt before their last one failed. */
+/** Groups retried tasks by the failures that caused their retries. */
 export function retryGroups(runs) {
   const groups = new CauseGroups();
   for (const run of runs) {
@@ -98,7 +98,7 @@ export function retryGroups(runs) {
   return groups.sorted;
 }
 
-/** A pattern, with those of its variable parts put back in which the messages do not differ. */
+/** Returns the pattern, filling in each placeholder that has the same value in all messages. */
 export function commonText(pattern, messages) {
   if (messages.length === 1) return messages[0];
   const fixed = pattern.split(VARIABLE);
@@ -110,7 +110,7 @@ export function commonText(pattern, messages) {
   return fixed.map((text, place) => (place ? common(place - 1) : '') + text).join('');
 }
 
-/** What stands between the fixed texts in a message; undefined if it does not have them. */
+/** Returns the substrings of `message` between the `fixed` parts of a pattern, or undefined if the message does not match. */
 function variableParts(fixed, message) {
   if (!message.startsWith(fixed[0]) || !message.endsWith(fixed.at(-1))) return undefined;
   const parts = [];
@@ -124,7 +124,7 @@ function variableParts(fixed, message) {
   return parts;
 }
 
-/** A failure in two lines: `title` says why, which is the root cause if there is one; `context` has the kind and what wraps the cause. */
+/** Splits a failure into a `title`, preferably its root cause, and a `context` with the outer exception's type and message. */
 export function titleOf(kind = '', text = '') {
   const oneLine = part => part.trim().replace(/\s*\n\s*/g, ' ').replace(/^…: /, '');
   const at = text.lastIndexOf(CAUSED_BY);

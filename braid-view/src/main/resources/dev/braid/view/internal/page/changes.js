@@ -1,14 +1,16 @@
-// What has changed between the tasks of two logs.
+// Compares the tasks of two logs.
 
 import { FAILED, SUCCEEDED } from './run.js';
 import { percentiles, timesOf } from './statistics.js';
 
-const MIN_DELAY = 10_000;  // microseconds; less is noise
+const MIN_DELAY = 10_000;  // slowdowns below this many microseconds are noise
 
 /**
- * Compares two logs: { failing, slower, gone, unfinished, fixed, added, isStopped, isPartial, times }. The first three are lists of
- * { before, after }, each a { run, row } or undefined. `isStopped`: the new log has not started all its tasks, which are among those that are
- * gone. `isPartial`: some tasks were only counted, so that those that are gone or added are unknown.
+ * Compares two logs and returns { failing, slower, gone, unfinished, fixed, added, isStopped, isPartial, times }. The first three are lists
+ * of { before, after } pairs, where each side is a { run, row } or undefined.
+ *
+ * `isStopped` means that the new run stopped early, so `gone` includes its unstarted tasks. `isPartial` means that some tasks were not
+ * recorded individually, so removed and added tasks cannot be identified.
  */
 export function changesOf(oldLog, newLog) {
   const sides = [oldLog, newLog].map(log => log.inOrder.filter(run => !run.isWrapper));
@@ -39,7 +41,7 @@ export function changesOf(oldLog, newLog) {
 const outcomeOf = task => task?.run.tasks.outcome[task.row];
 const tookOf = ({ run, row }) => run.tasks.duration[row];
 
-/** Of tasks with one name, the first in one log belongs to the first in the other, and so on. */
+/** Indexes tasks by name. Duplicate names are numbered, so that the nth occurrence in one log matches the nth in the other. */
 function tasksByName(runs, withRunName) {
   const tasks = new Map(), seen = new Map();
   for (const run of runs) {

@@ -1,4 +1,4 @@
-// Charts of the whole run, drawn by uPlot.
+// Draws the duration, concurrency and throughput charts with uPlot.
 
 import { compact, duration, instant, number, plural, rate, ticks } from './text.js';
 import { sum } from './statistics.js';
@@ -10,7 +10,7 @@ const { bars, stepped } = uPlot.paths;
 /** A chart. Its horizontal axis is { range, splits(from, to, count), label(place), explain(place, ...values) }. */
 class Chart {
   #root;
-  #output;  // what the point under the pointer means
+  #output;  // the element that describes the hovered data point
   #paths;
   #data;
   #axis;
@@ -30,7 +30,7 @@ class Chart {
     else this.draw();
   }
 
-  /** Draws the chart anew, as wide and in the colours that the page has now. */
+  /** Redraws the chart with the page's current width and colors. */
   draw() {
     if (!this.#data || !this.#root.clientWidth) return;
     this.#plot?.destroy();
@@ -104,7 +104,7 @@ export function showTimes(histogram, { count, ...times }) {
   timesChart.show(data, durationAxis(histogram), `Task durations: ${words.map(pair => pair.join(' ')).join(', ')}`);
 }
 
-/** Shows two histograms in one chart, in per cent of their tasks. */
+/** Overlays two histograms in one chart, each scaled to a percentage of its tasks. */
 export function showTimesAlike([before, after]) {
   const shares = ({ bars: counts }) => [...counts.map(count => 100 * count / (sum(counts) || 1)), 0];
   const axis = durationAxis(after);
@@ -113,7 +113,7 @@ export function showTimesAlike([before, after]) {
   alikeChart.show([places, shares(after), shares(before)], { ...axis, explain }, 'Task durations before and after; see the table for values');
 }
 
-/** The last value stands twice, because a step needs an end. */
+/** Returns the data for a step chart. The last value is repeated to give the last step an end point. */
 function steps(values, width) {
   const times = Array.from({ length: values.length + 1 }, (_, part) => part * width);
   return [times, [...values, values.at(-1)]];
@@ -144,7 +144,7 @@ function durationAxis(histogram) {
   };
 }
 
-/** Round durations between two places of a histogram, `count` or fewer. */
+/** Returns up to `count` round durations to use as ticks between two positions on a histogram's axis. */
 function roundDurations({ logarithmic, at }, from, to, count) {
   const least = at(from), most = at(to);
   if (!logarithmic) return ticks(least, most, count).at;

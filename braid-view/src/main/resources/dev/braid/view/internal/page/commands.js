@@ -1,4 +1,4 @@
-// The command lines of the runs, in the page's header.
+// Shows the runs' command lines in the page header.
 
 import { plural } from './text.js';
 import { byId, element, fill } from './dom.js';
@@ -8,7 +8,7 @@ const MOST_COMMANDS = 3;
 
 export const commandOfRun = run => run.command || run.firstJob;
 
-/** Shows the commands of `runs`, after the commands of `oldRuns` if they differ. */
+/** Shows the commands of `runs`. If the commands of `oldRuns` differ, they are shown first. */
 export function showCommands(runs, oldRuns) {
   const [before, after] = [oldRuns, runs].map(all => new Map(all.filter(commandOfRun).map(run => [commandOfRun(run), run])));
   const isChanged = oldRuns.length && (before.size !== after.size || [...before.keys()].some(command => !after.has(command)));

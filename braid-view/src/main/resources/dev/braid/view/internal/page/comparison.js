@@ -1,4 +1,4 @@
-// Two runs side by side: which tasks have changed, and the times before and after.
+// Shows a comparison of two runs: the tasks that changed, and the durations before and after.
 
 import { clock, duration, middle, number, plural } from './text.js';
 import { histogramsAlike, percentiles } from './statistics.js';
@@ -8,10 +8,10 @@ import { totalsOf } from './summary.js';
 import { byId, element, fill, table, taskLink } from './dom.js';
 import { showTimesAlike } from './charts.js';
 
-const SHOWN = 8;  // tasks of a list, before it is opened
+const SHOWN = 8;  // the number of tasks that a collapsed list shows
 const MOST_LISTED = 1000;
 
-/** Shows the changes from one log to another; returns the sentences about them. */
+/** Shows the differences between two logs, and returns sentences that summarize them. */
 export function showComparison(oldLog, newLog) {
   const changes = changesOf(oldLog, newLog);
   const taskOf = ({ run, row }) => run.task(row);

@@ -1,11 +1,11 @@
-// Where a live page gets its data: a server sends them, or the page asks an application for them.
+// Connects the live dashboard to its server, using either server-sent events or polling.
 
 const { live, headers } = document.documentElement.dataset;
 const isPolled = live === 'polled';
 
 export const isLive = live !== undefined;
 
-/** Reads the data as they come. `onConnection` is called with whether the server answers. */
+/** Feeds incoming data into `log`. Calls `onConnection` with true or false to report whether the server is reachable. */
 export function connect(log, onData, onConnection) {
   if (isPolled) poll(log, onData, onConnection);
   else receive(log, onData, onConnection);
@@ -21,7 +21,7 @@ function receive(log, onData, onConnection) {
   events.addEventListener('error', () => onConnection(false));
 }
 
-/** Asks for new lines, some times a second, in an application that cannot send them by itself. */
+/** Polls for new lines several times per second. Used when the dashboard is embedded in an application that cannot push events. */
 async function poll(log, onData, onConnection) {
   let next = 0;
   while (true) {
@@ -42,7 +42,7 @@ async function poll(log, onData, onConnection) {
   }
 }
 
-/** Cancels a run; returns whether the server has accepted that. */
+/** Asks the server to cancel a run, and returns whether the request succeeded. */
 export async function cancelRun(run) {
   try {
     const answer = isPolled

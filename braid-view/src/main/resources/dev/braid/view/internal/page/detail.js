@@ -1,9 +1,9 @@
-// The stack or the output of a task, and the command that runs it again.
+// Renders a task's stack trace or output, and the command that reruns the task.
 
 import { element, lines } from './dom.js';
 import { causesFirst } from './stack.js';
 
-/** A stack or an output. If it has causes, they stand first, and the whole text below them is open only if `pattern` finds something. */
+/** Renders a stack trace or process output. If it has causes, they come first, and the full text is collapsed unless `pattern` matches. */
 export function detailOf(text, key, pattern) {
   if (!text) return [];
   const causes = causesFirst(text);
@@ -20,12 +20,12 @@ export function detailOf(text, key, pattern) {
 export function commandOf(command, key, label) {
   return command && element('p', { class: 'command' },
     label ? element('small', {}, label) : undefined,
-    // The text shows invisible characters as symbols, but a copy needs the characters themselves.
+    // Invisible characters are displayed as symbols, so keep the exact command for the Copy button.
     element('code', { tabindex: 0, 'data-exact': encodeURIComponent(JSON.stringify(command)) }, command),
     element('button', { 'data-key': `copy${key}`, 'aria-label': 'Copy command' }, 'Copy'));
 }
 
-/** Copies the command beside a button. Where the browser forbids that, the command stays selected. */
+/** Copies the command next to `button` to the clipboard. If the browser denies access, selects the command instead. */
 export async function copyCommand(button) {
   const code = button.previousElementSibling;
   try {

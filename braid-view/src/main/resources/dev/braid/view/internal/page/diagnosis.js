@@ -1,4 +1,4 @@
-// What went wrong and why, in a few sentences. A sentence is a list of texts, { task } and { group }, of which the page makes links.
+// Explains what went wrong in a few sentences. A sentence is an array of strings and of { task } and { group } objects, which become links.
 
 import { duration, middle, number, percent, plural } from './text.js';
 import { CANCELLED, OUTCOMES, RUNNING } from './run.js';
@@ -9,12 +9,12 @@ import { bottleneckOf } from './stages.js';
 import { whereOf } from './stack.js';
 import { elementsOf, totalsOf } from './summary.js';
 
-const MOST_FAILURES = 3;  // causes
+const MOST_FAILURES = 3;  // the maximum number of failure causes to describe
 const MOST_QUEUES = 3;
-const MOST_LETTERS = 160;  // of a message
+const MOST_LETTERS = 160;
 const STOPPED = { deadline: 'when the deadline passed', interrupted: 'when the run was interrupted' };
 
-/** The sentences about an analysis, the most important first. There is at least one. */
+/** Returns at least one sentence that describes the analysis, most important first. */
 export function diagnose(analysis) {
   const failures = describeFailures(analysis), hung = describeHung(analysis);
   const isStoppedByFailure = analysis.scope.some(run => run.ended?.outcome === 'failed');
@@ -41,7 +41,7 @@ function describeCutOff({ log, counted }) {
   return [running ? `${text}, while ${plural(running, 'task')} were running` : text];
 }
 
-/** A task hangs if it has not ended by itself, and has been running several times as long as nearly all others. */
+/** Describes hung tasks. A running or cancelled task counts as hung if it has run several times longer than the 99th percentile. */
 function describeHung({ log, longest, usual }) {
   const hangs = ({ outcome, duration: took, run }) => took > 3 * (usual.p99 ?? Infinity)
     && (outcome === 'running' ? took >= 2e6 : outcome === 'cancelled' && took >= 50_000 && run.ended?.outcome !== 'satisfied');
@@ -57,13 +57,13 @@ function describeHung({ log, longest, usual }) {
   return [{ task }, `${text}${more}`];
 }
 
-/** A task that waits for a run of its own hangs where the longest task of that run does. */
+/** Finds the task that is really hung. If `task` mostly waited for a nested run, the search continues with that run's slowest task. */
 function innermost(task) {
   const [inner] = slowest(task.run.runsWithin(task.row), 1, OUTCOMES.indexOf(task.outcome));
   return inner?.duration > task.duration / 2 ? innermost(inner) : task;
 }
 
-/** A stage was cancelled by something that has no observer: a failure elsewhere in its pipeline, a deadline, or enough results. */
+/** Describes a stage that was cancelled for an unrecorded reason: a failure elsewhere in the pipeline, a deadline, or enough results. */
 function describeEarlyEnd({ log, scope }) {
   const stage = scope.find(run => run.stage && run.ended?.outcome === 'cancelled' && !log.runs.get(run.outerRun)?.isWrapper);
   const hasReason = run => run.stage?.pipeline === stage.stage.pipeline && run.ended?.outcome === 'failed';
@@ -71,7 +71,7 @@ function describeEarlyEnd({ log, scope }) {
   return [`The pipeline stopped before stage ${stage.label} finished: it failed elsewhere, timed out, or had enough results`];
 }
 
-/** Runs that were stopped, though no task stands out. A run that others cancel is often only no longer needed. */
+/** Describes runs that were stopped without a hung task. Cancelled nested runs are ignored, as they were often just no longer needed. */
 function describeStop({ scope, counted, run, log }) {
   const words = { deadline: 'The deadline passed', interrupted: 'The run was interrupted', cancelled: 'The run was cancelled' };
   const single = run ?? (log.outermost.length === 1 ? log.first : undefined);
@@ -84,11 +84,12 @@ function describeStop({ scope, counted, run, log }) {
     ? `${own} after ${duration(single.length)}, with ${done}`
     : `The deadline passed for ${plural(late.length, 'run')}`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
-  if (!task || task.run.elements || isStarved(task)) return [text];  // the task of a pipeline only waits for its stages
+  // A pipeline's own task is not worth mentioning, because it only waits for the stages.
+  if (!task || task.run.elements || isStarved(task)) return [text];
   return [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`];
 }
 
-/** What the tasks of unfinished runs are queued for, the longest queue first. */
+/** Describes the queues in which tasks of unfinished runs are waiting, longest queue first. */
 function describeQueues({ log, scope }) {
   const counts = new Map(), verbs = log.isAlive ? ['task is', 'tasks are'] : ['task was', 'tasks were'];
   for (const [reason, count] of scope.flatMap(run => Object.entries(run.queues))) counts.set(reason, (counts.get(reason) ?? 0) + count);
@@ -99,7 +100,7 @@ function describeQueues({ log, scope }) {
 /** Whether a task spent most of its time waiting for permits or a rate limit. */
 const isStarved = ({ queued, waited = 0, duration: took }) => queued?.time > (waited + took) / 2;
 
-/** Tasks that were cancelled after they had mostly waited. That is no surprise in a run that failed or had enough results. */
+/** Describes cancelled tasks that spent most of their time queued. Skips runs that failed or had enough results, where that is normal. */
 function describeStarved({ scope }) {
   const tasks = scope.filter(run => run.ended && !['failed', 'satisfied'].includes(run.ended.outcome))
     .flatMap(run => [...run.more.keys()].filter(row => run.tasks.outcome[row] === CANCELLED).map(row => run.task(row)))
@@ -117,7 +118,8 @@ function describeFailures({ failures, groups, scope }) {
     const verb = areExhausted(group) ? ' returned a rejected result' : ' failed';
     if (stage) return [`${plural(count, 'element')}${verb} in stage ${stage}${isExample ? ', for example' : ''}: ${why}`];
     const subject = count === 1 && tasks.length ? { task: tasks[0].run.task(tasks[0].row) } : plural(count, 'task');
-    const isPart = place === 0 && count > 1 && count < all;  // the headline must not be taken for the total
+    // If the headline covers only some failures, include the total so that readers do not confuse the two.
+    const isPart = place === 0 && count > 1 && count < all;
     const counted = isPart ? [`${number(count)} of ${number(all)} failures`] : [subject, verb];
     return [...counted, ...describeCulprit(tasks, groups), `: ${why}`];
   });
@@ -139,7 +141,7 @@ function describeRetries({ retries: [first], groups, scope }) {
   if (!first) return undefined;
   const { kind, text, tasks, count } = first;
   const why = middle(titleOf(kind, text).title, MOST_LETTERS);
-  if (scope.some(run => run.mergedRetries[0])) {  // the causes are known only for listed tasks
+  if (scope.some(run => run.mergedRetries[0])) {  // retry causes are known only for individually listed tasks
     return [`${plural(attemptCounts(scope).retried, 'task was', 'tasks were')} retried, for example after: ${why}`];
   }
   return [`${plural(count, 'task was', 'tasks were')} retried`, ...describeCulprit(tasks, groups), `: ${why}`];
@@ -171,6 +173,7 @@ function describeHealthy({ counted }) {
   const { all, succeeded } = totalsOf(counted);
   if (counted.some(run => !run.ended)) return [`${plural(succeeded, 'task')} done, no failures so far`];
   if (!all) return ['There were no tasks'];
-  const tasks = plural(succeeded, 'task') + (counted.every(run => run.stage) ? ' in parallel stages' : '');  // other parts may have failed
+  // Limit the claim to parallel stages, because unobserved parts of the pipeline may have failed.
+  const tasks = plural(succeeded, 'task') + (counted.every(run => run.stage) ? ' in parallel stages' : '');
   return [succeeded === all && all > 1 ? `All ${tasks} succeeded` : `${tasks} succeeded and none failed`];
 }

@@ -1,4 +1,4 @@
-// Builds elements. All text goes through visible() here, so that no caller can forget it.
+// Builds DOM elements. All text is sanitized with visible() here, so that callers cannot forget to do it.
 
 import { middle, visible, visibleLines } from './text.js';
 import { formatAddress } from './address.js';
@@ -6,7 +6,7 @@ import { formatAddress } from './address.js';
 export const byId = id => document.getElementById(id);
 export const withKey = key => document.querySelector(`[data-key="${CSS.escape(key)}"]`);
 
-/** An element. Attributes and children that are undefined are left out; a child may be a list of children. */
+/** Creates an element. Undefined attributes and children are skipped, and arrays of children are flattened. */
 export function element(tag, attributes, ...children) {
   const result = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
@@ -22,9 +22,9 @@ function append(parent, children) {
   }
 }
 
-let keptRange;  // what the user has selected, while the page changes by itself
+let keptRange;  // the user's text selection, which is preserved during automatic updates
 
-/** Calls `change`, in which no element is filled that holds selected text: the user may be about to copy it. */
+/** Calls `change`, during which fill() skips elements that contain selected text, because the user may be about to copy it. */
 export function keepingSelection(change) {
   const selection = getSelection();
   keptRange = selection.isCollapsed ? undefined : selection.getRangeAt(0);
@@ -36,8 +36,8 @@ export function keepingSelection(change) {
 }
 
 /**
- * Replaces those descendants of an element that differ: a live page changes ten times a second, and people scroll in it. The focus stays on
- * the element with the same data-key, and details with one stay open or closed.
+ * Updates an element's content, replacing only the nodes that changed, so that the live dashboard's frequent refreshes do not disturb
+ * scrolling. Focus and the open state of details elements are preserved by matching their data-key attributes.
  */
 export function fill(parent, ...children) {
   if (keptRange?.intersectsNode(parent)) return parent;
@@ -63,7 +63,7 @@ function replaceDifferent(parent, nodes) {
   for (const node of old.slice(nodes.length)) node.remove();
 }
 
-/** Text of several lines, such as a stack trace. What `pattern` finds in it is marked. */
+/** Renders multiline text, such as a stack trace, and highlights the matches of `pattern`. */
 export function lines(text, pattern) {
   const result = element('pre', { tabindex: 0 });
   const parts = pattern ? visibleLines(text).split(new RegExp(`(${pattern.source})`, 'i')) : [visibleLines(text)];
@@ -71,13 +71,13 @@ export function lines(text, pattern) {
   return result;
 }
 
-/** A link to what an address shows; main.js listens. `key` tells it from others to the same address. */
+/** Creates an in-page link, whose clicks main.js handles. `key` distinguishes links that have the same address. */
 export function link(address, key, text, attributes = {}) {
   const href = formatAddress(address);
   return element('a', { href, 'data-key': key + href, ...attributes }, text);
 }
 
-/** A link that selects a task, with at most `most` letters of its name. */
+/** Creates a link that selects a task. The task's name is abbreviated to `maxLength` characters. */
 export function taskLink({ run, row }, key, most = 42) {
   const name = run.nameOf(row), shown = middle(name, most);
   return link({ run: run.id, task: run.tasks.index[row] }, key, shown, { title: shown === name ? undefined : name });
@@ -87,12 +87,12 @@ export function runLink(run, key, current) {
   return link({ run: run.id }, key, middle(run.label, 60), { 'aria-current': current });
 }
 
-/** A link to the tasks of a run in one group; only the name if no run is given. */
+/** Creates a link that filters a run's tasks by a group. Without a run, returns just the group's name. */
 export function groupLink(run, { kind, name }, key) {
   return run ? link({ run: run.id, [kind]: name }, key, middle(name, 60)) : middle(name, 60);
 }
 
-/** A bar that fills a share of its place. */
+/** Creates a bar whose width and offset are fractions of its container's width. */
 export function bar(kind, share, offset = 0) {
   const result = element('span', { class: `bar ${kind}` });
   result.style.width = `${100 * share}%`;
@@ -100,7 +100,7 @@ export function bar(kind, share, offset = 0) {
   return result;
 }
 
-/** An outcome: a shape and a word, so that colour is never alone. */
+/** Renders an outcome as a symbol and a word, so that it is never conveyed by color alone. */
 export function mark(outcome, text = outcome) {
   return element('span', { class: `mark ${outcome}` }, text);
 }
@@ -109,7 +109,7 @@ export function facts(root, pairs) {
   return fill(root, pairs.map(([name, value]) => element('div', {}, element('dt', {}, name), element('dd', {}, value))));
 }
 
-/** Fills a table. A heading is a text, or an element of its own. */
+/** Fills a table. Each heading is either a string or a ready-made element. */
 export function table(root, headings, rows) {
   const heads = headings.map(heading => heading instanceof Node ? heading : element('th', { scope: 'col' }, heading));
   const body = rows.map(cells => element('tr', {}, cells.map(cell => element('td', {}, cell))));

@@ -1,4 +1,4 @@
-// The controls above the timeline that choose tasks, and the numbers of the range that it shows.
+// Renders the task filters above the timeline, and the statistics for the visible time range.
 
 import { duration, instant, middle, number, plural, rate } from './text.js';
 import { attemptCounts, rangeOf } from './statistics.js';
@@ -8,7 +8,7 @@ import { byId, element, fill, taskLink } from './dom.js';
 
 const MOST_OPTIONS = 500;
 
-/** Calls `change` with the fields of the address that the user has changed. */
+/** Calls `change` with the updated address fields whenever the user changes a filter. */
 export function listenToFilters(change) {
   byId('search').addEventListener('input', ({ target }) => change({ search: target.value }));
   byId('states').addEventListener('click', ({ target }) => {
@@ -22,7 +22,7 @@ export function listenToFilters(change) {
   });
 }
 
-/** Shows the filters that an address has, and those that would find something. */
+/** Shows the filters that are active or that would match at least one task. */
 export function showFilters({ run, groups }, address, found) {
   const counts = { ...run.counts, ...attemptCounts([run]) };
   const cause = run.causes.get(Number(address.cause));
@@ -43,14 +43,14 @@ function showGroupChoice(groups, address) {
   const listed = groups.filter(({ kind, name }, place) => place < MOST_OPTIONS || address[kind] === name);
   const kinds = GROUP_KINDS.filter(kind => listed.some(group => group.kind === kind));
   select.hidden = !kinds.length;
-  if (select === document.activeElement && select.length) return;  // its list may be open
+  if (select === document.activeElement && select.length) return;  // do not rebuild a dropdown that may be open
   fill(select, element('option', { value: '' }, `Any ${kinds.join(', ')}`), kinds.map(kind => element('optgroup', { label: kind },
     listed.filter(group => group.kind === kind).map(({ name }) => name).sort()
       .map(name => element('option', { value: valueOf(kind, name) }, middle(name, 40))))));
   select.value = chosen ? valueOf(chosen, address[chosen]) : '';
 }
 
-/** Shows the numbers of the visible time, unless that is the whole run. */
+/** Shows statistics for the visible time range, unless the whole run is visible. */
 export function showRange(run, { from, to, whole }) {
   if (whole) {
     fill(byId('range'));

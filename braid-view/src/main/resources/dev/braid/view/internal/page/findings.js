@@ -1,4 +1,4 @@
-// What failed, what was tried again, what was slow, and where: lists that lead to tasks.
+// Renders the lists of failures, retries, slowest tasks, task groups and pipeline stages.
 
 import { duration, middle, number, percent, plural } from './text.js';
 import { attemptCounts } from './statistics.js';
@@ -7,8 +7,8 @@ import { bar, byId, element, fill, groupLink, link, taskLink, runLink, table, ma
 import { commandOf, detailOf } from './detail.js';
 
 const MOST_CAUSES = 50;
-const MOST_TASKS = 8;  // of one cause
-const MOST_SAMPLES = 10;  // of one stage and exception class
+const MOST_TASKS = 8;  // the maximum number of task links per cause
+const MOST_SAMPLES = 10;  // the maximum number of samples per stage and exception class
 const MOST_GROUPS = 12;
 const MOST_PIPELINES = 5;
 
@@ -21,7 +21,7 @@ export function showFindings(analysis) {
   showStages(pipelines);
 }
 
-/** `only` is the filter that shows the tasks: failed or retried. The first cause of failures is open, until people open and close some. */
+/** Renders a list of causes. `only` is the matching task filter, 'failed' or 'retried'. The first failure cause starts out expanded. */
 function causeList(groups, only) {
   const hidden = groups.length - MOST_CAUSES;
   return [
@@ -41,7 +41,7 @@ function causeDetails(group, only, isOpen) {
   ]);
 }
 
-/** The failed elements of a stage have no tasks to link to, so the samples are listed. */
+/** Renders the failed elements of a stage. There are no tasks to link to, so it lists sample failures instead. */
 function elementDetails(group, only, isOpen) {
   const samples = group.samples.slice(0, MOST_SAMPLES), hidden = group.count - samples.length;
   return groupDetails(group, only, isOpen, [

@@ -1,12 +1,12 @@
-// What people do to the timeline with keys, a wheel and pointers.
+// Handles keyboard, mouse wheel and pointer input on the timeline.
 
 import { hideTip, showTip } from './tip.js';
 
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 const ZOOMS = { '+': 1 / 2, '=': 1 / 2, '-': 2 };
-const STILL = 4;  // pixels that a pointer may move in a click
+const STILL = 4;  // a pointer that moves this many pixels is dragging rather than clicking
 
-/** Connects a canvas with its timeline. `select` is called with the row of a task, or -1. */
+/** Attaches the timeline's input handlers to a canvas. `select` receives the selected task's row, or -1 to clear the selection. */
 export function listen(canvas, timeline, select) {
   canvas.addEventListener('keydown', event => {
     if (event.ctrlKey || event.metaKey || event.altKey || !pressKey(event, timeline, select)) return;
@@ -26,7 +26,7 @@ export function listen(canvas, timeline, select) {
   listenToPointers(canvas, timeline, select);
 }
 
-/** Returns whether the key means something here. */
+/** Handles a key press and returns whether the timeline consumed it. */
 function pressKey({ key, shiftKey }, timeline, select) {
   if (key in ARROWS) {
     const [along, across] = ARROWS[key];
@@ -46,26 +46,26 @@ function pressKey({ key, shiftKey }, timeline, select) {
   return true;
 }
 
-/** Returns whether the wheel means something here. It scrolls the page until the timeline has the focus; then it zooms. */
+/** Handles a wheel event and returns whether the timeline consumed it. Plain scrolling zooms only if the timeline has focus. */
 function turnWheel({ deltaX, deltaY, shiftKey, ctrlKey, metaKey, offsetX }, timeline, hasFocus) {
   if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) {
     timeline.pan(-(deltaX || deltaY), 0);
     return true;
   }
   if (!ctrlKey && !metaKey && !hasFocus) return false;
-  const speed = Math.abs(deltaY) < 40 ? 0.01 : 0.002;  // fingers on a touchpad send small steps, a wheel large ones
+  const speed = Math.abs(deltaY) < 40 ? 0.01 : 0.002;  // touchpads send smaller deltas than mouse wheels
   timeline.view.zoom(Math.exp(deltaY * speed), timeline.timeAt(offsetX));
   return true;
 }
 
-/** A mouse or a finger drags the picture, or marks a range with Shift; two fingers zoom. */
+/** Handles mouse and touch input: dragging pans, Shift-dragging selects a range, and pinching zooms. */
 function listenToPointers(canvas, timeline, select) {
-  const held = new Map();  // by the id of a pointer that is down: where it was when the picture last moved
+  const held = new Map();  // the last handled position of each pressed pointer, keyed by pointer ID
   let moved = 0;
   canvas.addEventListener('pointerdown', event => {
     if (event.button) return;
     canvas.setPointerCapture(event.pointerId);
-    moved = held.size ? STILL : 0;  // a second finger makes no click
+    moved = held.size ? STILL : 0;  // a second finger never counts as a click
     held.set(event.pointerId, { x: event.offsetX, y: event.offsetY });
     if (event.shiftKey) timeline.range = [event.offsetX, event.offsetX];
   });
@@ -97,9 +97,10 @@ function listenToPointers(canvas, timeline, select) {
   canvas.addEventListener('pointerleave', hideTip);
 }
 
-/** Moves one of two fingers: the times under both stay under them, and the lanes follow their middle. */
+/** Handles one finger's movement in a pinch. Zooms around the other finger, and scrolls the lanes with the fingers' midpoint. */
 function pinch(timeline, fixed, from, to) {
-  const distance = point => Math.max(20, Math.abs(point.x - fixed));  // fingers above each other would zoom without end
+  // Enforce a minimum distance, because vertically aligned fingers would zoom infinitely.
+  const distance = point => Math.max(20, Math.abs(point.x - fixed));
   timeline.view.zoom(distance(from) / distance(to), timeline.timeAt(fixed));
   timeline.scroll -= (to.y - from.y) / 2;
 }

@@ -1,4 +1,4 @@
-// Tasks by their key, their host, or the member of a cluster that ran them.
+// Groups tasks by key, by host, or by the cluster member that ran them.
 
 import { FAILED } from './run.js';
 import { median, sum } from './statistics.js';
@@ -6,8 +6,8 @@ import { median, sum } from './statistics.js';
 export const GROUP_KINDS = ['key', 'host', 'member'];
 
 /**
- * The groups of the tasks of runs: { kind, name, tasks, failed, retried, median }, those with most trouble first. A kind is left out if it
- * tells nothing: if all tasks have the same, if nearly each has its own, or if the hosts are the keys.
+ * Returns the task groups as { kind, name, tasks, failed, retried, median }, with the most failures first. Grouping by key or host is
+ * skipped if it yields only one group, or one group per task. Hosts are also skipped if they duplicate the keys.
  */
 export function groupsOf(runs) {
   const [keys, hosts, members] = GROUP_KINDS.map(kind => groupsBy(kind, runs));
@@ -35,7 +35,7 @@ function groupsBy(kind, runs) {
   return [...groups.values()].map(({ times, ...group }) => ({ ...group, median: median(Float64Array.from(times).sort()) }));
 }
 
-/** The group that has most of some tasks, and far more than its share: { group, count }; undefined if there is none. */
+/** Returns { group, count } for a group that contains a disproportionate majority of `tasks`, or undefined if there is none. */
 export function culpritOf(tasks, groups) {
   if (tasks.length < 2) return undefined;
   for (const kind of GROUP_KINDS) {
@@ -53,7 +53,7 @@ export function culpritOf(tasks, groups) {
   return undefined;
 }
 
-/** The group whose tasks take several times as long as those of the others: { group, usual }; undefined if there is none. */
+/** Returns { group, usual } for a group that is several times slower than the other groups, or undefined if there is none. */
 export function slowGroupOf(groups) {
   for (const kind of GROUP_KINDS) {
     const [group, ...others] = groups.filter(each => each.kind === kind && each.tasks >= 5 && each.median >= 0).sort((a, b) => b.median - a.median);

@@ -1,4 +1,4 @@
-// The head of the page: which run, how it ended, what went wrong and why, and its numbers.
+// Renders the page header: the run's name, outcome, diagnosis and totals.
 
 import { clock, duration, number, plural, visible } from './text.js';
 import { ALL_RUNS } from './address.js';
@@ -6,15 +6,15 @@ import { byId, element, fill, groupLink, link, taskLink } from './dom.js';
 import { elementsOf, hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
 import { diagnose } from './diagnosis.js';
 
-const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b)/g, '$1\u00a0');  // numbers stay with their units
+const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b)/g, '$1\u00a0');  // prevents line breaks between numbers and units
 
-/** Shows an analysis. `changes` are sentences that stand before its own. */
+/** Shows the header for an analysis. The sentences in `changes` describe a comparison and come before the diagnosis. */
 export function showHeader(analysis, changes) {
   const { log, run, scope } = analysis;
   const state = run ? stateOf(run, log.isAlive) : stateOfAll(log);
   const title = titleOfPage(log, run);
   const began = log.clockAt(totalsOf(scope).began);
-  const isBrief = state.reason.length <= 70;  // a long reason would push the headline aside
+  const isBrief = state.reason.length <= 70;  // a long reason would push the headline down
   document.title = visible(`${state.word} – ${title}`);
   fill(byId('title'), run && log.runs.size > 1 ? [linkToAll(log), ' › '] : [], title);
   fill(byId('time'), clock(began));
@@ -40,11 +40,12 @@ function linkToAll(log) {
 }
 
 function partOf(part, run, place) {
-  if (part.task) return [/^\d+$/.test(part.task.name) ? 'Task ' : '', taskLink(part.task, `reason${place}`, 60)];  // or it reads as a count
+  // Prefix a numeric task name with "Task", so that it is not mistaken for a count.
+  if (part.task) return [/^\d+$/.test(part.task.name) ? 'Task ' : '', taskLink(part.task, `reason${place}`, 60)];
   return part.group ? groupLink(run, part.group, `reason${place}`) : unbroken(part);
 }
 
-/** The single task of a pipeline says nothing, so its elements are counted instead. */
+/** Summarizes the counts. For a pipeline it counts elements, because a pipeline's run always has exactly one task. */
 function describeCounts({ log, counted, pipelineRuns, usual }) {
   const elements = elementsOf(pipelineRuns), withTasks = counted.filter(run => !run.elements);
   if (!withTasks.length) return `${elements} in ${duration(totalsOf(counted).length)}`;

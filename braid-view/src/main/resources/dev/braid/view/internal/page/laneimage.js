@@ -1,23 +1,24 @@
-// The bars of the timeline, pixel by pixel: 100,000 rectangles would take too long.
+// Draws the timeline's bars directly into a pixel buffer, because drawing 100,000 rectangles would be too slow.
 
 import { FAILED, OUTCOMES } from './run.js';
 
-// Where several tasks fall on one pixel, the highest rank is seen. Tasks that a search dims rank below all others.
+// If several tasks share a pixel, the highest rank wins. Tasks that are dimmed by a search rank below all others.
 const RANKS = { succeeded: 1, running: 2, cancelled: 3, failed: 4 };
-const BLOCK = 5;  // a block of tasks, below the tasks listed from its time
-const CLEAR = 5;  // what is added for a task that is not dimmed
-const MOST_ENLARGED = 0.02;  // of the picture: failures that are narrower than a pixel are enlarged until they would fill more
+const BLOCK = 5;  // the rank of a block of merged tasks, which is drawn behind individual tasks
+const CLEAR = 5;  // added to the rank of a task that is not dimmed
+// Very short failures are widened to stay visible, unless they would then cover more than this fraction of the image.
+const MOST_ENLARGED = 0.02;
 
 const RANK_OF_OUTCOME = OUTCOMES.map(name => RANKS[name]);
 
 export class LaneImage {
   #image;
-  #pixels;  // of the image, as numbers
-  #palette = new Uint32Array(2 * CLEAR);  // by rank
+  #pixels;  // the image data, with one 32-bit number per pixel
+  #palette = new Uint32Array(2 * CLEAR);  // the pixel color for each rank
 
   /**
-   * Draws the lanes of a timeline at the lower end of the canvas, on vertical lines at the places `grid`. Returns the rows of the
-   * tasks that are long enough for a name.
+   * Draws the timeline's lanes at the bottom of the canvas, over vertical grid lines at the x coordinates in `grid`. Returns the rows of
+   * the tasks whose bars are wide enough for a label.
    */
   draw(pen, timeline, colour, grid) {
     const { view, lanes, blocks, numbers, rowHeight, scroll, matches } = timeline;
@@ -30,7 +31,7 @@ export class LaneImage {
     const rankOf = row => RANK_OF_OUTCOME[outcome[row]] + (matches && !matches[row] ? 0 : CLEAR);
     const rankOfBlock = () => matches ? RANKS.succeeded : BLOCK;
     const long = [];
-    const shares = new Float32Array(width);  // of each pixel of a lane that failures take, if they are not enlarged
+    const shares = new Float32Array(width);  // the fraction of each pixel column covered by failures that are not widened
     const areMany = 2 * failuresIn(timeline.run, view) > MOST_ENLARGED * timeline.width * numbers.length;
     const shareOfTask = (row, left, length) => {
       const isShared = areMany && length < 2 * density && outcome[row] === FAILED && (!matches || matches[row]);
@@ -68,7 +69,7 @@ export class LaneImage {
     return long;
   }
 
-  /** Fills each column of a lane from its top by the share of its failures, and at least `least` pixels. */
+  /** Draws a mark from the top of the lane in each column that has failures. Its height shows their share, but is at least `minHeight`. */
   #drawShares(shares, top, bottom, least) {
     const { width, height } = this.#image, colour = this.#palette[RANKS.failed + CLEAR];
     for (let x = 0; x < width; x++) {
@@ -77,7 +78,7 @@ export class LaneImage {
     }
   }
 
-  /** Keeps the image from one frame to the next, as a new one costs milliseconds. */
+  /** Reallocates the image only if its size has changed, because allocation takes milliseconds. */
   #resize(pen, width, height) {
     if (this.#image?.width === width && this.#image.height === height) return;
     this.#image = pen.createImageData(width, height);
@@ -101,7 +102,7 @@ function failuresIn({ tasks: { count, outcome, start } }, { from, to }) {
   return failures;
 }
 
-/** Adds `share` to the pixels that a span covers, to those at its ends in proportion. */
+/** Adds `share` to each pixel that a span covers. Partially covered pixels get a proportional amount. */
 function addShare(shares, left, length, share) {
   const right = left + Math.max(length, 1e-3);
   for (let x = Math.max(0, Math.floor(left)); x < Math.min(shares.length, right); x++) {
@@ -110,8 +111,8 @@ function addShare(shares, left, length, share) {
 }
 
 /**
- * Writes the different lines of pixels that a lane consists of: its body, its edges, where a failure is taller than its
- * neighbours, and the stripes of a cancelled task.
+ * Fills the three kinds of scanline that make up a lane. `body` shows all tasks. `edge` shows only failures, which makes them taller.
+ * `stripe` omits cancelled tasks, which makes them striped.
  */
 function fillLines({ empty, body, edge, stripe }, ranks, palette) {
   for (let x = 0; x < ranks.length; x++) {
@@ -122,7 +123,7 @@ function fillLines({ empty, body, edge, stripe }, ranks, palette) {
   }
 }
 
-/** A colour like #1f5f8f as image data have it. */
+/** Converts a color such as #1f5f8f to the 32-bit pixel format of ImageData. */
 function pixelOf(colour, alpha = 255) {
   const [red, green, blue] = [1, 3, 5].map(place => parseInt(colour.slice(place, place + 2), 16));
   return alpha << 24 | blue << 16 | green << 8 | red;

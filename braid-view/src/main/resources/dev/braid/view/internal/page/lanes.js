@@ -1,16 +1,16 @@
-// Where tasks stand on the timeline: which time is visible, which task a pixel shows.
+// The geometry of the timeline: the visible time range, and the mapping between tasks and pixels.
 
 import { FAILED } from './run.js';
 
-const SHORTEST = 10;  // microseconds that the view shows at least
+const SHORTEST = 10;  // the shortest visible time range, in microseconds
 
-/** The visible part of a run's time. */
+/** The time range of a run that is currently visible. */
 export class View {
-  begin;  // of the run
+  begin;  // the start of the run
   end;
-  from;  // of the visible part
+  from;  // the start of the visible range
   to;
-  follows = false;  // the end of a run in progress, until the user zooms or pans
+  follows = false;  // whether the view scrolls along with an active run; zooming or panning turns this off
 
   constructor(begin, end) {
     this.resize(begin, end);
@@ -43,20 +43,20 @@ export class View {
     this.to = this.from + span;
   }
 
-  /** Shows `factor` times as much time; `at` keeps its place. */
+  /** Scales the visible range by `factor`, keeping the time `at` in the same position on screen. */
   zoom(factor, at = (this.from + this.to) / 2) {
     const possible = Math.max(factor, SHORTEST / (this.to - this.from));
     this.show(at - (at - this.from) * possible, at + (this.to - at) * possible);
   }
 
-  /** Moves by a part of what is visible. */
+  /** Pans by the given fraction of the visible range. */
   pan(part) {
     const time = part * (this.to - this.from);
     this.show(this.from + time, this.to + time);
   }
 }
 
-/** The numbers of all lanes that have spans, ascending. */
+/** Returns the numbers of all nonempty lanes, in ascending order. */
 export function laneNumbers(...all) {
   const numbers = new Set();
   for (const { lane, count } of all) {
@@ -65,10 +65,10 @@ export function laneNumbers(...all) {
   return [...numbers].sort((a, b) => a - b);
 }
 
-/** Spans by lane, in the order of their start. Those of one lane do not overlap. */
+/** Groups spans by lane and sorts them by start time. Spans in the same lane do not overlap. */
 export class Lanes {
   spans;
-  rowOf;  // number of a lane to its place in the picture, by which the methods know it
+  rowOf;  // maps a lane number to its display row, which the methods below take as `row`
   byRow;  // the spans of each lane
 
   constructor(spans, numbers) {
@@ -79,7 +79,7 @@ export class Lanes {
     for (const lane of this.byRow) lane.sort((a, b) => spans.start[a] - spans.start[b]);
   }
 
-  /** The place in its lane of the first span that ends after a time. */
+  /** Returns the index, within a lane, of the first span that finishes after `time`. */
   firstAfter(row, time) {
     const { start, duration } = this.spans;
     const lane = this.byRow[row];
@@ -93,9 +93,9 @@ export class Lanes {
   }
 
   /**
-   * Writes what each pixel of a lane shows. Where spans share a pixel, the highest rank wins, so that no failure disappears
-   * between successes. The gap between spans is `gap` pixels wide. Spans at least `longFrom` pixels long are added to `long`. A span for
-   * which `isShared(span, left, length)` is true is left to the caller.
+   * Fills `pixels` with the ranks of a lane's spans. If spans share a pixel, the highest rank wins, so that successes never hide a failure.
+   * Spans are separated by `gap` pixels, and spans at least `longFrom` pixels wide are added to `long`. If `isShared(span, left, length)`
+   * returns true, the span is skipped and the caller draws it.
    */
   paint(row, view, pixels, rankOf, { gap = 1, longFrom = Infinity, long = [], isShared = () => false } = {}) {
     const { start, duration, outcome } = this.spans;
@@ -118,7 +118,7 @@ export class Lanes {
     }
   }
 
-  /** The span at a time, or the nearest at most `near` away; failures first, as in the picture. -1 for none. */
+  /** Returns the span closest to `time` within the tolerance `near`, or -1. Failures take precedence, as they do in drawing. */
   pick(row, time, near) {
     const { start, duration, outcome } = this.spans;
     const lane = this.byRow[row];

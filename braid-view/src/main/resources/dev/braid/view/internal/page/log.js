@@ -1,13 +1,14 @@
-// Reads lines of JSON into runs.
+// Parses a log's JSON lines into runs.
 
 import { Run } from './run.js';
 
 const VERSION = 1;
-const MAX_RUNS = 10_000;  // of a live page
-const SILENCE = 12_000;  // milliseconds; a run writes a line at least every five seconds
-const COMPARED = /^\{"file":.*$/gm;  // stands before each of two logs
+const MAX_RUNS = 10_000;  // the maximum number of runs that the live dashboard keeps
+// A run that is silent for this many milliseconds is presumed dead. Active runs write a line at least every five seconds.
+const SILENCE = 12_000;
+const COMPARED = /^\{"file":.*$/gm;  // matches the line that precedes each log in a comparison
 
-/** The logs in the data of a report: one, or the old and the new one of a comparison. */
+/** Parses a report's data into an array of logs. A comparison contains the old and the new log, and any other report has one log. */
 export function readLogs(text) {
   const files = text.match(COMPARED) ?? [];
   const parts = files.length ? text.split(COMPARED).slice(1) : [text];
@@ -19,14 +20,14 @@ export function readLogs(text) {
 }
 
 export class Log {
-  runs = new Map();  // by id
-  at = 0;  // when the log began, in milliseconds of the clock
+  runs = new Map();  // keyed by run ID
+  at = 0;  // the log's start time, in epoch milliseconds
   title = '';
-  file = '';  // its name, if it is compared with another
+  file = '';  // the log's file name, which is set only in a comparison
   version;
-  isAlive = false;  // whether runs without an end are in progress, rather than cut off
+  isAlive = false;  // whether the log is still being written; if not, its unfinished runs were cut off
   #maxRuns;
-  #namesakes = new Map();  // by name: how many runs have had it
+  #namesakes = new Map();  // the number of runs with each name
 
   constructor({ isLive = false } = {}) {
     this.isAlive = isLive;
@@ -37,7 +38,7 @@ export class Log {
     for (const line of text.split('\n')) this.read(line);
   }
 
-  /** Reads a line. A damaged one is skipped: the last line of a file that was cut off is such a line. */
+  /** Parses one line. Malformed lines, such as the last line of a truncated file, are skipped. */
   read(text) {
     try {
       const line = JSON.parse(text);
@@ -65,7 +66,7 @@ export class Log {
     if (run.stage && !wasStage) this.#joinPipeline(run);
   }
 
-  /** A summary replaces a run's earlier task updates. */
+  /** Discards a run's tasks, because a summary line replaces all earlier task updates. */
   #forgetTasks(old) {
     const run = old.withoutTasks(), outer = this.runs.get(run.outerRun);
     if (outer) outer.inner = outer.inner.map(inner => inner === old ? run : inner);
@@ -74,8 +75,9 @@ export class Log {
   }
 
   /**
-   * Puts a stage into the run of its pipeline, if the log has that. It has one task, and begins between the call of the stage and the
-   * stage's beginning; pipelines and runs get their numbers from one counter.
+   * Nests a stage under its pipeline's run, if the log contains that run. The pipeline's run has exactly one task, and starts after the
+   * stage is requested but before the stage starts. Pipeline IDs and run IDs come from the same counter, so its ID lies between the
+   * pipeline ID and the stage's run ID.
    */
   #joinPipeline(stage) {
     for (let id = stage.stage.pipeline + 1; id < Math.min(stage.id, stage.stage.pipeline + 100); id++) {
@@ -88,7 +90,7 @@ export class Log {
     }
   }
 
-  /** Adds a run. A live page may see very many of them, and forgets the oldest that have ended. */
+  /** Adds a run. If the live dashboard has too many runs, it evicts the oldest finished runs. */
   #begin(line) {
     const run = new Run(line.run, line);
     if (!this.#namesakes.has(run.name)) this.#namesakes.set(run.name, { count: 0 });
@@ -103,22 +105,22 @@ export class Log {
     for (const kept of this.runs.values()) kept.inner = kept.inner.filter(inner => this.runs.has(inner.id));
   }
 
-  /** Whether a run was in progress a moment before `now`, in milliseconds of the clock. */
+  /** Returns whether an unfinished run wrote a line shortly before `now`, which is in epoch milliseconds. */
   isGrowing(now) {
     return [...this.runs.values()].some(run => !run.ended && Math.abs(now - this.clockAt(run.now)) < SILENCE);
   }
 
-  /** A time of the log in milliseconds of the clock. */
+  /** Converts a log timestamp to epoch milliseconds. */
   clockAt(micros) {
     return this.at + micros / 1000;
   }
 
-  /** The runs as they were called, so that the stages of a pipeline stand in their order. */
+  /** The runs in the order they were requested, which puts stages in pipeline order. */
   get inOrder() {
     return [...this.runs.values()].sort((a, b) => a.called - b.called);
   }
 
-  /** The runs that are in no other of this log. */
+  /** The runs that have no parent in this log. */
   get outermost() {
     return this.inOrder.filter(run => !this.runs.has(run.outerRun));
   }
@@ -131,7 +133,7 @@ export class Log {
     return this.outermost.at(-1);
   }
 
-  /** The runs that a page speaks of: a run and those within it, or all if none is given. */
+  /** Returns `run` and its nested runs, or all runs if `run` is undefined. */
   scopeOf(run) {
     return run ? [run, ...run.allWithin] : this.inOrder;
   }

@@ -1,4 +1,4 @@
-// Starts the page: reads the runs, shows what the address names, and connects the parts.
+// The page's entry point. Loads the runs, shows the selection in the URL fragment, and wires up the components.
 
 import { number, plural, visible } from './text.js';
 import { Log, readLogs } from './log.js';
@@ -22,24 +22,25 @@ import { cancelRun, connect, isLive } from './connection.js';
 
 const LOST = 'Connection lost. Reconnecting…';
 const CANCELLING = 'Cancelling…';
-const RELOAD = 5000;  // milliseconds after which the report of a run in progress is loaded again, unless somebody uses it
+// The report of an active run reloads after this many milliseconds, unless the user interacts with it.
+const RELOAD = 5000;
 
 const logs = isLive ? [new Log({ isLive })] : readLogs([...document.querySelectorAll('script.braid-run')].map(data => data.textContent).join('\n'));
 const log = logs.at(-1);
 const waterfall = new Waterfall(selectTask, planRange);
 
 let address = parseAddress(location.hash);
-let opening;  // the id of the run that is shown if the address names none
-let isOpening = true;  // until some time has passed
-let analysis;  // of what is shown
-let changes = [];  // sentences about a comparison
-let found = null;  // what the search and the filters have found
-let opener = '';  // data-key of the link that led to the selected task
-let lastNews = 0;  // when the last line arrived, by performance.now()
+let opening;  // the ID of the run to show if the URL does not specify a run
+let isOpening = true;  // true until two seconds after the first run arrives
+let analysis;  // the analysis of the displayed runs
+let changes = [];  // the sentences that summarize a comparison
+let found = null;  // the tasks that match the search and the filters
+let opener = '';  // the data-key of the link that opened the selected task
+let lastNews = 0;  // the value of performance.now() when the last line arrived
 
-// Showing
+// Rendering
 
-/** Shows the runs as they are now. What stands further down waits until the first picture has been painted. */
+/** Renders the current state of the runs. On the first call, the tables further down are deferred until after the first paint. */
 function refresh() {
   if (!log.runs.size) {
     byId('outcome').textContent = explainNothing();
@@ -83,7 +84,7 @@ function showTimeLeft() {
   if (run) fill(byId('left'), describeTimeLeft(run, 1000 * (isLive ? performance.now() - lastNews : Date.now() - log.clockAt(run.now))));
 }
 
-/** Shows the tasks that the address chooses. */
+/** Applies the search, filters and task selection from the URL fragment. */
 function showChoice() {
   const { run } = analysis;
   showRuns(log, run, byId('search-runs').value);
@@ -108,7 +109,7 @@ function describeMissing(run) {
   return address.task && run.rowOf(Number(address.task)) < 0 ? `Task ${address.task} was not found.` : '';
 }
 
-/** Shows what a link has chosen, and moves it into sight. */
+/** Shows the task or the search results that a link points to, and scrolls them into view. */
 function showChoiceOfLink() {
   showChoice();
   if (!analysis.run || (waterfall.selected < 0 && !found)) return;
@@ -122,15 +123,15 @@ function showChoiceOfLink() {
 
 let rangeTimer = 0;
 
-/** Shows the numbers of the range once the timeline rests: they take longer than a frame. A live page rests between two refreshes. */
+/** Debounces the update of the range statistics, which takes longer than a frame. The delay fits between two live refreshes. */
 function planRange() {
   clearTimeout(rangeTimer);
   rangeTimer = setTimeout(() => keepingSelection(() => showRange(waterfall.run, waterfall.view)), 80);
 }
 
-// Choosing
+// Navigation and selection
 
-/** Shows what a link or the browser's history names. */
+/** Navigates to an address that comes from a link or from the browser history. */
 function goTo(next) {
   const before = analysis?.run;
   address = next;
@@ -142,7 +143,7 @@ function goTo(next) {
   if (analysis) showChoiceOfLink();
 }
 
-/** Changes fields of the address, without a step in the browser's history. */
+/** Updates fields of the URL fragment without adding a browser history entry. */
 function changeAddress(fields) {
   address = { ...address, run: analysis.run.id, ...fields };
   remember('replaceState');
@@ -151,7 +152,7 @@ function changeAddress(fields) {
 function remember(method) {
   try {
     history[method](null, '', formatAddress(address));
-  } catch { }  // a page in a sandbox may not, and browsers limit how often
+  } catch { }  // sandboxed pages cannot change the history, and browsers rate-limit changes
 }
 
 function follow(link) {
@@ -159,7 +160,7 @@ function follow(link) {
   const isTaskHere = next.task && Number(next.run) === analysis.run?.id;
   opener = link.dataset.key;
   if (isTaskHere) {
-    address = { ...address, ...next };  // the filters stay, and the page of the table
+    address = { ...address, ...next };  // keep the filters and the current table page
     showChoiceOfLink();
   } else {
     goTo(next);
@@ -167,7 +168,7 @@ function follow(link) {
   remember('pushState');
 }
 
-/** Selects a task; none for -1. If a link led to it, closing it leads back there. */
+/** Selects a task, or closes the task panel if `row` is -1. Closing returns focus to the link that opened the panel. */
 function selectTask(row) {
   const wasInside = byId('task').contains(document.activeElement);
   changeAddress({ task: row < 0 ? undefined : String(analysis.run.tasks.index[row]) });
@@ -176,7 +177,7 @@ function selectTask(row) {
   if (row < 0 && wasInside) withKey(opener)?.focus();
 }
 
-/** Selects the next match of the search, or the one before. */
+/** Selects the next search match if `by` is 1, or the previous match if it is -1. */
 function step(by) {
   const rows = found?.rows ?? [];
   if (!rows.length) return;
@@ -189,7 +190,7 @@ function step(by) {
 function askToCancel() {
   const { name, counts } = analysis.run;
   fill(byId('question-text'), `Cancel ${name}? It has ${plural(counts.running, 'running task')}. This cannot be undone.`);
-  changeAddress({});  // a live page stays at this run
+  changeAddress({});  // pin this run, so that the dashboard does not switch to a newer run
   byId('question').showModal();
 }
 
@@ -208,7 +209,7 @@ function followEnd() {
   waterfall.view.resize(analysis.run.began, analysis.run.now);
 }
 
-// By the id of a button.
+// The click handlers, keyed by button ID.
 const actions = {
   'zoom-in': () => waterfall.view.zoom(1 / 2),
   'zoom-out': () => waterfall.view.zoom(2),
@@ -225,7 +226,7 @@ const actions = {
   'skip': () => byId(analysis.run ? 'tasks' : 'runs').focus(),
 };
 
-// One listener for all, because links and buttons come and go with the data.
+// Use a single delegated listener, because links and buttons are recreated as the data changes.
 document.addEventListener('click', event => {
   const target = event.target.closest('a, button');
   if (target?.hash && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
@@ -256,7 +257,7 @@ byId('search').addEventListener('keydown', event => {
   if (event.key === 'Enter') step(event.shiftKey ? -1 : 1);
 });
 
-// Colours and paper
+// Color scheme and printing
 
 function repaint() {
   waterfall.draw();
@@ -264,7 +265,7 @@ function repaint() {
 }
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', repaint);
 
-let closed = [];  // details that are open only on paper
+let closed = [];  // the collapsed details elements that are expanded for printing
 function setPrinting(isPrinting) {
   if (isPrinting) closed = [...document.querySelectorAll('details:not([open], .whole)')];
   for (const details of closed) details.open = isPrinting;
@@ -274,12 +275,12 @@ function setPrinting(isPrinting) {
 addEventListener('beforeprint', () => setPrinting(true));
 addEventListener('afterprint', () => setPrinting(false));
 
-// Opening
+// Startup and live updates
 
 let timer = 0;
-let pause = 100;  // milliseconds
+let pause = 100;  // the delay between refreshes, in milliseconds
 
-/** Shows the run again soon: ten times a second, less often if that is slow, and never during a click. */
+/** Schedules a refresh. The page refreshes ten times per second, less often if rendering is slow, and never during a click. */
 function planRefresh() {
   if (!document.hidden) timer ||= setTimeout(refreshAsPlanned, pause);
 }
@@ -296,12 +297,12 @@ function refreshAsPlanned() {
   pause = Math.max(100, 5 * (performance.now() - begin));
 }
 
-/** A pipeline is opened as a whole. */
+/** Returns the ID of the run to show initially. For a pipeline, all runs are shown so that every stage is visible. */
 function idToOpen(run) {
   return !run || run.isWrapper || run.stage ? ALL_RUNS : run.id;
 }
 
-/** A live page opens at the newest run. That is another one again and again while the lines that the server has kept arrive. */
+/** Handles new data. For the first two seconds, while the server sends its history, the dashboard keeps switching to the newest run. */
 function onNews() {
   if (!analysis && log.runs.size) setTimeout(() => isOpening = false, 2000);
   if (opening === undefined && log.runs.size) opening = idToOpen(log.newest);

@@ -1,16 +1,16 @@
-// The strip above the timeline: the whole run, and which part of it is visible.
+// The overview strip above the timeline, which shows the whole run and highlights the visible range.
 
 import { byId } from './dom.js';
 import { box, prepare } from './canvas.js';
 
 const HEIGHT = 48;
-const GROUND = 40;  // on which the curves stand; failures are marked below
-const EDGE = 6;  // how near a pointer must be to an edge of the window to move it
+const GROUND = 40;  // the y coordinate of the curves' baseline; failures are marked below it
+const EDGE = 6;  // the distance in pixels within which a pointer can grab an edge of the visible range
 
 export class Overview {
   #canvas = byId('overview');
   #view;
-  #drag = null;  // moves the view to a time while a pointer is down
+  #drag = null;  // the handler of the current drag, which receives the time under the pointer
   #pressedAt = 0;
 
   /** `changed` is called when the user has moved the view. */
@@ -30,7 +30,7 @@ export class Overview {
     });
   }
 
-  /** Drags an edge of the window, or all of it, or a new one. */
+  /** Returns the handler for a drag that starts at `x`. The drag resizes the visible range, moves it, or selects a new range. */
   #dragFrom(x) {
     const view = this.#view, { from, to } = view;
     const begin = this.#timeAt(x);
@@ -62,7 +62,8 @@ export class Overview {
   #drawSeries(pen, { running, ended, failedShare }, colour) {
     const step = this.#canvas.clientWidth / running.length;
     const mostRunning = Math.max(...running), mostEnded = Math.max(...ended);
-    const isEverywhere = failedShare.filter(Boolean).length > running.length / 4;  // then marks of full height would make a band
+    // If failures are widespread, scale their marks, because full-height marks would merge into a solid band.
+    const isEverywhere = failedShare.filter(Boolean).length > running.length / 4;
     running.forEach((value, part) => {
       const left = Math.floor(part * step);
       const width = Math.max(2, Math.ceil((part + 1) * step) - left);

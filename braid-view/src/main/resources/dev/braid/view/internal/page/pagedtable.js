@@ -1,20 +1,20 @@
-// A table that sorts by its columns and shows one page at a time.
+// A sortable, paginated table.
 
 import { number } from './text.js';
 import { element, fill, table } from './dom.js';
 
 /**
- * The table in a section, which also has an output and two buttons with data-turn. A column is { name, cell(item), key(item) }, and
- * `isDescending` if its largest values come first. Items are numbers.
+ * Controls a section that contains a table, an output element and two paging buttons with a data-turn attribute. Items are numbers. A
+ * column is { name, cell(item), key(item) }, plus `isDescending` if it sorts in descending order by default.
  */
 export class PagedTable {
   #section;
-  #length;  // of a page
-  #items = [];  // in their order in the table
+  #length;  // the number of rows per page
+  #items = [];  // all items, in display order
   #columns = [];
   #note = '';
   #page = 0;
-  #sorted;  // the name of a column
+  #sorted;  // the name of the sort column
   #isReversed = false;
 
   constructor(section, length, sorted) {
@@ -27,12 +27,12 @@ export class PagedTable {
     });
   }
 
-  /** Goes to the first page, with the next `show`. */
+  /** Resets the table to its first page. Takes effect on the next call to `show`. */
   rewind() {
     this.#page = 0;
   }
 
-  /** `note` stands behind the numbers of the rows. */
+  /** Shows the items. `note` is appended to the row count. */
   show(items, columns, note = '') {
     this.#items = Int32Array.from(items);
     this.#columns = columns;
@@ -45,7 +45,7 @@ export class PagedTable {
     this.#draw();
   }
 
-  /** A second time the other way round. */
+  /** Sorts by a column, or reverses the order if the table is already sorted by that column. */
   #sortBy(name) {
     this.#isReversed = name === this.#sorted && !this.#isReversed;
     this.#sorted = name;

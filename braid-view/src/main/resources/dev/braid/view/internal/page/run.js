@@ -1,19 +1,19 @@
-// One run: its tasks in columns, because 100,000 objects would be slow to read and to draw.
+// The model of one run. Tasks are stored in columnar arrays, because 100,000 objects would be slow to load and draw.
 
 export const SUCCEEDED = 0, FAILED = 1, CANCELLED = 2, RUNNING = 3;
 export const OUTCOMES = ['succeeded', 'failed', 'cancelled', 'running'];
 
-/** Fields of the data may be missing, or be of another kind in a later version. */
+/** Returns `value` if it is an array, or else an empty array. A field may be missing, or have a different type in a later version. */
 const listOf = value => Array.isArray(value) ? value : [];
 
-/** A name that begins like the one before it is given as [how many characters they share, the rest]. */
+/** Expands a prefix-compressed name, which is encoded as [length of the prefix shared with the previous name, suffix]. */
 function fullName(name, previous) {
   if (!Array.isArray(name)) return name ?? '';
   const [shared, rest] = name;
   return previous.slice(0, shared) + rest;
 }
 
-/** Adds numbers and their counts, which are given in turns. */
+/** Adds a flat array of alternating keys and counts to the `counts` map. */
 function addCounts(counts, pairs) {
   for (let i = 0; i < pairs.length; i += 2) {
     const key = pairs[i], count = pairs[i + 1];
@@ -23,7 +23,7 @@ function addCounts(counts, pairs) {
 
 const HOST = /\w:\/\/(?:[^/@\s]*@)?([^/?#\s'"]+)/;
 
-/** Spans of time on lanes: tasks, or blocks of tasks. The columns are longer than `count`. */
+/** Stores the time spans of tasks or of blocks of merged tasks. Only the first `count` entries of each array are in use. */
 export class Spans {
   count = 0;
   index = new Float64Array(8);
@@ -32,7 +32,7 @@ export class Spans {
   duration = new Float64Array(8);
   outcome = new Uint8Array(8);
 
-  /** Returns the row of the new span. */
+  /** Adds a span and returns its row. */
   add(index, lane, start, duration, outcome) {
     const row = this.count;
     if (row === this.index.length) this.#grow();
@@ -58,40 +58,41 @@ export class Run {
   id;
   name;
   command;  // the command line of `braid run`, if known
-  firstJob;  // otherwise its first job's command
-  namesakes;  // { count } of the runs with this name
-  ordinal;  // its place among them, from 1
+  firstJob;  // the first job's command, which is shown if the command line is unknown
+  namesakes;  // a { count } object shared by all runs with this name
+  ordinal;  // this run's position among the runs with the same name, starting at 1
   began;
-  called;  // before it began, if it is a stage of a pipeline
-  now;  // the latest time that the data speak of
-  total;  // how many tasks there will be, if known
-  limit;  // how many tasks may run at once, if they are limited
-  left;  // how long it will probably last from `now` on, if known
-  stage;  // of a stage of a pipeline: { pipeline, input, output, window }, the time it has waited for each
-  elements;  // of a whole pipeline: { read, delivered }
-  failedElements = [];  // of a whole pipeline: { stage, kind, count, isExhausted }, for failures that no task of this log shows
-  samples = [];  // the first few of these failures: { failedIn, kind, text, note, detail }
-  exhausted = 0;  // how many tasks returned a rejected result; the data count them as succeeded, but the page shows them like failures
+  called;  // when the run was requested; a pipeline stage starts later than that
+  now;  // the latest timestamp in the run's data
+  total;  // the total number of tasks, if known
+  limit;  // the concurrency limit, if any
+  left;  // the estimated time remaining at `now`, if known
+  stage;  // a stage's pipeline ID and wait times: { pipeline, input, output, window }
+  elements;  // a pipeline's element counts: { read, delivered }
+  failedElements = [];  // a pipeline's failures that are not recorded as tasks: { stage, kind, count, isExhausted }
+  samples = [];  // the first few failed elements: { failedIn, kind, text, note, detail }
+  // The number of tasks that returned a rejected result. The log counts them as succeeded, but the page shows them as failures.
+  exhausted = 0;
   queues = {};  // how many tasks are queued at `now`, by reason
-  inner = [];  // the runs that its tasks have started
-  outerRun;  // id of the run that this one is in
-  outerTask;  // index of the task there
+  inner = [];  // the nested runs that this run's tasks started
+  outerRun;  // the ID of the parent run
+  outerTask;  // the index of the parent task within the parent run
   tasks = new Spans();
-  names = [];  // by row; undefined: the run's name and the task's index
-  more = new Map();  // by row: what only some tasks have
+  names = [];  // task names, indexed by row; undefined for unnamed tasks
+  more = new Map();  // the optional fields of tasks, keyed by row
   blocks = new Spans();
-  blockCounts = [];  // by block: [succeeded, failed, cancelled, sum of durations]
-  times = new Map();  // histogram of the durations in blocks: bucket to count
+  blockCounts = [];  // each block's totals: [succeeded, failed, cancelled, sum of durations]
+  times = new Map();  // the duration histogram of merged tasks, as a map from bucket to count
   causes = new Map();
-  mergedFailures = new Map();  // failures in blocks: number of the cause to count
-  mergedRetries = [0, 0, 0, 0];  // tasks in blocks: retried, succeeded after a retry, hedged, won by the hedge
-  dropped = 0;  // how many of the tasks in blocks ran while recording had stalled
-  ended = null;  // the line that ended the run
-  #running = new Map();  // index to row
-  #hosts = [];  // by row, as far as they were asked for
-  #counts;  // until the next line
+  mergedFailures = new Map();  // the failure counts of merged tasks, keyed by cause ID
+  mergedRetries = [0, 0, 0, 0];  // counts of merged tasks: [retried, succeeded after a retry, hedged, won by the hedge]
+  dropped = 0;  // the number of tasks that were only counted because recording had stalled
+  ended = null;  // the run's final log line, or null if the run is unfinished
+  #running = new Map();  // maps the index of each running task to its row
+  #hosts = [];  // lazily parsed host names, indexed by row
+  #counts;  // caches the counts until the next line is read
 
-  /** `line` is the one that began the run. */
+  /** Creates a run from its first log line. */
   constructor(id, line) {
     this.id = id;
     this.name = line.name || `run ${id}`;
@@ -103,7 +104,7 @@ export class Run {
     [this.outerRun, this.outerTask] = listOf(line.in);
   }
 
-  /** A copy without tasks. This run stays intact, because the page shows it until the next refresh. */
+  /** Returns a copy without tasks. This run is left unchanged, because the page still shows it until the next refresh. */
   withoutTasks() {
     const { names, more, tasks, blocks, blockCounts, times, mergedFailures, mergedRetries, ...rest } = this;
     return Object.assign(new Run(this.id, {}), rest);
@@ -123,7 +124,7 @@ export class Run {
     this.exhausted = line.exhausted ?? this.exhausted;
     this.#readPipeline(line);
     this.#readEnded(listOf(line.ended));
-    this.#readRunning(listOf(line.running));  // after those that ended before them on their lanes
+    this.#readRunning(listOf(line.running));  // running tasks must be added after the finished tasks that preceded them
     this.#readBlocks(listOf(line.blocks));
     addCounts(this.times, listOf(line.times));
     addCounts(this.mergedFailures, listOf(line.failures));
@@ -154,7 +155,8 @@ export class Run {
         more.queued = { time, reason };
       }
       if (more) this.more.set(row, more);
-      this.began = Math.min(this.began, start);  // the lines of a command do not say when it began, only when it read each of them
+      // The output of `braid run` has no start time for the run itself, so a replayed task may predate `began`.
+      this.began = Math.min(this.began, start);
       this.now = Math.max(this.now, start + duration);
     }
   }
@@ -182,7 +184,7 @@ export class Run {
     return row;
   }
 
-  /** How many tasks there are of each outcome. The last line's word counts more than the sum of what was listed. */
+  /** The number of tasks with each outcome. The totals in the run's final line take precedence over the listed tasks. */
   get counts() {
     return this.#counts ??= this.#count();
   }
@@ -201,11 +203,12 @@ export class Run {
       counts[name] = this.ended?.[name] ?? counts[name];
       all += counts[name];
     }
-    const exhausted = Math.min(this.exhausted, counts.succeeded);  // the total may be ahead of the blocks
+    // The exhausted total may include tasks whose blocks have not been written yet.
+    const exhausted = Math.min(this.exhausted, counts.succeeded);
     return { ...counts, succeeded: counts.succeeded - exhausted, exhausted, all };
   }
 
-  /** The name, with a number if other runs have it too. */
+  /** The run's name, followed by a sequence number if the name is not unique. */
   get label() {
     return this.namesakes.count > 1 ? `${this.name} #${this.ordinal}` : this.name;
   }
@@ -214,33 +217,33 @@ export class Run {
     return this.now - this.began;
   }
 
-  /** The runs within this one, at any depth. */
+  /** All runs that are nested in this run, at any depth. */
   get allWithin() {
     return this.inner.flatMap(run => [run, ...run.allWithin]);
   }
 
-  /** Whether its only task is there to hold other runs, like that of a pipeline. */
+  /** Whether this run has a single task that only contains nested runs, as a pipeline's run does. */
   get isWrapper() {
     return this.inner.length > 0 && this.counts.all === 1;
   }
 
-  /** The runs that a task has started. */
+  /** Returns the nested runs that the task in `row` started. */
   runsWithin(row) {
     return this.inner.filter(run => run.outerTask === this.tasks.index[row]);
   }
 
-  /** The row of the task with an index; -1 if it is not listed. */
+  /** Returns the row of the task with the given index, or -1 if the task is not listed individually. */
   rowOf(index) {
     return this.tasks.index.subarray(0, this.tasks.count).indexOf(index);
   }
 
-  /** A task's `key`, `member`, or the `host` of the address in its name; undefined if it has none. */
+  /** Returns a task's key, member or host, depending on `kind`, or undefined. The host is parsed from a URL in the task's name. */
   groupOf(row, kind) {
     if (kind !== 'host') return this.more.get(row)?.[kind];
     return (this.#hosts[row] ??= HOST.exec(this.names[row] ?? '')?.[1] ?? '') || undefined;
   }
 
-  /** The attempts of a task, if it had several. */
+  /** Returns a task's attempts, or an empty array if the task was neither retried nor hedged. */
   attemptsOf(row) {
     return listOf(this.more.get(row)?.attempts).map(([start, duration, outcome, hedge, number, text]) => {
       const cause = this.causes.get(number);

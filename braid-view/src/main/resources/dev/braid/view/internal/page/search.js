@@ -1,4 +1,4 @@
-// Finds tasks: by text in all that the page shows of them, and by filters.
+// Implements full-text search and filtering of tasks.
 
 import { CANCELLED, FAILED, RUNNING } from './run.js';
 import { GROUP_KINDS } from './groups.js';
@@ -11,15 +11,15 @@ const STATE_TESTS = {
   running: (run, row) => run.tasks.outcome[row] === RUNNING,
 };
 
-/** The patterns that a text stands for. An ellipsis, as in a name or a message that the page has shortened, stands for anything. */
+/** Converts a query to regular expressions that must all match. An ellipsis is a wildcard, so users can search for abbreviated text. */
 export function patternsOf(text = '') {
   const parts = text.split('…').map(part => part.trim()).filter(Boolean);
   return parts.map(part => new RegExp(part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+'), 'i'));
 }
 
 /**
- * Returns which rows match, and these rows in the order of their start; null if nothing is wanted. `wanted` may have a `search` text, a state
- * that is wanted `only`, the number of a `cause`, and a `key`, `host` or `member`.
+ * Returns { matches, rows }: a match flag for each row, and the matching rows sorted by start time. Returns null if there are no criteria.
+ * The criteria in `wanted` are `search` (text), `only` (a task state), `cause` (a cause ID), `key`, `host` and `member`.
  */
 export function search(run, wanted) {
   const tests = GROUP_KINDS.filter(kind => wanted[kind]).map(kind => row => run.groupOf(row, kind) === wanted[kind]);
@@ -52,7 +52,7 @@ function textTest(run, pattern) {
     const more = run.more.get(row);
     if (!more) return false;
     const cause = run.causes.get(more.cause);
-    // A stack begins with the message of the first task with its cause, which is not that of the others.
+    // Tasks with the same cause share the first task's stack trace. Ignore a match in that task's message if this task has its own.
     const isInDetail = more.detail === undefined ? byDetail.has(cause) && (more.text === undefined || !has(cause.text)) : has(more.detail);
     return isInDetail || byKind.has(cause) || [more.text ?? cause?.text, more.command, more.key, more.member].some(has)
       || run.attemptsOf(row).some(attempt => has(attempt.message) || byKind.has(attempt.cause));

@@ -1,13 +1,13 @@
-// Reads the stacks of Java, also within an output.
+// Parses Java stack traces, including traces that are embedded in process output.
 
 const CAUSE = /^(?=Caused by: )/m;
-const MOST_LINES = 6;  // of each exception
+const MOST_LINES = 6;  // the maximum number of lines to show per exception
 
-// Frames that are the same wherever a thread waits.
+// Matches JDK-internal frames, which do not help to tell where a thread is blocked.
 const PLUMBING = /^(jdk\.internal\.|sun\.|java\.lang\.(Virtual)?Thread\.(?!sleep$|join$)|java\.util\.concurrent\.locks\.(LockSupport|Abstract))/;
 const LIBRARY = /^(java|javax|jdk|sun)\.|^dev\.braid\.(\w+\.)?[A-Z]\w*\./;
 
-/** The beginning of each exception in a stack, the root cause first; undefined if there is no cause. */
+/** Returns the first lines of each exception in a stack trace, root cause first, or undefined if the trace has no cause. */
 export function causesFirst(text) {
   const [outer, ...causes] = text.split(CAUSE).map(part => part.trimEnd().split('\n'));
   if (!causes.length) return undefined;
@@ -19,7 +19,7 @@ export function causesFirst(text) {
   }).join('\n');
 }
 
-/** Where a cancelled task was, by the stack of its exception: the call into a library, and the user's code that made it. */
+/** Describes where a cancelled task was blocked, based on its stack trace: the library method, and the user code that called it. */
 export function whereOf(stack = '') {
   const frames = [...stack.split(CAUSE)[0].matchAll(/^\s+at (?:\S*\/)?([\w.$<>]+)\((.*)\)$/gm)];
   const own = frames.findIndex(([, method]) => !LIBRARY.test(method));

@@ -1,11 +1,12 @@
-// The parallel stages of pipelines: how each spends its time, and which one holds up the others.
+// Analyzes how the parallel stages of a pipeline spend their time, and finds the bottleneck.
 
 import { sum } from './statistics.js';
 import { totalsOf } from './summary.js';
 
 /**
- * The pipelines among runs, the longest first, each a list of stages: { name, run, working, window, input, output }, shares that make 1.
- * Pipelines whose stages have the same names count as one, and `run` is of the first.
+ * Returns the pipelines in `runs`, longest-running first. Each is an array of stages { name, run, working, window, input, output }, where
+ * the last four are fractions of time that add up to 1. Pipelines with the same stage names are combined, and `run` comes from the first of
+ * them.
  */
 export function pipelinesOf(runs) {
   const byId = collect(runs.filter(run => run.stage).sort((a, b) => a.called - b.called), run => run.stage.pipeline);
@@ -29,8 +30,9 @@ function collect(items, keyOf) {
 }
 
 /**
- * A stage waits with those of its lanes that have no task. Where it waits for both neighbours at once, each gets a part. Once it has ended, it
- * waits for those after it, until the end of the pipeline's `time`. A full window explains only as much time as lanes were idle.
+ * Splits the pipeline's `time` into the fractions that a stage spent working and waiting. Waits are weighted by how idle the stage's lanes
+ * were. Simultaneous waits for input and output are divided between the two. The time after the stage has finished counts as waiting for
+ * output. The wait for a full window is capped at the remaining idle time.
  */
 function sharesOf(runs, time) {
   const total = field => sum(runs.map(field));
@@ -55,8 +57,8 @@ function lanesOf({ limit, tasks }) {
 }
 
 /**
- * What a pipeline waits for: a { stage }, a stage that is { stalled } by its window, or the part { before } or { after } one. Undefined if
- * its stages keep pace.
+ * Returns a pipeline's bottleneck: { stage } for a busy stage, { stalled } for a stage that is blocked on its window, or { before } or
+ * { after } if the bottleneck is upstream or downstream of a stage. Returns undefined if the stages are balanced.
  */
 export function bottleneckOf(stages) {
   const load = stage => stage.working + stage.window;

@@ -1,8 +1,8 @@
-// What the numbers of a run say together.
+// Computes percentiles, histograms and time series for runs.
 
 import { FAILED, RUNNING, SUCCEEDED } from './run.js';
 
-// Bucket b of a histogram holds durations from 2^(b/8) to 2^((b+1)/8) µs. Braid writes the times of blocks in the same buckets.
+// Histogram bucket b holds durations from 2^(b/8) to 2^((b+1)/8) µs. The log uses the same buckets for merged tasks.
 const bucketOf = micros => Math.floor(8 * Math.log2(Math.max(1, micros)) + 1e-9);
 const bucketStart = bucket => 2 ** (bucket / 8);
 
@@ -11,7 +11,7 @@ const increase = (counts, key, by = 1) => counts.set(key, (counts.get(key) ?? 0)
 export const sum = values => values.reduce((total, value) => total + value, 0);
 export const median = sorted => sorted[Math.ceil(sorted.length / 2) - 1];
 
-/** The times of the tasks of runs that ended by themselves: `sorted` has the listed ones, `merged` counts those in blocks by bucket. */
+/** Returns the durations of succeeded and failed tasks: `sorted` for individually listed tasks, and the histogram `merged` for the rest. */
 export function timesOf(runs) {
   const listed = new Float64Array(sum(runs.map(run => run.tasks.count))), merged = new Map();
   let length = 0;
@@ -24,14 +24,14 @@ export function timesOf(runs) {
   return { sorted: listed.subarray(0, length).sort(), merged };
 }
 
-/** All durations as pairs of a bucket and its count, ascending. */
+/** Returns all durations as [bucket, count] pairs, in ascending order. */
 function bucketsOf({ sorted, merged }) {
   const counts = new Map(merged);
   for (const micros of sorted) increase(counts, bucketOf(micros));
   return [...counts].sort(([a], [b]) => a - b);
 }
 
-/** Percentiles and the maximum: exact if every task is listed, else within the 9 % that a bucket spans. */
+/** Returns percentiles and the maximum. They are exact if every task is listed, and otherwise accurate to one bucket (9%). */
 export function percentiles(times) {
   const { count, max, at } = times.merged.size ? estimated(bucketsOf(times), times.sorted.at(-1)) : exact(times.sorted);
   return { count, p50: at(0.5), p90: at(0.9), p95: at(0.95), p99: at(0.99), max };
@@ -59,14 +59,14 @@ function estimated(buckets, longest) {
   return { count, max, at };
 }
 
-/** Bars on an axis, logarithmic if the durations differ much. `position` and `at` turn a duration into a place on it and back. */
+/** Builds a histogram, with a log scale if durations vary widely. `position` maps a duration to the axis, and `at` is its inverse. */
 export function histogram(times) {
   const { sorted, merged } = times;
   const differMuch = sorted.at(-1) > 20 * Math.max(1, sorted[0]);
   return merged.size || differMuch ? logarithmicHistogram(bucketsOf(times)) : linearHistogram(sorted);
 }
 
-/** A histogram for each of several sets of times, all on one axis. */
+/** Builds one histogram per set of durations, all with the same axis. */
 export function histogramsAlike(sets) {
   const buckets = sets.map(bucketsOf);
   const used = buckets.flat().map(([bucket]) => bucket);
@@ -74,7 +74,7 @@ export function histogramsAlike(sets) {
 }
 
 function logarithmicHistogram(buckets, least = buckets[0][0], most = buckets.at(-1)[0]) {
-  const width = Math.ceil((most - least + 1) / 48);  // buckets in a bar
+  const width = Math.ceil((most - least + 1) / 48);  // the number of buckets per bar
   const first = Math.floor(least / width);
   const bars = Array(Math.floor(most / width) - first + 1).fill(0);
   for (const [bucket, tasks] of buckets) bars[Math.floor(bucket / width) - first] += tasks;
@@ -89,7 +89,7 @@ function logarithmicHistogram(buckets, least = buckets[0][0], most = buckets.at(
 
 function linearHistogram(sorted) {
   const bars = Array(sorted.length ? 24 : 0).fill(0);
-  const width = Math.max(1, sorted.at(-1) ?? 1) / 24;  // microseconds in a bar
+  const width = Math.max(1, sorted.at(-1) ?? 1) / 24;  // the number of microseconds per bar
   for (const micros of sorted) bars[Math.min(23, Math.floor(micros / width))]++;
   return {
     logarithmic: false,
@@ -100,17 +100,17 @@ function linearHistogram(sorted) {
   };
 }
 
-/** A value for each of equal parts of time. */
+/** A time series with one value for each of `parts` equal intervals. */
 class Curve {
   #parts;
-  #changes;  // by how much the sum of the spans changes that cover a part from end to end
+  #changes;  // a difference array for the intervals that spans cover completely
 
   constructor(parts) {
     this.#parts = new Float64Array(parts);
     this.#changes = new Float64Array(parts + 1);
   }
 
-  /** Adds `height` to the parts between two places, to the first and the last in proportion. */
+  /** Adds `height` to each interval between `from` and `to`. Partially covered intervals get a proportional amount. */
   add(from, to, height) {
     const first = this.partAt(from), last = this.partAt(to);
     this.#parts[first] += height * (Math.min(to, first + 1) - from);
@@ -133,7 +133,7 @@ class Curve {
   }
 }
 
-/** For equal parts of the run's time: how many tasks ran (on average), ended in a second, failed. */
+/** Divides a run into `parts` equal intervals, and returns the average concurrency, throughput and failure count of each. */
 export function series(run, parts) {
   const width = Math.max(1, run.length) / parts;
   const placeOf = time => Math.max(0, (time - run.began) / width);
@@ -148,7 +148,7 @@ export function series(run, parts) {
     if (tasks.outcome[row] !== RUNNING) ended[last]++;
     if (tasks.outcome[row] === FAILED) failed[last]++;
   }
-  // The tasks of a block are spread evenly over its time.
+  // Assume that a block's tasks are spread evenly over its duration.
   run.blockCounts.forEach(([succeeded, failures, cancelled, busy], block) => {
     const start = blocks.start[block], length = Math.max(1, blocks.duration[block]);
     const from = placeOf(start), to = placeOf(start + length);
@@ -156,13 +156,13 @@ export function series(run, parts) {
     endedInBlocks.add(from, to, (succeeded + failures + cancelled) / (to - from));
     if (failures) failedInBlocks.add(from, to, failures / (to - from));
   });
-  failedInBlocks.values.forEach((failures, part) => failed[part] += failures > 1e-9 ? failures : 0);  // less is a rounding error
+  failedInBlocks.values.forEach((failures, part) => failed[part] += failures > 1e-9 ? failures : 0);  // ignore rounding errors
   const counts = endedInBlocks.values.map((value, part) => value + ended[part]);
   const failedShare = failed.map((failures, part) => failures && Math.min(1, failures / counts[part]));
   return { width, running: running.values, ended: evenedOut(counts).map(count => count * 1e6 / width), failed, failedShare };
 }
 
-/** Gives neighbouring parts their average, so that each value rests on several tasks: one end in 16 ms is not "60 per second". */
+/** Averages adjacent intervals so that each value covers several tasks. Otherwise, one task in 16 ms would show as "60 per second". */
 function evenedOut(counts) {
   const steps = Math.max(1, Math.min(counts.length, Math.floor(sum(counts) / 8)));
   const result = new Float64Array(counts.length);
@@ -173,7 +173,7 @@ function evenedOut(counts) {
   return result;
 }
 
-/** The tasks of runs that took longest, cancelled and running ones too; only those with one outcome if that is given. */
+/** Returns the `maxTasks` slowest tasks, including cancelled and running tasks. `wanted` optionally restricts them to one outcome. */
 export function slowest(runs, most, wanted) {
   const result = [];
   for (const run of runs) {
@@ -190,12 +190,13 @@ export function slowest(runs, most, wanted) {
 }
 
 /**
- * The tasks that ended between two times: { count, failed, perSecond, median, longest, isExact }. Tasks in blocks are spread evenly over
- * the time of their block, and count with its average.
+ * Returns { count, failed, perSecond, median, longest, isExact } for the tasks that finished between `from` and `to`. Merged tasks are
+ * assumed to be spread evenly over their block and to have its average duration.
  */
 export function rangeOf(run, from, to) {
   const { tasks, blocks } = run;
-  const times = new Float64Array(tasks.count), averages = [];  // of blocks: a duration, and how many tasks count with it
+  // `averages` holds an [average duration, task count] pair for each block.
+  const times = new Float64Array(tasks.count), averages = [];
   let listed = 0, failed = 0, longest = -1;
   for (let row = 0; row < tasks.count; row++) {
     const end = tasks.start[row] + tasks.duration[row];
@@ -222,7 +223,7 @@ export function rangeOf(run, from, to) {
   };
 }
 
-/** The median of `count` tasks: single durations, and pairs of a duration and its weight, both ascending. */
+/** Returns the median duration of `count` tasks, given sorted arrays of individual durations and of [duration, weight] pairs. */
 function weightedMedian(singles, pairs, count) {
   let single = 0, pair = 0, below = 0, last;
   while (below < count / 2) {

@@ -1,11 +1,11 @@
-// How runs ended, and their numbers in one sentence.
+// Summarizes the outcomes and task counts of runs as text.
 
 import { duration, number, plural } from './text.js';
 import { sum } from './statistics.js';
 
 const EXHAUSTED = 'with retries exhausted';
 
-// By outcome: good, bad or running; a word; a reason if the run gives none.
+// The tone (good, bad or running), label and default reason for each run outcome.
 const STATES = {
   running: { tone: 'running', word: 'Running' },
   cutOff: { tone: 'bad', word: 'Incomplete' },
@@ -17,7 +17,7 @@ const STATES = {
   cancelled: { tone: 'bad', word: 'Cancelled' },
 };
 
-/** How a run stands: { tone, word, reason }. One without an end is in progress if its log is alive, and otherwise cut off. */
+/** Returns a run's state as { tone, word, reason }. An unfinished run is "Running" if its log is still growing, or else "Incomplete". */
 export function stateOf(run, isAlive) {
   const outcome = run.ended?.outcome ?? (isAlive ? 'running' : 'cutOff');
   const { tone, word, reason = '' } = STATES[outcome] ?? { tone: 'bad', word: outcome };
@@ -26,7 +26,7 @@ export function stateOf(run, isAlive) {
   return { tone, word, reason: run.ended?.cause ?? reason };
 }
 
-/** The failures that a run has survived. A pipeline's failures are in its stages. */
+/** Counts a run's failures and exhausted retries. For a pipeline, the counts include its stages. */
 export function lossesOf(run) {
   const runs = run.elements ? [run, ...run.allWithin.filter(inner => inner.stage)] : [run];
   const elements = test => sum(runs.flatMap(each => each.failedElements).filter(test).map(({ count }) => count));
@@ -36,7 +36,7 @@ export function lossesOf(run) {
   };
 }
 
-/** How all runs of a log stand together. */
+/** Returns the combined state of all runs in a log. */
 export function stateOfAll(log) {
   if (log.outermost.length === 1) return stateOf(log.first, log.isAlive);
   const runs = log.inOrder, count = test => runs.filter(test).length;
@@ -46,7 +46,7 @@ export function stateOfAll(log) {
   return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };
 }
 
-/** A cancelled run has not failed: often only its result was no longer needed. */
+/** Returns whether a run failed. Cancellation does not count, because it often just means that the result was no longer needed. */
 export function hasFailed(run) {
   const outcome = run.ended?.outcome;
   return outcome === 'failed' || outcome === 'deadline' || (outcome === 'completed' && Object.values(lossesOf(run)).some(Boolean));
@@ -54,7 +54,7 @@ export function hasFailed(run) {
 
 const isStopped = run => run.outerRun === undefined && ['cancelled', 'interrupted'].includes(run.ended?.outcome);
 
-/** The counts of runs together, and the time from the first beginning to the last news. */
+/** Returns the combined task counts of `runs`, and the time from the earliest start to the latest update. */
 export function totalsOf(runs) {
   const began = runs.reduce((first, run) => Math.min(first, run.began), Infinity);
   const now = runs.reduce((last, run) => Math.max(last, run.now), began);
@@ -62,7 +62,7 @@ export function totalsOf(runs) {
   return { ...Object.fromEntries(counts), began, length: now - began };
 }
 
-/** The numbers of runs as a sentence. `usual` are the percentiles of their tasks. */
+/** Summarizes the task counts of `runs` in a sentence. `usual` holds the percentiles of the task durations. */
 export function summaryOf(runs, isAlive, usual) {
   const { all, notStarted, length, succeeded, failed, exhausted, cancelled, running } = totalsOf(runs);
   const begun = { succeeded, failed, [EXHAUSTED]: exhausted, cancelled, running };
@@ -73,23 +73,23 @@ export function summaryOf(runs, isAlive, usual) {
   return `${tasks}, after ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
 }
 
-/** The elements of the pipelines among runs, as a sentence; empty if there are no pipelines. */
+/** Summarizes the element counts of the pipelines in `runs`, or returns an empty string if there are no pipelines. */
 export function elementsOf(runs) {
   const pipelines = runs.filter(run => run.elements), total = field => sum(pipelines.map(field));
   if (!pipelines.length) return '';
   return `${plural(total(run => run.elements.read), 'element')} read, ${plural(total(run => run.elements.delivered), 'result')} delivered`;
 }
 
-/** Durations are rounded down to microseconds. */
+/** Describes the median. It is shown as at least 1 µs, because shorter durations are rounded down to zero. */
 export const describeHalf = ({ p50 }) => `half took less than ${duration(Math.max(1, p50))}`;
 
-/** How long a run in progress will last, `since` microseconds after its last news. */
+/** Describes an active run's remaining time, given that its last update was `since` microseconds ago. */
 export function describeTimeLeft({ left }, since) {
   const rest = left - since;
   return rest > -1e6 ? `about ${duration(Math.max(1, Math.ceil(rest / 1e6)) * 1e6)} left` : 'time left unknown';
 }
 
-/** Those counts that are not 0, each with its word. */
+/** Formats the nonzero counts as a list, such as "5 succeeded, 2 failed". */
 function listCounts(counts, none = 'none finished') {
   const listed = Object.entries(counts).filter(([, count]) => count);
   return listed.map(([word, count]) => `${number(count)} ${word}`).join(', ') || none;

@@ -1,4 +1,4 @@
-// The table of all tasks, which has what the canvas shows in words, and that of all runs.
+// Renders the run table and the task table. The task table is the text alternative to the timeline.
 
 import { clock, duration, middle, number } from './text.js';
 import { sum } from './statistics.js';
@@ -8,12 +8,12 @@ import { lossesOf, stateOf, totalsOf } from './summary.js';
 import { bar, byId, element, mark, runLink, taskLink } from './dom.js';
 import { PagedTable } from './pagedtable.js';
 
-const TONES = ['bad', 'running', 'good'];  // in the order of the table
+const TONES = ['bad', 'running', 'good'];  // the sort order of the Outcome column
 
 export const taskTable = new PagedTable(byId('tasks'), 50, 'Started');
 export const runTable = new PagedTable(byId('runs'), 20, 'Outcome');
 
-/** `found` is what a search has found; null for all tasks. */
+/** Shows the tasks in the search result `found`, or all tasks if it is null. */
 export function showTasks(run, found) {
   const { index, outcome, start, duration: took, count } = run.tasks;
   const details = [...run.more.values()];
@@ -38,13 +38,13 @@ export function showTasks(run, found) {
 
 const markOf = ({ outcome, outcomeText }) => mark(outcome, outcomeText);
 
-/** Why a task failed, or else why it was tried again. */
+/** Returns the task's failure message or, if it did not fail, the message of its last failed attempt. */
 function messageOf(task) {
   const { cause, message } = task.cause ? task : task.attempts.findLast(attempt => attempt.cause) ?? {};
   return cause ? `${task.cause ? '' : 'earlier attempt: '}${titleOf(cause.kind, message).title}` : '';
 }
 
-/** The runs that have a text in their name or in a task, each with its place in time. */
+/** Shows the runs whose name or tasks match `text`, each with a bar that shows when it ran. */
 export function showRuns(log, shown, text) {
   byId('runs').hidden = log.runs.size < 2;
   if (byId('runs').hidden) return;

@@ -1,4 +1,4 @@
-// Everything about the selected task.
+// Renders the detail panel for the selected task.
 
 import { clock, duration, middle } from './text.js';
 import { titleOf } from './causes.js';
@@ -6,10 +6,10 @@ import { byId, element, fill, facts, table, runLink, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
 import { commandOfRun } from './commands.js';
 
-const MOST_RUNS = 50;  // within the task
+const MOST_RUNS = 50;  // the maximum number of nested runs to list
 const NO_OUTPUT = 'This page omits the output of successful jobs. Use --results or --jsonl to keep it.';
 
-/** Shows a task; none if it is undefined. What `pattern` finds in its stack or output is marked. */
+/** Shows a task, or hides the panel if `task` is undefined. Matches of `pattern` in the stack trace or output are highlighted. */
 export function showTask(log, task, pattern) {
   const root = byId('task');
   root.hidden = !task;
@@ -31,7 +31,7 @@ export function showTask(log, task, pattern) {
     detailOf(task.detail, 'task', pattern));
 }
 
-/** Scrolls the stack or output of the task to the first mark. */
+/** Scrolls the task's stack trace or output to the first highlighted match. */
 export function revealMark() {
   for (const text of byId('task').querySelectorAll('pre')) {
     const found = text.querySelector('mark');

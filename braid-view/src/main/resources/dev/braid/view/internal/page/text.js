@@ -1,4 +1,4 @@
-// Numbers, durations and text of others, as the page shows them.
+// Formats numbers, durations and untrusted text for display.
 
 const MILLISECOND = 1e3;
 const SECOND = 1e6;
@@ -16,22 +16,22 @@ export const plural = (count, one, many = `${one}s`) => `${number(count)} ${coun
 
 export const percent = share => `${number(100 * share)}%`;
 
-/** A name of at most `most` characters. The middle of a long one is left out: names differ at their beginning or their end. */
+/** Abbreviates a name to `maxLength` characters. It drops the middle, because names usually differ at the start or the end. */
 export function middle(name, most) {
   if (name.length <= most) return name;
   const letters = [...name], first = Math.floor((most - 1) / 2);
   return letters.length <= most ? name : `${letters.slice(0, first).join('')}…${letters.slice(first + 1 - most).join('')}`;
 }
 
-/** A time of day, in milliseconds since 1970, with its date and the reader's zone. */
+/** Formats epoch milliseconds as a date and time in the user's time zone. */
 export function clock(millis, options = {}) {
   const parts = { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit' };
   return new Date(millis).toLocaleString(undefined, { ...parts, timeZoneName: 'short', ...options });
 }
 
-/** Microseconds for people: 850 µs, 1.2 ms, 38 ms, 4.1 s, 2 min 5 s, 3 h 20 min, and – if unknown. */
+/** Formats microseconds as, for example, 850 µs, 1.2 ms, 4.1 s, 2 min 5 s or 3 h 20 min. An unknown duration becomes a dash. */
 export function duration(micros) {
-  // The limits are a little below the units, so that rounding never gives 1,000 µs or 60 s.
+  // Each threshold is slightly below the next unit, so that rounding never produces 1,000 µs or 60 s.
   if (!(micros >= 0)) return '–';
   if (micros < 999.5) return `${number(micros)} µs`;
   if (micros < 999_500) return `${rate(micros / MILLISECOND)} ms`;
@@ -46,7 +46,7 @@ function inTwoUnits(value, large, small) {
   return rest ? `${whole} ${rest} ${small}` : whole;
 }
 
-/** A point on a time axis, as exact as the distance between its ticks asks for. */
+/** Formats a time axis label with just enough precision for ticks that are `step` apart. */
 export function instant(micros, step) {
   if (micros >= MINUTE && step >= SECOND) return clockTime(Math.round(micros / SECOND));
   const [unit, name] = unitFor(micros, step);
@@ -60,14 +60,14 @@ function unitFor(micros, step) {
   return [1, 'µs'];
 }
 
-/** 2:05, 1:02:05 */
+/** Formats seconds as m:ss or h:mm:ss. */
 function clockTime(seconds) {
   const minutes = Math.floor(seconds / 60), hours = Math.floor(minutes / 60);
   const twoDigits = value => String(value % 60).padStart(2, '0');
   return hours ? `${hours}:${twoDigits(minutes)}:${twoDigits(seconds)}` : `${minutes}:${twoDigits(seconds)}`;
 }
 
-/** Round times between two others, `count` or fewer, and the distance between them. */
+/** Returns up to about `count` axis ticks at round times between `from` and `to`, and the step between them. */
 export function ticks(from, to, count) {
   const step = roundStep(Math.max(1, (to - from) / count));
   const at = [];
@@ -75,7 +75,7 @@ export function ticks(from, to, count) {
   return { step, at };
 }
 
-/** The smallest round duration that is not shorter than `least`. */
+/** Returns the smallest round duration that is at least `minStep`. */
 function roundStep(least) {
   const power = 10 ** Math.floor(Math.log10(least));
   const decimal = [1, 2, 5, 10].map(factor => factor * power);
@@ -84,7 +84,7 @@ function roundStep(least) {
   return steps.find(step => step >= least * 0.999) ?? Math.ceil(least / HOUR) * HOUR;
 }
 
-// Control characters, and those that reorder or hide what stands around them.
+// Matches control characters, bidirectional overrides and other invisible characters.
 const HIDDEN = /[\p{Cc}\p{Bidi_C}\u200b\u2028\u2029\u2060-\u206f\ufeff]/gu;
 
 function symbolFor(character) {
@@ -92,12 +92,12 @@ function symbolFor(character) {
   return code < 0x20 ? String.fromCharCode(0x2400 + code) : `U+${code.toString(16).toUpperCase().padStart(4, '0')}`;
 }
 
-/** Text of others on one line, with control characters as symbols. */
+/** Sanitizes untrusted text for display on one line, by replacing control characters with visible symbols. */
 export function visible(text) {
   return String(text).replace(HIDDEN, symbolFor);
 }
 
-/** The same, but line ends and tabs stay. */
+/** Like visible(), but preserves line breaks and tabs. */
 export function visibleLines(text) {
   const lines = String(text).replace(/\r\n/g, '\n');
   return lines.replace(HIDDEN, character => '\n\t'.includes(character) ? character : symbolFor(character));

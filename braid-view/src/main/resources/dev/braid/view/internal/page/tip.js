@@ -1,4 +1,4 @@
-// The words beside the pointer on the timeline.
+// The timeline's tooltip.
 
 import { duration, plural } from './text.js';
 import { titleOf } from './causes.js';
@@ -8,7 +8,7 @@ export function hideTip() {
   byId('tip').hidden = true;
 }
 
-/** Says what is at a point of the timeline. */
+/** Shows a tooltip for the task or block at the given point of the timeline. */
 export function showTip(timeline, x, y) {
   const row = timeline.pick(timeline.lanes, x, y), block = timeline.pick(timeline.blocks, x, y);
   const tip = byId('tip');

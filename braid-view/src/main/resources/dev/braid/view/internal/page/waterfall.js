@@ -1,4 +1,4 @@
-// The timeline: a row for each lane, a bar for each task.
+// Draws the timeline, with one row per lane and one bar per task.
 
 import { duration, instant, middle, ticks, visible } from './text.js';
 import { View, Lanes, laneNumbers } from './lanes.js';
@@ -9,26 +9,26 @@ import { LaneImage } from './laneimage.js';
 import { Overview } from './overview.js';
 import { listen } from './gestures.js';
 
-const PARTS = 80;  // of the time in the overview and the charts
+const PARTS = 80;  // the number of time intervals in the overview and the charts
 
 export class Waterfall {
   run;
   view;
-  numbers = [];  // of the lanes
+  numbers = [];  // the numbers of the nonempty lanes
   lanes;
   blocks;
   series;
-  matches;  // by row: whether a search has found it; undefined without a search
-  selected = -1;  // row of the task that the panel shows
-  current = -1;  // row of the task that the arrow keys have reached
-  range = null;  // [from, to] in pixels, while the user marks what to zoom to
+  matches;  // a search match flag for each task row, or undefined if no search is active
+  selected = -1;  // the row of the task shown in the detail panel
+  current = -1;  // the row of the task that has keyboard focus
+  range = null;  // [from, to] in pixels while the user is selecting a range to zoom to
 
-  // The picture, in pixels of the page.
-  top = 22;  // height of the time axis, below which the lanes begin
+  // The layout dimensions, in CSS pixels.
+  top = 22;  // the height of the time axis above the lanes
   width = 0;
-  height = 0;  // of the visible lanes
+  height = 0;  // the total height of the visible lanes
   rowHeight = 0;
-  scroll = 0;  // of the lanes, if there are more than fit
+  scroll = 0;  // the vertical scroll offset of the lanes
 
   #canvas = byId('waterfall');
   #image = new LaneImage();
@@ -36,7 +36,7 @@ export class Waterfall {
   #frame = 0;
   #onDrawn;
 
-  /** `select` is called with the row of a task that the user has chosen, or -1. */
+  /** `select` receives the row of the task that the user selects, or -1 if the selection is cleared. */
   constructor(select, onDrawn) {
     this.#onDrawn = onDrawn;
     listen(this.#canvas, this, select);
@@ -48,7 +48,8 @@ export class Waterfall {
       this.view = new View(run.began, run.now);
       this.view.follows = live && !run.ended;
     }
-    if (run !== this.run) {  // also after a summary, which changes the rows
+    // A summary line also replaces the Run object, and renumbers its rows.
+    if (run !== this.run) {
       this.selected = -1;
       this.current = -1;
     }
@@ -61,7 +62,7 @@ export class Waterfall {
     this.redraw();
   }
 
-  /** Draws with the next frame, once, however often it is called before. */
+  /** Schedules a redraw for the next animation frame. Repeated calls are coalesced. */
   redraw() {
     this.#frame ||= requestAnimationFrame(() => this.draw());
   }
@@ -96,7 +97,7 @@ export class Waterfall {
     this.width = this.#canvas.clientWidth;
   }
 
-  /** Draws into the bars of long tasks: their attempts, or their names. */
+  /** Draws the attempts or the name of each task whose bar is wide enough. */
   #drawLong(pen, colour, rows) {
     const size = Math.min(11, this.rowHeight - 5);
     pen.font = `${size}px ui-monospace, monospace`;
@@ -121,7 +122,7 @@ export class Waterfall {
     pen.fillText(shown, left + 4, y + this.rowHeight / 2);
   }
 
-  /** The back-offs between attempts are gaps; a hedge takes the lower half; what did not succeed is hollow. */
+  /** Draws a task's attempts, with gaps for backoff. Hedges use the lower half of the bar, and unsuccessful attempts are hollow. */
   #drawAttempts(pen, colour, { row, attempts }) {
     const { x, y, width } = this.boxOf(row);
     const height = this.rowHeight - 3, half = height / 2;
@@ -145,7 +146,7 @@ export class Waterfall {
     pen.strokeStyle = colour.ink;
     pen.lineWidth = lineWidth;
     pen.strokeRect(x - 1.5, y - 0.5, Math.max(3, width + 2), this.rowHeight);
-    if (width < 6) box(pen, colour.ink, x, this.top, 1, y - this.top);  // a needle leads to a task too short to be seen
+    if (width < 6) box(pen, colour.ink, x, this.top, 1, y - this.top);  // a vertical line points to a task that is too short to see
   }
 
   #drawScrollbar(pen, colour) {
@@ -154,7 +155,7 @@ export class Waterfall {
   }
 
   #drawAxis(pen, colour, { at, step }) {
-    pen.clearRect(0, 0, this.width, this.top);  // of the frames and needles of tasks that are scrolled away
+    pen.clearRect(0, 0, this.width, this.top);  // erase any selection outline that has scrolled into the axis area
     pen.font = '11px system-ui';
     pen.fillStyle = colour.muted;
     for (const time of at) {
@@ -173,7 +174,7 @@ export class Waterfall {
     return this.view.from + x / this.width * (this.view.to - this.view.from);
   }
 
-  /** Where the bar of a task stands in the picture, also if that is outside. */
+  /** Returns the position and width of a task's bar, even if the bar is outside the visible area. */
   boxOf(row) {
     const { start, duration: length, lane } = this.run.tasks;
     const x = this.xOf(start[row]);
@@ -184,14 +185,14 @@ export class Waterfall {
     };
   }
 
-  /** The span at a point, or one at most two pixels beside it; -1 for none. `lanes` has the tasks or the blocks. */
+  /** Returns the span within two pixels of a point, or -1. `lanes` holds either the tasks or the blocks. */
   pick(lanes, x, y) {
     const lane = Math.floor((y - this.top + this.scroll) / this.rowHeight);
     if (y < this.top || lane >= this.numbers.length) return -1;
     return lanes.pick(lane, this.timeAt(x), this.timeAt(2) - this.view.from);
   }
 
-  /** Moves the view, if it must, so that a task is seen. */
+  /** Pans, zooms or scrolls as needed to bring a task into view. */
   reveal(row) {
     this.#layOut();
     const { x, y, width } = this.boxOf(row);
@@ -211,7 +212,7 @@ export class Waterfall {
     this.scroll -= y;
   }
 
-  /** Goes from a task to the one before or after it on its lane, or to the one at the same time on another lane. */
+  /** Moves keyboard focus to an adjacent task in the same lane (`along`), or to a concurrent task in an adjacent lane (`across`). */
   step(along, across) {
     this.current = this.#neighbour(this.current < 0 ? this.selected : this.current, along, across);
     if (this.current < 0) return;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The dashboard of a run that outgrows its store. */
+/** Tests the live dashboard with a run whose log outgrows the {@link LineStore}. */
 class EndlessRunTest {
 
     private static final int CAP = 100_000;

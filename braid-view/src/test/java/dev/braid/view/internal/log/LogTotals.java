@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up the lines of one run as the manual describes them. */
+/** Computes a run's totals from its log lines, following the format that the manual documents. */
 public final class LogTotals {
 
     private final long[] outcomes = new long[3];

@@ -59,7 +59,7 @@ class RunLogTest {
 
     private final FanOut crawl = FanOut.limit(2).withName("crawl");
 
-    /** Returns an observer that writes only when a run begins and ends. */
+    /** Returns a recorder whose periodic update never fires during a test. */
     private Recorder recorder(LongSupplier clock) {
         return new Recorder(ofDays(1), List.of(new RunLog(sink, ofSeconds(1), 1_000, clock)), clock);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Traces of real threads, held to the rule by which Perfetto and speedscope import them: on a thread, events nest or follow each other. */
+/** Tests traces of real threads. Perfetto and speedscope require that the events on a thread are either nested or disjoint. */
 class TraceLogTest {
 
     private static final int TASKS = 5_000;
@@ -100,9 +100,12 @@ class TraceLogTest {
         assertThat(String.join("\n", lines)).contains("2 elements failed in stage map", "\"outcome\":\"exhausted\"");
     }
 
-    /** Of events that begin together, importers take the longer one first. One without a duration is an instant, and encloses nothing. */
+    /**
+     * Asserts that a thread's events nest the way trace viewers expect. If two events start together, the longer event encloses the
+     * shorter. Zero-length events enclose nothing and are skipped.
+     */
     private static void assertNested(List<Event> ofThread) {
-        boolean hasTasks = ofThread.stream().anyMatch(Event::isTask); // hedges have threads of their own
+        boolean hasTasks = ofThread.stream().anyMatch(Event::isTask); // false for the separate threads that hold hedges
         Deque<Event> open = new ArrayDeque<>();
         for (Event event : ofThread.stream().sorted(Comparator.comparingLong(Event::start).thenComparingLong(each -> -each.end())).toList()) {
             if (event.start() == event.end()) {

@@ -40,7 +40,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tasks that finish faster than a trace is written. A report shares the recorder, as with {@code braid run --trace … --report …}. */
+/**
+ * Tests backpressure when tasks finish faster than their trace can be written. A report shares the recorder with the trace, as it does with
+ * {@code braid run --trace … --report …}.
+ */
 class BacklogTest {
 
     private static final int TASKS = 80_000;
@@ -55,7 +58,7 @@ class BacklogTest {
     private final List<String> trace = new ArrayList<>();
     private final List<String> report = new ArrayList<>();
 
-    /** A recorder's thread sleeps for a day, and keeps this test reachable. */
+    /** Frees the recorded lines, because the recorder's thread sleeps for a day and keeps this test instance reachable. */
     @AfterEach
     void releaseFiles() {
         trace.clear();
@@ -97,7 +100,7 @@ class BacklogTest {
         return task;
     }
 
-    /** Every tenth task fails. */
+    /** Runs {@code count} tasks, of which every tenth fails. */
     private void runTasks(RecordedRun run, int count) {
         for (int i = 0; i < count; i++) {
             startTask(run, finished.get()).ended(i % 10 == 0 ? FAILURE : SUCCESS, ZERO);
@@ -109,7 +112,7 @@ class BacklogTest {
         run.ended(new Summary(0, 0, 0, OptionalLong.empty(), ZERO, End.COMPLETED, Optional.empty()));
     }
 
-    /** Returns a thread that runs {@code work}, once it waits for the recorder or has finished. */
+    /** Runs {@code work} on a new thread, and returns the thread once it has blocked on the recorder or finished. */
     private static Thread startUntilBlocked(Runnable work) {
         return awaitBlocked(Thread.ofPlatform().daemon().start(work));
     }
@@ -195,7 +198,7 @@ class BacklogTest {
         Recorder recorder = recorder(() -> {
             maxBacklog.accumulateAndGet(finished.get() - trace.size(), Math::max);
             if (trace.size() % 100 == 0) {
-                LockSupport.parkNanos(500_000); // a slow disk
+                LockSupport.parkNanos(500_000); // simulates a slow disk
             }
         });
 
@@ -205,11 +208,11 @@ class BacklogTest {
         assertThat(maxBacklog).hasValueLessThan(50_000);
     }
 
-    /** Runs tasks while the disk does not respond for the grace period. */
+    /** Stalls the recorder by running tasks while the disk is unresponsive for the whole grace period. */
     private void stall(RecordedRun run) throws InterruptedException {
         Thread tasks = startUntilBlocked(() -> runTasks(run, TASKS));
         now.addAndGet(GRACE_NANOS);
-        run.recorder().backlog().wakeAll(); // otherwise it would read the clock only after five real seconds
+        run.recorder().backlog().wakeAll(); // otherwise the waiting thread would not check the clock for five real seconds
         tasks.join();
     }
 

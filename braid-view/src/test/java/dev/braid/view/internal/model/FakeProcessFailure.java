@@ -1,6 +1,6 @@
 package dev.braid.view.internal.model;
 
-/** A failure like that of a process. */
+/** Simulates the failure of an external process. */
 public final class FakeProcessFailure extends Exception implements FailureDetails {
 
     private static final long serialVersionUID = 1;
@@ -8,7 +8,7 @@ public final class FakeProcessFailure extends Exception implements FailureDetail
     private final String detail;
     private final String command;
 
-    /** @param output its first line is the message */
+    /** @param output the process output, whose first line becomes the exception message */
     public FakeProcessFailure(String output, String command) {
         super(output.lines().findFirst().orElse(""));
         this.detail = output;

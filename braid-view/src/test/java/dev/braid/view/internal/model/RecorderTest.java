@@ -28,7 +28,7 @@ class RecorderTest {
 
     private final AtomicLong now = new AtomicLong();
 
-    /** What the view has received: the beginnings and ends of tasks, with their lanes. */
+    /** The start and completion events that the view has received, including each task's lane. */
     private final List<String> events = new ArrayList<>();
 
     private final RunView view = new RunView() {
@@ -143,11 +143,11 @@ class RecorderTest {
         RecordedRun run = run(4);
         now.set(100);
         RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
-        now.set(250); // it has waited for a permit
+        now.set(250); // simulates waiting for a permit
         Propagator.Restore function = task.enter();
         now.set(320);
         function.restore();
-        now.set(900); // a collector has taken its result
+        now.set(900); // simulates time spent in a collector
         Propagator.Restore besideOtherObservers = task.enter();
         report(task);
         besideOtherObservers.restore();
@@ -237,7 +237,7 @@ class RecorderTest {
             Thread.onSpinWait();
         }
         caller.interrupt();
-        caller.join(); // does not wait for the view
+        caller.join(); // the interrupted caller returns while the view is still busy
         assertThat(events).containsExactly("run");
 
         isFree.countDown();

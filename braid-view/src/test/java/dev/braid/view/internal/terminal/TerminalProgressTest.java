@@ -148,7 +148,7 @@ class TerminalProgressTest {
         assertThat(printed().lines().count()).isBetween(60L, 100L);
     }
 
-    /** A run whose events reach the view. */
+    /** A test run whose recorder passes its events to the given view. */
     private final class Watched {
 
         private final Recorder recorder;
