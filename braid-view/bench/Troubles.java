@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 /** Writes reports of problem runs to a directory for visual inspection. Exits with status 137 to simulate being killed. */
 final class Troubles {
 
-    private static Path folder;
+    private static Path directory;
 
     public static void main(String[] args) throws Exception {
-        folder = Path.of(args[0]);
+        directory = Path.of(args[0]);
         hung();
         causes();
         stage();
@@ -30,7 +30,7 @@ final class Troubles {
     }
 
     private static FanOut watched(String name, int limit, String file) {
-        return FanOut.limit(limit).withName(name).withObserver(Report.toFile(folder.resolve(file + ".html")));
+        return FanOut.limit(limit).withName(name).withObserver(Report.toFile(directory.resolve(file + ".html")));
     }
 
     private static List<String> names(String format, int count) {

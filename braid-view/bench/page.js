@@ -97,7 +97,7 @@ function print(...cells) {
   console.log(cells.map((cell, column) => String(cell).padStart([9, 9, 9, 8, 18, 18][column])).join(''));
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'braid-page-'));
+const directory = mkdtempSync(join(tmpdir(), 'braid-page-'));
 const browser = await chromium.launch({
   executablePath: process.env.BROWSER,
   args: ['--disable-background-networking', '--disable-component-update', '--disable-sync'],
@@ -107,7 +107,7 @@ try {
   print('', '', 'first', '', 'work per frame', 'frame interval');
   print('tasks', 'size', 'render', 'frames', 'p99       max', 'p99       max');
   for (const count of [100_000, 1_000_000]) {
-    const file = join(folder, `${count}.html`);
+    const file = join(directory, `${count}.html`);
     writeFileSync(file, reportOf(many(count)));
     const { shownAfter, work, between } = await measure(browser, file);
     const size = `${(statSync(file).size / 1e6).toFixed(1)} MB`;
@@ -115,5 +115,5 @@ try {
   }
 } finally {
   await browser.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 }

@@ -13,15 +13,15 @@ const SHOTS = [
 ];
 const SCREENS = { telephone: [390, 800], laptop: [1366, 768], wide: [2560, 1300] };
 const TROUBLES = ['hung', 'causes', 'stage', 'crawl', 'killed', 'runs', 'million'].flatMap(report => Object.entries(SCREENS)
-  .map(([screen, [width, height]]) => ({ report, folder: troubles, picture: `${report}-${screen}`, width, height })));
+  .map(([screen, [width, height]]) => ({ report, directory: troubles, picture: `${report}-${screen}`, width, height })));
 
 mkdirSync(troubles, { recursive: true });
 const browser = await chromium.launch({ executablePath: process.env.BROWSER });
-for (const { report, folder = manual, picture, width, height, colorScheme } of [...SHOTS, ...TROUBLES]) {
+for (const { report, directory = manual, picture, width, height, colorScheme } of [...SHOTS, ...TROUBLES]) {
   const page = await browser.newPage({ viewport: { width, height }, colorScheme });
   await page.goto(`file://${reports}/${report}.html`);
   await page.waitForFunction(() => document.querySelector('#tasks td, #runs td'));  // these tables are rendered last
-  await page.screenshot({ path: `${folder}/${picture}.png` });
+  await page.screenshot({ path: `${directory}/${picture}.png` });
   await page.close();
 }
 await browser.close();

@@ -7,7 +7,7 @@ import { awaitText, open } from './browser.js';
 test('a user can watch a run, inspect a failure and cancel the run', async () => {
   const page = await open(process.env.PAGE);
   const picture = () => page.locator('#waterfall').screenshot();
-  const ended = count => page.waitForFunction(least => document.querySelector('#bar').value >= least, count);
+  const ended = count => page.waitForFunction(minCount => document.querySelector('#bar').value >= minCount, count);
 
   await ended(200);
   const first = await picture();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { analyse } from '../../main/resources/dev/braid/view/internal/page/analysis.js';
+import { analyze } from '../../main/resources/dev/braid/view/internal/page/analysis.js';
 import { commonText } from '../../main/resources/dev/braid/view/internal/page/causes.js';
 import { diagnose } from '../../main/resources/dev/braid/view/internal/page/diagnosis.js';
 import { causesFirst } from '../../main/resources/dev/braid/view/internal/page/stack.js';
@@ -9,13 +9,14 @@ import { describeTimeLeft, stateOf, stateOfAll, summaryOf } from '../../main/res
 import { logOf, quick, runOf } from './logs.js';
 import { samples } from './sample.js';
 
-const said = (log, run) => diagnose(analyse(log, run)).map(parts => parts.map(part => part.task?.name ?? part.group?.name ?? part).join(''));
+const said = (log, run) => diagnose(analyze(log, run))
+  .map(parts => parts.map(part => part.task?.name ?? part.group?.name ?? part).join(''));
 const saidOfFirst = (...lines) => {
   const log = logOf(...lines);
   return said(log, log.first);
 };
 const summary = log => {
-  const { counted, usual } = analyse(log);
+  const { counted, usual } = analyze(log);
   return summaryOf(counted, log.isAlive, usual);
 };
 const DEADLINE = { end: { outcome: 'deadline' } };
@@ -77,7 +78,7 @@ test('retries are reported with their reason and with the host or key that cause
 
 test('tasks are grouped by cluster member, and a slow member is reported', () => {
   const log = logOf(runOf(1, [...quick(6, undefined, 20), ...quick(5, undefined, 90)].map((task, i) => [...task, 0, { member: i < 6 ? 'a' : 'b' }])));
-  assert.deepEqual(analyse(log).groups.map(({ name, tasks, median }) => [name, tasks, median]), [['b', 5, 90_000], ['a', 6, 20_000]]);
+  assert.deepEqual(analyze(log).groups.map(({ name, tasks, median }) => [name, tasks, median]), [['b', 5, 90_000], ['a', 6, 20_000]]);
   assert.deepEqual(said(log), ['b is slow: its median is 90 ms, versus 20 ms elsewhere']);
 });
 
@@ -158,7 +159,7 @@ test('totals, failures and slowest tasks are aggregated across runs', () => {
   assert.deepEqual(stateOfAll(log), { tone: 'bad', word: '50 runs: 5 failed', reason: '' });
   assert.deepEqual(said(log), ['5 tasks failed: no answer after … ms']);
   assert.equal(summary(log), '95 tasks in 50 ms: 90 succeeded, 5 failed; half took less than 10 ms');
-  assert.deepEqual(analyse(log).longest.slice(0, 2).map(task => task.run.label), ['run #50', 'run #40']);
+  assert.deepEqual(analyze(log).longest.slice(0, 2).map(task => task.run.label), ['run #50', 'run #40']);
 });
 
 test('a failure in a nested run is reported once, even if the parent task rethrows it', () => {

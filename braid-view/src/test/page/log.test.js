@@ -93,7 +93,7 @@ test('a log that is split across several script elements is read as one log', ()
 });
 
 test('unknown lines and fields are ignored', () => {
-  const run = read(HEAD, BEGIN, '{"weather":"fine"}\n[1]\nnull\n7\n\n{"run":7,"now":300,"colour":"blue"}\n{"run":99,"now":5}\n').first;
+  const run = read(HEAD, BEGIN, '{"weather":"fine"}\n[1]\nnull\n7\n\n{"run":7,"now":300,"color":"blue"}\n{"run":99,"now":5}\n').first;
   assert.equal(run.now, 300);
 });
 

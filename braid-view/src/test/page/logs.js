@@ -10,8 +10,8 @@ export function logOf(...lines) {
 }
 
 /**
- * Returns the log lines of a run whose tasks all start at time 0. A task is [name, milliseconds, outcome, optional fields]. Pass `end:
- * null` for an unfinished run.
+ * Returns the log lines of a run whose tasks all start at time 0. A task is [name, milliseconds, outcome, optional fields].
+ * Pass `end: null` for an unfinished run.
  */
 export function runOf(run, tasks, { causes = [], end = { outcome: 'completed' }, ...first } = {}) {
   const ended = tasks.map(([name, millis, outcome = 0, more], index) => [index, index, 0, 1000 * millis, outcome, name, more]);

@@ -30,7 +30,7 @@ class ProgressTest {
     private static final Duration POLL = Duration.ofMillis(20);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     /**
      * Prints to standard output and standard error for long enough to span many redraws, using two writes per line. Waits for a signal file
@@ -61,11 +61,12 @@ class ProgressTest {
 
     private List<String> program() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return List.of(java, "-cp", System.getProperty("java.class.path"), Program.class.getName(), folder.toString());
+        return List.of(java, "-cp", System.getProperty("java.class.path"), Program.class.getName(), directory.toString());
     }
 
     private String tmux(String... arguments) throws IOException, InterruptedException {
-        List<String> command = Stream.concat(Stream.of("tmux", "-S", folder.resolve("socket").toString()), Stream.of(arguments)).toList();
+        List<String> command =
+                Stream.concat(Stream.of("tmux", "-S", directory.resolve("socket").toString()), Stream.of(arguments)).toList();
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
@@ -75,7 +76,7 @@ class ProgressTest {
     private void startInTerminal() throws Exception {
         assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))).as("tmux is installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
         Path script = Files.writeString(
-                folder.resolve("script"), "trap : INT; unset CI; '" + String.join("' '", program()) + "'; echo ended; exec sleep 100\n");
+                directory.resolve("script"), "trap : INT; unset CI; '" + String.join("' '", program()) + "'; echo ended; exec sleep 100\n");
         tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "20", "sh", script.toString());
         awaitScreen(screen -> screen.contains("0/180 done"));
     }
@@ -97,7 +98,7 @@ class ProgressTest {
 
     @AfterEach
     void closeTerminal() throws Exception {
-        if (Files.exists(folder.resolve("socket"))) {
+        if (Files.exists(directory.resolve("socket"))) {
             tmux("kill-server");
         }
     }
@@ -105,9 +106,9 @@ class ProgressTest {
     @Test
     void the_progress_line_does_not_corrupt_task_output_on_stdout_or_stderr() throws Exception {
         startInTerminal();
-        Files.createFile(folder.resolve("begin"));
+        Files.createFile(directory.resolve("begin"));
         awaitScreen(screen -> screen.contains("179/180 done"));
-        Files.createFile(folder.resolve("end"));
+        Files.createFile(directory.resolve("end"));
 
         List<String> lines = awaitScreen(screen -> screen.endsWith("ended")).lines().toList();
 

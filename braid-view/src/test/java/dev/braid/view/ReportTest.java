@@ -25,13 +25,13 @@ class ReportTest {
     private static final FanOut CRAWL = FanOut.limit(4).withName("crawl");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path file = Path.of("");
 
     @BeforeEach
     void setUp() {
-        file = folder.resolve("run");
+        file = directory.resolve("run");
     }
 
     private String text() throws IOException {
@@ -141,11 +141,13 @@ class ReportTest {
 
     @Test
     void the_error_for_an_unwritable_file_includes_its_path() {
-        Path missing = folder.resolve("missing/run.html");
+        Path missing = directory.resolve("missing/run.html");
 
         assertThatThrownBy(() -> Report.toFile(missing))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessage("Report.toFile(" + missing + "): " + missing + ": the parent directory does not exist");
-        assertThatThrownBy(() -> Trace.toFile(folder)).isInstanceOf(UncheckedIOException.class).hasMessageStartingWith("Trace.toFile(" + folder + "): ");
+        assertThatThrownBy(() -> Trace.toFile(directory))
+                .isInstanceOf(UncheckedIOException.class)
+                .hasMessageStartingWith("Trace.toFile(" + directory + "): ");
     }
 }

@@ -59,7 +59,7 @@ class BrowserTest {
     private static final FanOut CRAWL = FanOut.limit(8).withName("crawl");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeAll
     static void install() throws Exception {
@@ -122,16 +122,16 @@ class BrowserTest {
         HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/runs", exchange -> {
             String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-            String answer = "";
+            String response = "";
             if (request.equals("GET /runs")) {
                 exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
-                answer = page.html(Map.of("X-Token", TOKEN));
+                response = page.html(Map.of("X-Token", TOKEN));
             } else if (request.startsWith("GET /runs/lines?after=")) {
-                answer = page.linesAfter(Long.parseLong(request.substring(request.indexOf('=') + 1)));
+                response = page.linesAfter(Long.parseLong(request.substring(request.indexOf('=') + 1)));
             } else if (TOKEN.equals(exchange.getRequestHeaders().getFirst("X-Token"))) {
                 page.cancel(Long.parseLong(request.substring("DELETE /runs/".length())));
             }
-            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] body = response.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -148,7 +148,7 @@ class BrowserTest {
 
     @Test
     void a_report_is_accurate_and_accessible_and_escapes_markup() throws Exception {
-        Path report = folder.resolve("run.html");
+        Path report = directory.resolve("run.html");
         CRAWL.withObserver(Report.toFile(report)).outcomes(IntStream.range(0, 30).mapToObj(i -> "<b>item</b> " + i).toList(), item -> {
             if (item.endsWith("7")) {
                 throw new IOException("<img src=x onerror=alert(1)></script>");
@@ -156,7 +156,7 @@ class BrowserTest {
             return item;
         });
         String text = Files.readString(report);
-        Path cutOff = Files.writeString(folder.resolve("cut.html"), text.substring(0, text.lastIndexOf("\"end\"")));
+        Path cutOff = Files.writeString(directory.resolve("cut.html"), text.substring(0, text.lastIndexOf("\"end\"")));
 
         NodeTests.runInBrowser("report.test.js", Map.of("REPORT", report.toString(), "CUT_OFF", cutOff.toString()), line -> {});
     }
@@ -201,7 +201,7 @@ class BrowserTest {
         recordComparison();
         reportWriter("empty");
 
-        NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});
+        NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", directory.toString()), line -> {});
     }
 
     /** Imports 400 rows and loses 7 of them: 5 are malformed, and 2 exhaust their retries because the service stays busy. */
@@ -222,7 +222,7 @@ class BrowserTest {
                 List.of("breaks", "slows"), name -> failIf(work(name, 100).equals("breaks"), new FakeProcessFailure("no", "load 'a  b'"))));
         ReportWriter page = reportWriter("compared");
         for (String name : List.of("old.html", "new.html")) {
-            try (InputStream in = Files.newInputStream(folder.resolve(name))) {
+            try (InputStream in = Files.newInputStream(directory.resolve(name))) {
                 page.beginCompared(name);
                 new ReportReader(in).writeTo(page);
             }
@@ -257,7 +257,7 @@ class BrowserTest {
     }
 
     private ReportWriter reportWriter(String name) throws IOException {
-        return new ReportWriter(PrivateFile.replace(folder.resolve(name + ".html")), failure -> {});
+        return new ReportWriter(PrivateFile.replace(directory.resolve(name + ".html")), failure -> {});
     }
 
     private static List<String> names(String format, int count) {
@@ -285,13 +285,13 @@ class BrowserTest {
 
     @Test
     void speedscope_can_open_a_trace() throws Exception {
-        Path trace = folder.resolve("run.json");
+        Path trace = directory.resolve("run.json");
         CRAWL.withRetry(Retry.times(1).backoff(Duration.ofNanos(1))).withObserver(Trace.toFile(trace)).outcomes(names("%d", 500), _ -> {
             throw new IOException("down");
         });
         String text = Files.readString(trace);
         assertThat(text).endsWith("}\n]\n");
-        Path cutOff = Files.writeString(folder.resolve("cut.json"), text.substring(0, text.length() - 3));
+        Path cutOff = Files.writeString(directory.resolve("cut.json"), text.substring(0, text.length() - 3));
 
         NodeTests.runInBrowser("trace.test.js", Map.of("TRACE", trace.toString(), "CUT_OFF_TRACE", cutOff.toString()), line -> {});
     }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 public final class NodeTests {
 
     private static final Path SOURCES = Path.of("src/test/browser");
-    private static final Path FOLDER = Path.of("target/browser");
+    private static final Path DIRECTORY = Path.of("target/browser");
 
     private NodeTests() {}
 
     /** Returns the path of the first of these programs that is on the PATH. Skips the calling test if none is found. */
     public static String require(String... names) {
         Optional<Path> found = Stream.of(names)
-                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(directory -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
         assumeThat(found).as("%s is installed", names[0]).isPresent();
@@ -37,13 +37,13 @@ public final class NodeTests {
     static void install() throws Exception {
         require("node");
         require("npm");
-        Files.createDirectories(FOLDER);
+        Files.createDirectories(DIRECTORY);
         try (Stream<Path> sources = Files.list(SOURCES)) {
             for (Path source : sources.toList()) {
-                Files.copy(source, FOLDER.resolve(source.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(source, DIRECTORY.resolve(source.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        run(FOLDER, List.of("npm", "install", "--no-audit", "--no-fund", "--no-package-lock", "--loglevel=error"), Map.of(), line -> {});
+        run(DIRECTORY, List.of("npm", "install", "--no-audit", "--no-fund", "--no-package-lock", "--loglevel=error"), Map.of(), line -> {});
     }
 
     /** Runs a browser test, or skips the calling test if no browser is installed. */
@@ -51,12 +51,12 @@ public final class NodeTests {
         var all = new HashMap<>(variables);
         // The headless shell needs less CPU time than the whole browser.
         all.put("BROWSER", require("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"));
-        run(FOLDER, List.of("node", test), all, onLine);
+        run(DIRECTORY, List.of("node", test), all, onLine);
     }
 
     /** Runs a command and asserts that it succeeds. The command's output becomes the failure message. */
-    public static void run(Path folder, List<String> command, Map<String, String> variables, Consumer<String> onLine) throws Exception {
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    public static void run(Path directory, List<String> command, Map<String, String> variables, Consumer<String> onLine) throws Exception {
+        var builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().putAll(variables);
         Process process = builder.start();
         var output = new StringBuilder();

@@ -39,7 +39,7 @@ final class FailureCauses {
         this.details = details;
     }
 
-    /** @param task the name of the task */
+    /** Records a failure of the task named {@code task} and assigns it to a cause. */
     Failure add(Throwable thrown, String task) {
         String message = FailureText.withRootCause(thrown);
         String kind = FailureText.kind(thrown);

@@ -84,8 +84,8 @@ final class TaskEntries {
 
     private static int sharedLength(String name, String other) {
         int shared = 0;
-        int most = Math.min(name.length(), other.length());
-        while (shared < most && name.charAt(shared) == other.charAt(shared)) {
+        int maxShared = Math.min(name.length(), other.length());
+        while (shared < maxShared && name.charAt(shared) == other.charAt(shared)) {
             shared++;
         }
         return shared > 0 && Character.isHighSurrogate(name.charAt(shared - 1)) ? shared - 1 : shared; // do not split a surrogate pair

@@ -75,7 +75,7 @@ final class Backlog {
         Context context = Context.current();
         try (Context.Registration _ = context.onCancel(_ -> wakeAll())) {
             long graceNanos = ObserverThrottle.graceNanos();
-            // awaitNextRound detects stalls itself, so the throttle is told that there is always progress.
+            // Report constant progress to the observer watchdog, because awaitNextRound detects stalls itself.
             ObserverThrottle.runWithProgress(System::nanoTime, () -> awaitNextRound(context, graceNanos));
         }
     }

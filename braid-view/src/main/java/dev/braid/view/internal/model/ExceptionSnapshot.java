@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * call user code such as {@code getMessage}, {@code toString} or {@code getCause}. The thread that reports the exception calls those
  * methods instead. Only the stack frames are read lazily, because reading them is slow and few stack traces are shown.
  */
-@SuppressWarnings({"serial", "OverrideThrowableToString"}) // never serialized; prints as the original does
+@SuppressWarnings({"serial", "OverrideThrowableToString"}) // never serialized, and toString must match the original
 final class ExceptionSnapshot extends Throwable {
 
     /** Limits the snapshot's size, because a {@code getCause} that creates a new exception on each call forms an infinite chain. */

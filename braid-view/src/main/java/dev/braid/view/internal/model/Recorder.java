@@ -159,7 +159,8 @@ public final class Recorder implements Observer {
             views.forEach(view -> view.end(run));
         });
         if (callersShowEnds) {
-            ObserverThrottle.runWithProgress(backlog::progress, this::showEnds); // a slow disk must not get the observer disabled
+            // Report progress, so that the watchdog does not disable this observer just because the disk is slow.
+            ObserverThrottle.runWithProgress(backlog::progress, this::showEnds);
         } else if (isFull) {
             backlog.awaitRoom();
         }
@@ -168,7 +169,7 @@ public final class Recorder implements Observer {
     private void showEnds() {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            if (!viewing.tryLock()) { // callers may overtake each other, which saves context switches
+            if (!viewing.tryLock()) { // tryLock bypasses the fair queue, which saves context switches
                 viewing.lockInterruptibly();
             }
             try {

@@ -3,7 +3,7 @@ package dev.braid.view.internal.terminal;
 /** Colors text if the terminal supports color and the user has not disabled it. */
 public enum Style {
     PLAIN,
-    COLOURED;
+    COLORED;
 
     public String failure(String text) {
         return in("31", text);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** The size of a terminal, in characters. */
 record TerminalSize(int rows, int columns) {
 
-    private static final Pattern ANSWER = Pattern.compile("(\\d{1,5}) (\\d{1,5})\\s*");
+    private static final Pattern STTY_OUTPUT = Pattern.compile("(\\d{1,5}) (\\d{1,5})\\s*");
 
     /** A terminal with fewer rows has no room for a status line. */
     private static final int MIN_ROWS = 3;
@@ -23,9 +23,9 @@ record TerminalSize(int rows, int columns) {
     static Optional<TerminalSize> measure() {
         var stty = new ProcessBuilder("stty", "size").redirectInput(new File("/dev/tty")).redirectError(ProcessBuilder.Redirect.DISCARD);
         try (InputStream out = stty.start().getInputStream()) {
-            return Optional.of(ANSWER.matcher(new String(out.readAllBytes(), StandardCharsets.US_ASCII)))
+            return Optional.of(STTY_OUTPUT.matcher(new String(out.readAllBytes(), StandardCharsets.US_ASCII)))
                     .filter(Matcher::matches)
-                    .map(answer -> new TerminalSize(Integer.parseInt(answer.group(1)), Integer.parseInt(answer.group(2))))
+                    .map(match -> new TerminalSize(Integer.parseInt(match.group(1)), Integer.parseInt(match.group(2))))
                     .filter(size -> size.rows() >= MIN_ROWS && size.columns() > 0);
         } catch (IOException e) {
             return Optional.empty();

@@ -23,7 +23,7 @@ public record TerminalVariables(UnaryOperator<String> get) {
     }
 
     public Style style() {
-        return isDumb() || !get.apply("NO_COLOR").isEmpty() ? Style.PLAIN : Style.COLOURED;
+        return isDumb() || !get.apply("NO_COLOR").isEmpty() ? Style.PLAIN : Style.COLORED;
     }
 
     public Glyphs glyphs() {

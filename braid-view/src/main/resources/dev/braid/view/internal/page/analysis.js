@@ -6,7 +6,7 @@ import { groupsOf } from './groups.js';
 import { pipelinesOf } from './stages.js';
 
 /** Analyzes a run and its nested runs, or all runs in the log if `run` is undefined. */
-export function analyse(log, run) {
+export function analyze(log, run) {
   const scope = log.scopeOf(run);
   const working = scope.filter(each => !each.isWrapper);
   const counted = run && !run.isWrapper ? [run] : working;  // the runs that the statistics cover

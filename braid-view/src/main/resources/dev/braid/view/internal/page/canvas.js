@@ -3,7 +3,7 @@
 const PRINTED = 3;  // the pixel ratio for printing
 
 /** Returns an object that looks up colors by their CSS variable names. */
-export function colours() {
+export function colors() {
   const style = getComputedStyle(document.documentElement);
   return new Proxy({}, { get: (_, name) => style.getPropertyValue(`--${name}`).trim() });
 }
@@ -21,7 +21,7 @@ export function prepare(canvas, height) {
   return pen;
 }
 
-export function box(pen, colour, x, y, width, height) {
-  pen.fillStyle = colour;
+export function box(pen, color, x, y, width, height) {
+  pen.fillStyle = color;
   pen.fillRect(x, y, width, height);
 }

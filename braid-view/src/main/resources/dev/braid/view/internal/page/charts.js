@@ -3,7 +3,7 @@
 import { compact, duration, instant, number, plural, rate, ticks } from './text.js';
 import { sum } from './statistics.js';
 import { byId, facts } from './dom.js';
-import { colours } from './canvas.js';
+import { colors } from './canvas.js';
 
 const { bars, stepped } = uPlot.paths;
 
@@ -38,12 +38,12 @@ class Chart {
   }
 
   #options() {
-    const colour = colours();
+    const color = colors();
     const look = {
-      stroke: colour.muted,
+      stroke: color.muted,
       font: '11px system-ui',
       ticks: { show: false },
-      grid: { stroke: colour.line, width: 1 },
+      grid: { stroke: color.line, width: 1 },
     };
     return {
       width: this.#root.clientWidth,
@@ -53,7 +53,7 @@ class Chart {
       cursor: { y: false, drag: { x: false }, points: { show: false } },
       scales: {
         x: { time: false, range: () => this.#axis.range },
-        y: { range: (_, least, most) => [0, (most || 1) * 1.08] },
+        y: { range: (_, minValue, maxValue) => [0, (maxValue || 1) * 1.08] },
       },
       axes: [{
         ...look,
@@ -69,7 +69,7 @@ class Chart {
         space: 36,
         values: (_, values) => values.map(compact),
       }],
-      series: [{}, { stroke: colour.succeeded, fill: colour.area }, { stroke: colour.ink, dash: [4, 3] }]
+      series: [{}, { stroke: color.succeeded, fill: color.area }, { stroke: color.ink, dash: [4, 3] }]
         .slice(0, this.#data.length).map(line => ({ ...line, paths: this.#paths, points: { show: false } })),
       hooks: { setCursor: [plot => this.#showPoint(plot.cursor.idx)] },
     };
@@ -146,14 +146,14 @@ function durationAxis(histogram) {
 
 /** Returns up to `count` round durations to use as ticks between two positions on a histogram's axis. */
 function roundDurations({ logarithmic, at }, from, to, count) {
-  const least = at(from), most = at(to);
-  if (!logarithmic) return ticks(least, most, count).at;
-  const decades = Math.log10(most / least);
+  const minMicros = at(from), maxMicros = at(to);
+  if (!logarithmic) return ticks(minMicros, maxMicros, count).at;
+  const decades = Math.log10(maxMicros / minMicros);
   const factors = decades * 2.5 < count ? [1, 2, 5] : [1];
   const every = Math.ceil(decades / count);
   const result = [];
-  for (let power = 1; power <= most; power *= 10 ** every) {
+  for (let power = 1; power <= maxMicros; power *= 10 ** every) {
     for (const factor of factors) result.push(factor * power);
   }
-  return result.filter(micros => micros >= least && micros <= most);
+  return result.filter(micros => micros >= minMicros && micros <= maxMicros);
 }

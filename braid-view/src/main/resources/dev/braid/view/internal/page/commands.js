@@ -4,7 +4,7 @@ import { plural } from './text.js';
 import { byId, element, fill } from './dom.js';
 import { commandOf } from './detail.js';
 
-const MOST_COMMANDS = 3;
+const MAX_COMMANDS = 3;
 
 export const commandOfRun = run => run.command || run.firstJob;
 
@@ -16,7 +16,7 @@ export function showCommands(runs, oldRuns) {
 }
 
 function listCommands(runsByCommand, side) {
-  const rows = [...runsByCommand].slice(0, MOST_COMMANDS).map(([command, run]) => {
+  const rows = [...runsByCommand].slice(0, MAX_COMMANDS).map(([command, run]) => {
     const label = run.command ? side : side ? `${side}, first job` : 'First job';
     return commandOf(command, `run${side}${run.id}`, label);
   });

@@ -9,7 +9,7 @@ import { byId, element, fill, table, taskLink } from './dom.js';
 import { showTimesAlike } from './charts.js';
 
 const SHOWN = 8;  // the number of tasks that a collapsed list shows
-const MOST_LISTED = 1000;
+const MAX_LISTED_TASKS = 1000;
 
 /** Shows the differences between two logs, and returns sentences that summarize them. */
 export function showComparison(oldLog, newLog) {
@@ -34,10 +34,10 @@ export function showComparison(oldLog, newLog) {
 
 function showList(id, pairs, describe, none = 'None.') {
   const list = (from, to) => element('ul', {}, pairs.slice(from, to).map(pair => element('li', {}, describe(pair))));
-  const unlisted = pairs.length - MOST_LISTED;
+  const unlisted = pairs.length - MAX_LISTED_TASKS;
   fill(byId(id), pairs.length ? list(0, SHOWN) : none, pairs.length <= SHOWN ? undefined : element('details', { class: 'whole' },
     element('summary', {}, `and ${number(pairs.length - SHOWN)} more`),
-    list(SHOWN, MOST_LISTED),
+    list(SHOWN, MAX_LISTED_TASKS),
     unlisted > 0 ? `and ${number(unlisted)} more not shown` : undefined));
 }
 

@@ -27,9 +27,9 @@ async function poll(log, onData, onConnection) {
   while (true) {
     const before = next;
     try {
-      const answer = await fetch(`${location.pathname}/lines?after=${next}`);
-      if (!answer.ok) throw new Error(answer.statusText);
-      const text = await answer.text();
+      const response = await fetch(`${location.pathname}/lines?after=${next}`);
+      if (!response.ok) throw new Error(response.statusText);
+      const text = await response.text();
       next = JSON.parse(text.trimEnd().split('\n').at(-1)).next;
       log.readAll(text);
       onConnection(true);
@@ -45,10 +45,10 @@ async function poll(log, onData, onConnection) {
 /** Asks the server to cancel a run, and returns whether the request succeeded. */
 export async function cancelRun(run) {
   try {
-    const answer = isPolled
+    const response = isPolled
       ? await fetch(`${location.pathname}/${run.id}`, { method: 'DELETE', headers: [...new URLSearchParams(headers)] })
       : await fetch(`cancel/${run.id}${location.search}`, { method: 'POST' });
-    return answer.ok;
+    return response.ok;
   } catch {
     return false;
   }

@@ -9,9 +9,9 @@ import { bottleneckOf } from './stages.js';
 import { whereOf } from './stack.js';
 import { elementsOf, totalsOf } from './summary.js';
 
-const MOST_FAILURES = 3;  // the maximum number of failure causes to describe
-const MOST_QUEUES = 3;
-const MOST_LETTERS = 160;
+const MAX_FAILURES = 3;  // the maximum number of failure causes to describe
+const MAX_QUEUES = 3;
+const MAX_MESSAGE_LENGTH = 160;
 const STOPPED = { deadline: 'when the deadline passed', interrupted: 'when the run was interrupted' };
 
 /** Returns at least one sentence that describes the analysis, most important first. */
@@ -93,8 +93,8 @@ function describeStop({ scope, counted, run, log }) {
 function describeQueues({ log, scope }) {
   const counts = new Map(), verbs = log.isAlive ? ['task is', 'tasks are'] : ['task was', 'tasks were'];
   for (const [reason, count] of scope.flatMap(run => Object.entries(run.queues))) counts.set(reason, (counts.get(reason) ?? 0) + count);
-  return [...counts].sort(([, a], [, b]) => b - a).slice(0, MOST_QUEUES)
-    .map(([reason, count]) => [`${plural(count, ...verbs)} ${middle(reason, MOST_LETTERS)}`]);
+  return [...counts].sort(([, a], [, b]) => b - a).slice(0, MAX_QUEUES)
+    .map(([reason, count]) => [`${plural(count, ...verbs)} ${middle(reason, MAX_MESSAGE_LENGTH)}`]);
 }
 
 /** Whether a task spent most of its time waiting for permits or a rate limit. */
@@ -108,13 +108,13 @@ function describeStarved({ scope }) {
   if (!tasks.length) return undefined;
   const task = tasks.reduce((longest, other) => other.queued.time > longest.queued.time ? other : longest);
   const others = tasks.length > 1 ? `; ${plural(tasks.length - 1, 'other cancelled task')} also spent most of the time waiting` : '';
-  return [{ task }, ` was cancelled after ${duration(task.queued.time)} ${middle(task.queued.reason, MOST_LETTERS)}${others}`];
+  return [{ task }, ` was cancelled after ${duration(task.queued.time)} ${middle(task.queued.reason, MAX_MESSAGE_LENGTH)}${others}`];
 }
 
 function describeFailures({ failures, groups, scope }) {
   const all = sum(failures.map(({ count }) => count));
-  const described = failures.slice(0, MOST_FAILURES).map((group, place) => {
-    const { kind, text, tasks, count, stage, isExample } = group, why = middle(titleOf(kind, text).title, MOST_LETTERS);
+  const described = failures.slice(0, MAX_FAILURES).map((group, place) => {
+    const { kind, text, tasks, count, stage, isExample } = group, why = middle(titleOf(kind, text).title, MAX_MESSAGE_LENGTH);
     const verb = areExhausted(group) ? ' returned a rejected result' : ' failed';
     if (stage) return [`${plural(count, 'element')}${verb} in stage ${stage}${isExample ? ', for example' : ''}: ${why}`];
     const subject = count === 1 && tasks.length ? { task: tasks[0].run.task(tasks[0].row) } : plural(count, 'task');
@@ -124,8 +124,10 @@ function describeFailures({ failures, groups, scope }) {
     return [...counted, ...describeCulprit(tasks, groups), `: ${why}`];
   });
   const failedRun = scope.find(run => run.ended?.outcome === 'failed');
-  if (!described.length && failedRun) return [[`${failedRun.label} failed outside its tasks: ${middle(failedRun.ended.cause ?? '', MOST_LETTERS)}`]];
-  const rest = failures.slice(MOST_FAILURES);
+  if (!described.length && failedRun) {
+    return [[`${failedRun.label} failed outside its tasks: ${middle(failedRun.ended.cause ?? '', MAX_MESSAGE_LENGTH)}`]];
+  }
+  const rest = failures.slice(MAX_FAILURES);
   const others = sum(rest.map(({ count }) => count));
   return others ? [...described, [`${plural(others, rest.some(group => group.stage) ? 'element' : 'task')} failed for ${plural(rest.length, 'other reason')}`]] : described;
 }
@@ -140,7 +142,7 @@ function describeCulprit(tasks, groups) {
 function describeRetries({ retries: [first], groups, scope }) {
   if (!first) return undefined;
   const { kind, text, tasks, count } = first;
-  const why = middle(titleOf(kind, text).title, MOST_LETTERS);
+  const why = middle(titleOf(kind, text).title, MAX_MESSAGE_LENGTH);
   if (scope.some(run => run.mergedRetries[0])) {  // retry causes are known only for individually listed tasks
     return [`${plural(attemptCounts(scope).retried, 'task was', 'tasks were')} retried, for example after: ${why}`];
   }

@@ -78,8 +78,8 @@ export function link(address, key, text, attributes = {}) {
 }
 
 /** Creates a link that selects a task. The task's name is abbreviated to `maxLength` characters. */
-export function taskLink({ run, row }, key, most = 42) {
-  const name = run.nameOf(row), shown = middle(name, most);
+export function taskLink({ run, row }, key, maxLength = 42) {
+  const name = run.nameOf(row), shown = middle(name, maxLength);
   return link({ run: run.id, task: run.tasks.index[row] }, key, shown, { title: shown === name ? undefined : name });
 }
 

@@ -6,7 +6,7 @@ import { GROUP_KINDS } from './groups.js';
 import { titleOf } from './causes.js';
 import { byId, element, fill, taskLink } from './dom.js';
 
-const MOST_OPTIONS = 500;
+const MAX_OPTIONS = 500;
 
 /** Calls `change` with the updated address fields whenever the user changes a filter. */
 export function listenToFilters(change) {
@@ -40,7 +40,7 @@ function showGroupChoice(groups, address) {
   const select = byId('group');
   const valueOf = (kind, name) => new URLSearchParams({ [kind]: name }).toString();
   const chosen = GROUP_KINDS.find(kind => address[kind]);
-  const listed = groups.filter(({ kind, name }, place) => place < MOST_OPTIONS || address[kind] === name);
+  const listed = groups.filter(({ kind, name }, place) => place < MAX_OPTIONS || address[kind] === name);
   const kinds = GROUP_KINDS.filter(kind => listed.some(group => group.kind === kind));
   select.hidden = !kinds.length;
   if (select === document.activeElement && select.length) return;  // do not rebuild a dropdown that may be open

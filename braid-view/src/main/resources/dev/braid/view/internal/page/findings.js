@@ -6,11 +6,11 @@ import { areExhausted, titleOf } from './causes.js';
 import { bar, byId, element, fill, groupLink, link, taskLink, runLink, table, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
 
-const MOST_CAUSES = 50;
-const MOST_TASKS = 8;  // the maximum number of task links per cause
-const MOST_SAMPLES = 10;  // the maximum number of samples per stage and exception class
-const MOST_GROUPS = 12;
-const MOST_PIPELINES = 5;
+const MAX_CAUSES = 50;
+const MAX_TASKS = 8;  // the maximum number of task links per cause
+const MAX_SAMPLES = 10;  // the maximum number of samples per stage and exception class
+const MAX_GROUPS = 12;
+const MAX_PIPELINES = 5;
 
 export function showFindings(analysis) {
   const { failures, retries, longest, scope, counted, groups, pipelines, run } = analysis;
@@ -23,9 +23,10 @@ export function showFindings(analysis) {
 
 /** Renders a list of causes. `only` is the matching task filter, 'failed' or 'retried'. The first failure cause starts out expanded. */
 function causeList(groups, only) {
-  const hidden = groups.length - MOST_CAUSES;
+  const hidden = groups.length - MAX_CAUSES;
   return [
-    groups.slice(0, MOST_CAUSES).map((group, place) => (group.stage ? elementDetails : causeDetails)(group, only, place === 0 && only === 'failed')),
+    groups.slice(0, MAX_CAUSES)
+      .map((group, place) => (group.stage ? elementDetails : causeDetails)(group, only, place === 0 && only === 'failed')),
     hidden > 0 ? `and ${plural(hidden, 'other cause')}` : undefined,
   ];
 }
@@ -35,7 +36,7 @@ function causeDetails(group, only, isOpen) {
   const [first] = tasks, example = first && only === 'failed' ? first.run.task(first.row) : undefined;
   const filter = only === 'failed' && areExhausted(group) ? 'exhausted' : only;
   return groupDetails(group, only, isOpen, [
-    element('p', { class: 'list' }, tasks.slice(0, MOST_TASKS).map(task => taskLink(task, only + key)), linkToRest(tasks, count, filter)),
+    element('p', { class: 'list' }, tasks.slice(0, MAX_TASKS).map(task => taskLink(task, only + key)), linkToRest(tasks, count, filter)),
     commandOf(example?.command, key),
     detailOf(example?.detail ?? detail, only + key),
   ]);
@@ -43,7 +44,7 @@ function causeDetails(group, only, isOpen) {
 
 /** Renders the failed elements of a stage. There are no tasks to link to, so it lists sample failures instead. */
 function elementDetails(group, only, isOpen) {
-  const samples = group.samples.slice(0, MOST_SAMPLES), hidden = group.count - samples.length;
+  const samples = group.samples.slice(0, MAX_SAMPLES), hidden = group.count - samples.length;
   return groupDetails(group, only, isOpen, [
     element('ul', { class: 'samples' },
       samples.map(({ kind, text, note }) => element('li', {}, middle(titleOf(kind, text).title, 200), element('small', {}, note))),
@@ -62,7 +63,7 @@ function groupDetails({ key, kind, text, count, stage, isExample }, only, isOpen
 }
 
 function linkToRest(tasks, count, only) {
-  const hidden = count - Math.min(tasks.length, MOST_TASKS), runs = new Set(tasks.map(({ run }) => run));
+  const hidden = count - Math.min(tasks.length, MAX_TASKS), runs = new Set(tasks.map(({ run }) => run));
   if (hidden <= 0) return undefined;
   if (!tasks.length) return 'not recorded individually';
   if (runs.size !== 1) return `and ${number(hidden)} more in ${plural(runs.size, 'run')}`;
@@ -92,11 +93,11 @@ function showSlowest(tasks, shown) {
 }
 
 function showGroups(groups, run, isPartial) {
-  const kinds = [...new Set(groups.map(({ kind }) => kind))], hidden = groups.length - MOST_GROUPS;
+  const kinds = [...new Set(groups.map(({ kind }) => kind))], hidden = groups.length - MAX_GROUPS;
   byId('groups').hidden = !groups.length;
   fill(byId('groups-title'), `By ${kinds.join(' and ')}${isPartial ? ' (individually recorded tasks only)' : ''}`);
   fill(byId('groups-rest'), hidden > 0 ? `and ${number(hidden)} more with fewer failures and retries` : '');
-  table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Retried', 'Median duration'], groups.slice(0, MOST_GROUPS).map(group => [
+  table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Retried', 'Median duration'], groups.slice(0, MAX_GROUPS).map(group => [
     [kinds.length > 1 ? `${group.kind} ` : '', groupLink(run, group, 'groups')],
     ...[group.tasks, group.failed, group.retried].map(number),
     duration(group.median),
@@ -108,7 +109,7 @@ function showStages(pipelines) {
   byId('stages').hidden = !pipelines.length;
   const headings = ['Busy', 'Blocked on window', 'Waiting for input', 'Blocked on output']
     .map((text, place) => element('th', { scope: 'col', class: `swatch ${shares[place]}` }, text));
-  table(byId('stages-table'), ['Stage', ...headings, 'Breakdown'], pipelines.slice(0, MOST_PIPELINES).flat().map(stage => [
+  table(byId('stages-table'), ['Stage', ...headings, 'Breakdown'], pipelines.slice(0, MAX_PIPELINES).flat().map(stage => [
     runLink({ id: stage.run.id, label: stage.name }, 'stages'),
     ...shares.map(share => percent(stage[share])),
     element('span', { class: 'track' }, shares.map(share => bar(share, stage[share]))),

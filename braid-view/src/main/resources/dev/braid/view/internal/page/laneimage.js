@@ -7,7 +7,7 @@ const RANKS = { succeeded: 1, running: 2, cancelled: 3, failed: 4 };
 const BLOCK = 5;  // the rank of a block of merged tasks, which is drawn behind individual tasks
 const CLEAR = 5;  // added to the rank of a task that is not dimmed
 // Very short failures are widened to stay visible, unless they would then cover more than this fraction of the image.
-const MOST_ENLARGED = 0.02;
+const MAX_ENLARGED_SHARE = 0.02;
 
 const RANK_OF_OUTCOME = OUTCOMES.map(name => RANKS[name]);
 
@@ -20,19 +20,19 @@ export class LaneImage {
    * Draws the timeline's lanes at the bottom of the canvas, over vertical grid lines at the x coordinates in `grid`. Returns the rows of
    * the tasks whose bars are wide enough for a label.
    */
-  draw(pen, timeline, colour, grid) {
+  draw(pen, timeline, color, grid) {
     const { view, lanes, blocks, numbers, rowHeight, scroll, matches } = timeline;
     const { outcome } = timeline.run.tasks;
     const density = pen.canvas.width / timeline.width;
     const width = pen.canvas.width, height = pen.canvas.height - Math.round(timeline.top * density);
     this.#resize(pen, width, height);
-    this.#mixColours(colour);
+    this.#mixColors(color);
 
     const rankOf = row => RANK_OF_OUTCOME[outcome[row]] + (matches && !matches[row] ? 0 : CLEAR);
     const rankOfBlock = () => matches ? RANKS.succeeded : BLOCK;
     const long = [];
     const shares = new Float32Array(width);  // the fraction of each pixel column covered by failures that are not widened
-    const areMany = 2 * failuresIn(timeline.run, view) > MOST_ENLARGED * timeline.width * numbers.length;
+    const areMany = 2 * failuresIn(timeline.run, view) > MAX_ENLARGED_SHARE * timeline.width * numbers.length;
     const shareOfTask = (row, left, length) => {
       const isShared = areMany && length < 2 * density && outcome[row] === FAILED && (!matches || matches[row]);
       if (isShared) addShare(shares, left, length, 1);
@@ -49,7 +49,7 @@ export class LaneImage {
 
     const ranks = new Uint8Array(width);
     const [empty, body, edge, stripe] = [0, 0, 0, 0].map(() => new Uint32Array(width));
-    for (const x of grid) empty[Math.min(width - 1, Math.round(x * density))] = pixelOf(colour.line);
+    for (const x of grid) empty[Math.min(width - 1, Math.round(x * density))] = pixelOf(color.line);
     for (let lane = Math.floor(scroll / rowHeight); lane < numbers.length && topOf(lane) < height; lane++) {
       ranks.fill(0);
       shares.fill(0);
@@ -70,11 +70,11 @@ export class LaneImage {
   }
 
   /** Draws a mark from the top of the lane in each column that has failures. Its height shows their share, but is at least `minHeight`. */
-  #drawShares(shares, top, bottom, least) {
-    const { width, height } = this.#image, colour = this.#palette[RANKS.failed + CLEAR];
+  #drawShares(shares, top, bottom, minHeight) {
+    const { width, height } = this.#image, color = this.#palette[RANKS.failed + CLEAR];
     for (let x = 0; x < width; x++) {
-      const end = shares[x] && Math.min(height, top + Math.max(least, Math.round(Math.min(1, shares[x]) * (bottom - top))));
-      for (let y = Math.max(0, top); y < end; y++) this.#pixels[y * width + x] = colour;
+      const end = shares[x] && Math.min(height, top + Math.max(minHeight, Math.round(Math.min(1, shares[x]) * (bottom - top))));
+      for (let y = Math.max(0, top); y < end; y++) this.#pixels[y * width + x] = color;
     }
   }
 
@@ -85,12 +85,12 @@ export class LaneImage {
     this.#pixels = new Uint32Array(this.#image.data.buffer);
   }
 
-  #mixColours(colour) {
+  #mixColors(color) {
     for (const [name, rank] of Object.entries(RANKS)) {
-      this.#palette[rank] = pixelOf(colour[name], 56);
-      this.#palette[rank + CLEAR] = pixelOf(colour[name]);
+      this.#palette[rank] = pixelOf(color[name], 56);
+      this.#palette[rank + CLEAR] = pixelOf(color[name]);
     }
-    this.#palette[BLOCK] = pixelOf(colour.succeeded);
+    this.#palette[BLOCK] = pixelOf(color.succeeded);
   }
 }
 
@@ -124,7 +124,7 @@ function fillLines({ empty, body, edge, stripe }, ranks, palette) {
 }
 
 /** Converts a color such as #1f5f8f to the 32-bit pixel format of ImageData. */
-function pixelOf(colour, alpha = 255) {
-  const [red, green, blue] = [1, 3, 5].map(place => parseInt(colour.slice(place, place + 2), 16));
+function pixelOf(color, alpha = 255) {
+  const [red, green, blue] = [1, 3, 5].map(place => parseInt(color.slice(place, place + 2), 16));
   return alpha << 24 | blue << 16 | green << 8 | red;
 }

@@ -107,9 +107,9 @@ export class Lanes {
       if (left >= pixels.length) break;
       if (isShared(span, left, length)) continue;
       const first = Math.floor(left);
-      const least = outcome[span] === FAILED ? 2 * gap : 1;
+      const minWidth = outcome[span] === FAILED ? 2 * gap : 1;
       const last = length > 4 * gap ? Math.floor(left + length) - gap : Math.ceil(left + length);
-      const stop = Math.min(pixels.length, Math.max(last, first + least));
+      const stop = Math.min(pixels.length, Math.max(last, first + minWidth));
       const rank = rankOf(span);
       for (let x = Math.max(0, first); x < stop; x++) {
         if (pixels[x] < rank) pixels[x] = rank;
@@ -122,15 +122,15 @@ export class Lanes {
   pick(row, time, near) {
     const { start, duration, outcome } = this.spans;
     const lane = this.byRow[row];
-    let best = -1, least = Infinity;
+    let best = -1, minDistance = Infinity;
     for (let place = this.firstAfter(row, time - near - 1); place < lane.length; place++) {
       const span = lane[place];
       if (start[span] > time + near) break;
       const away = Math.max(0, start[span] - time, time - start[span] - duration[span]);
       const distance = outcome[span] === FAILED ? away - 2 * near : away;
-      if (away <= near && distance < least) {
+      if (away <= near && distance < minDistance) {
         best = span;
-        least = distance;
+        minDistance = distance;
       }
     }
     return best;

@@ -5,7 +5,7 @@ import { Log, readLogs } from './log.js';
 import { histogram } from './statistics.js';
 import { patternsOf, search } from './search.js';
 import { ALL_RUNS, formatAddress, parseAddress } from './address.js';
-import { analyse } from './analysis.js';
+import { analyze } from './analysis.js';
 import { describeTimeLeft } from './summary.js';
 import { byId, fill, keepingSelection, withKey } from './dom.js';
 import { Waterfall } from './waterfall.js';
@@ -48,7 +48,7 @@ function refresh() {
   }
   const isFirst = !analysis;
   const run = log.runs.get(Number(address.run ?? opening));
-  analysis = analyse(log, run);
+  analysis = analyze(log, run);
   byId('page').hidden = false;
   byId('page').classList.toggle('all', !run);
   byId('follow').hidden = !isLive || Boolean(run?.ended);

@@ -52,37 +52,37 @@ export class Overview {
     return begin + x / this.#canvas.clientWidth * (end - begin);
   }
 
-  draw(view, series, colour) {
+  draw(view, series, color) {
     this.#view = view;
     const pen = prepare(this.#canvas, HEIGHT);
-    this.#drawSeries(pen, series, colour);
-    if (!view.whole) this.#drawWindow(pen, colour);
+    this.#drawSeries(pen, series, color);
+    if (!view.whole) this.#drawWindow(pen, color);
   }
 
-  #drawSeries(pen, { running, ended, failedShare }, colour) {
+  #drawSeries(pen, { running, ended, failedShare }, color) {
     const step = this.#canvas.clientWidth / running.length;
-    const mostRunning = Math.max(...running), mostEnded = Math.max(...ended);
+    const maxRunning = Math.max(...running), maxEnded = Math.max(...ended);
     // If failures are widespread, scale their marks, because full-height marks would merge into a solid band.
     const isEverywhere = failedShare.filter(Boolean).length > running.length / 4;
     running.forEach((value, part) => {
       const left = Math.floor(part * step);
       const width = Math.max(2, Math.ceil((part + 1) * step) - left);
-      box(pen, colour.area, left, GROUND, width, -36 * value / mostRunning);
-      if (failedShare[part]) box(pen, colour.failed, left, GROUND + 2, width, isEverywhere ? 1 + Math.round(5 * failedShare[part]) : 6);
+      box(pen, color.area, left, GROUND, width, -36 * value / maxRunning);
+      if (failedShare[part]) box(pen, color.failed, left, GROUND + 2, width, isEverywhere ? 1 + Math.round(5 * failedShare[part]) : 6);
     });
-    pen.strokeStyle = colour.link;
+    pen.strokeStyle = color.link;
     pen.beginPath();
-    ended.forEach((value, part) => pen.lineTo((part + 0.5) * step, GROUND - 1 - 34 * value / mostEnded));
+    ended.forEach((value, part) => pen.lineTo((part + 0.5) * step, GROUND - 1 - 34 * value / maxEnded));
     pen.stroke();
   }
 
-  #drawWindow(pen, colour) {
+  #drawWindow(pen, color) {
     const width = this.#canvas.clientWidth;
     const left = this.#xOf(this.#view.from);
     const right = Math.max(left + 4, this.#xOf(this.#view.to));
-    box(pen, colour.veil, 0, 0, left, HEIGHT);
-    box(pen, colour.veil, right, 0, width, HEIGHT);
-    box(pen, colour.ink, left, 0, 2, HEIGHT);
-    box(pen, colour.ink, right - 2, 0, 2, HEIGHT);
+    box(pen, color.veil, 0, 0, left, HEIGHT);
+    box(pen, color.veil, right, 0, width, HEIGHT);
+    box(pen, color.ink, left, 0, 2, HEIGHT);
+    box(pen, color.ink, right - 2, 0, 2, HEIGHT);
   }
 }

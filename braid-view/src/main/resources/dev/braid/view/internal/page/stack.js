@@ -1,7 +1,7 @@
 // Parses Java stack traces, including traces that are embedded in process output.
 
 const CAUSE = /^(?=Caused by: )/m;
-const MOST_LINES = 6;  // the maximum number of lines to show per exception
+const MAX_LINES = 6;  // the maximum number of lines to show per exception
 
 // Matches JDK-internal frames, which do not help to tell where a thread is blocked.
 const PLUMBING = /^(jdk\.internal\.|sun\.|java\.lang\.(Virtual)?Thread\.(?!sleep$|join$)|java\.util\.concurrent\.locks\.(LockSupport|Abstract))/;
@@ -13,9 +13,9 @@ export function causesFirst(text) {
   if (!causes.length) return undefined;
   const thrown = outer.slice(Math.max(0, outer.findLastIndex((line, place) => /^\S/.test(line) && /^\s+at /.test(outer[place + 1]))));
   return [...causes.reverse(), thrown].map((lines, place) => {
-    const [first, ...rest] = lines.slice(0, MOST_LINES);
+    const [first, ...rest] = lines.slice(0, MAX_LINES);
     const head = `${place ? 'Wrapped in: ' : ''}${first.replace(/^Caused by: /, '')}`;
-    return [head, ...rest, ...lines.length > MOST_LINES ? [`\t… ${lines.length - MOST_LINES} more lines`] : []].join('\n');
+    return [head, ...rest, ...lines.length > MAX_LINES ? [`\t… ${lines.length - MAX_LINES} more lines`] : []].join('\n');
   }).join('\n');
 }
 

@@ -53,7 +53,7 @@ function busyTime({ tasks, blockCounts }) {
 }
 
 function lanesOf({ limit, tasks }) {
-  return limit ?? 1 + tasks.lane.reduce((most, lane) => Math.max(most, lane), 0);
+  return limit ?? 1 + tasks.lane.reduce((maxLane, lane) => Math.max(maxLane, lane), 0);
 }
 
 /**
@@ -62,9 +62,9 @@ function lanesOf({ limit, tasks }) {
  */
 export function bottleneckOf(stages) {
   const load = stage => stage.working + stage.window;
-  const stalled = stages.reduce((most, stage) => stage.window > most.window ? stage : most);
+  const stalled = stages.reduce((worst, stage) => stage.window > worst.window ? stage : worst);
   if (stalled.window >= 0.25) return { stalled };
-  const busiest = stages.reduce((most, stage) => load(stage) > load(most) ? stage : most);
+  const busiest = stages.reduce((worst, stage) => load(stage) > load(worst) ? stage : worst);
   if (load(busiest) >= 0.7) return stages.some(stage => load(stage) < load(busiest) - 0.25) ? { stage: busiest } : undefined;
   const blocked = stages.findLast(stage => stage.output > stage.input);
   return blocked ? { after: blocked } : { before: stages[0] };

@@ -73,10 +73,10 @@ export function histogramsAlike(sets) {
   return buckets.map(own => logarithmicHistogram(own, Math.min(...used, Math.max(0, ...used)), Math.max(0, ...used)));
 }
 
-function logarithmicHistogram(buckets, least = buckets[0][0], most = buckets.at(-1)[0]) {
-  const width = Math.ceil((most - least + 1) / 48);  // the number of buckets per bar
-  const first = Math.floor(least / width);
-  const bars = Array(Math.floor(most / width) - first + 1).fill(0);
+function logarithmicHistogram(buckets, minBucket = buckets[0][0], maxBucket = buckets.at(-1)[0]) {
+  const width = Math.ceil((maxBucket - minBucket + 1) / 48);  // the number of buckets per bar
+  const first = Math.floor(minBucket / width);
+  const bars = Array(Math.floor(maxBucket / width) - first + 1).fill(0);
   for (const [bucket, tasks] of buckets) bars[Math.floor(bucket / width) - first] += tasks;
   return {
     logarithmic: true,
@@ -174,16 +174,16 @@ function evenedOut(counts) {
 }
 
 /** Returns the `maxTasks` slowest tasks, including cancelled and running tasks. `wanted` optionally restricts them to one outcome. */
-export function slowest(runs, most, wanted) {
+export function slowest(runs, maxTasks, wanted) {
   const result = [];
   for (const run of runs) {
     const { count, duration, outcome } = run.tasks;
     for (let row = 0; row < count; row++) {
       if (wanted !== undefined && outcome[row] !== wanted) continue;
-      if (result.length === most && duration[row] <= result.at(-1).took) continue;
+      if (result.length === maxTasks && duration[row] <= result.at(-1).took) continue;
       const place = result.findIndex(other => other.took < duration[row]);
       result.splice(place < 0 ? result.length : place, 0, { run, row, took: duration[row] });
-      if (result.length > most) result.pop();
+      if (result.length > maxTasks) result.pop();
     }
   }
   return result.map(({ run, row }) => run.task(row));

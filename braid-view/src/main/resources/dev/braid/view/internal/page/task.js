@@ -6,7 +6,7 @@ import { byId, element, fill, facts, table, runLink, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
 import { commandOfRun } from './commands.js';
 
-const MOST_RUNS = 50;  // the maximum number of nested runs to list
+const MAX_NESTED_RUNS = 50;  // the maximum number of nested runs to list
 const NO_OUTPUT = 'This page omits the output of successful jobs. Use --results or --jsonl to keep it.';
 
 /** Shows a task, or hides the panel if `task` is undefined. Matches of `pattern` in the stack trace or output are highlighted. */
@@ -15,7 +15,7 @@ export function showTask(log, task, pattern) {
   root.hidden = !task;
   if (!task) return;
   const { title, context } = task.cause ? titleOf(task.kind, task.message) : {};
-  const inner = task.run.runsWithin(task.row).slice(0, MOST_RUNS);
+  const inner = task.run.runsWithin(task.row).slice(0, MAX_NESTED_RUNS);
   fill(root,
     element('div', { class: 'line' },
       element('h3', { id: 'task-name' }, task.name),

@@ -17,10 +17,10 @@ export const plural = (count, one, many = `${one}s`) => `${number(count)} ${coun
 export const percent = share => `${number(100 * share)}%`;
 
 /** Abbreviates a name to `maxLength` characters. It drops the middle, because names usually differ at the start or the end. */
-export function middle(name, most) {
-  if (name.length <= most) return name;
-  const letters = [...name], first = Math.floor((most - 1) / 2);
-  return letters.length <= most ? name : `${letters.slice(0, first).join('')}…${letters.slice(first + 1 - most).join('')}`;
+export function middle(name, maxLength) {
+  if (name.length <= maxLength) return name;
+  const letters = [...name], first = Math.floor((maxLength - 1) / 2);
+  return letters.length <= maxLength ? name : `${letters.slice(0, first).join('')}…${letters.slice(first + 1 - maxLength).join('')}`;
 }
 
 /** Formats epoch milliseconds as a date and time in the user's time zone. */
@@ -76,12 +76,12 @@ export function ticks(from, to, count) {
 }
 
 /** Returns the smallest round duration that is at least `minStep`. */
-function roundStep(least) {
-  const power = 10 ** Math.floor(Math.log10(least));
+function roundStep(minStep) {
+  const power = 10 ** Math.floor(Math.log10(minStep));
   const decimal = [1, 2, 5, 10].map(factor => factor * power);
   const sexagesimal = [SECOND * 15, SECOND * 30, MINUTE, MINUTE * 2, MINUTE * 5, MINUTE * 10, MINUTE * 30];
-  const steps = least > 10 * SECOND ? sexagesimal : decimal;
-  return steps.find(step => step >= least * 0.999) ?? Math.ceil(least / HOUR) * HOUR;
+  const steps = minStep > 10 * SECOND ? sexagesimal : decimal;
+  return steps.find(step => step >= minStep * 0.999) ?? Math.ceil(minStep / HOUR) * HOUR;
 }
 
 // Matches control characters, bidirectional overrides and other invisible characters.

@@ -4,7 +4,7 @@ import { duration, instant, middle, ticks, visible } from './text.js';
 import { View, Lanes, laneNumbers } from './lanes.js';
 import { series } from './statistics.js';
 import { byId } from './dom.js';
-import { box, colours, prepare } from './canvas.js';
+import { box, colors, prepare } from './canvas.js';
 import { LaneImage } from './laneimage.js';
 import { Overview } from './overview.js';
 import { listen } from './gestures.js';
@@ -72,92 +72,92 @@ export class Waterfall {
     if (!this.run || !this.#canvas.clientWidth) return;
     this.#layOut();
     const pen = prepare(this.#canvas, this.top + this.height);
-    const colour = colours();
+    const color = colors();
     const { run, view } = this;
     const axis = ticks(view.from - run.began, view.to - run.began, this.width / 90);
-    const long = this.#image.draw(pen, this, colour, axis.at.map(time => this.xOf(run.began + time)));
+    const long = this.#image.draw(pen, this, color, axis.at.map(time => this.xOf(run.began + time)));
     pen.textBaseline = 'middle';
-    this.#drawLong(pen, colour, long);
-    this.#drawFrame(pen, colour, this.current, 1);
-    this.#drawFrame(pen, colour, this.selected, 2);
-    this.#drawScrollbar(pen, colour);
-    this.#drawAxis(pen, colour, axis);
-    if (this.range) box(pen, colour.shade, this.range[0], 0, this.range[1] - this.range[0], this.top + this.height);
-    this.#overview.draw(view, this.series, colour);
+    this.#drawLong(pen, color, long);
+    this.#drawFrame(pen, color, this.current, 1);
+    this.#drawFrame(pen, color, this.selected, 2);
+    this.#drawScrollbar(pen, color);
+    this.#drawAxis(pen, color, axis);
+    if (this.range) box(pen, color.shade, this.range[0], 0, this.range[1] - this.range[0], this.top + this.height);
+    this.#overview.draw(view, this.series, color);
     byId('follow').setAttribute('aria-pressed', view.follows);
     this.#onDrawn();
   }
 
   #layOut() {
-    const most = Math.floor(Math.max(200, Math.min(900, innerHeight * 0.45)));
+    const maxHeight = Math.floor(Math.max(200, Math.min(900, innerHeight * 0.45)));
     const lanes = Math.max(1, this.numbers.length);
-    this.rowHeight = Math.min(24, Math.max(3, Math.floor(most / lanes)));
-    this.height = Math.min(lanes * this.rowHeight, most);
+    this.rowHeight = Math.min(24, Math.max(3, Math.floor(maxHeight / lanes)));
+    this.height = Math.min(lanes * this.rowHeight, maxHeight);
     this.scroll = Math.min(Math.max(0, this.scroll), lanes * this.rowHeight - this.height);
     this.width = this.#canvas.clientWidth;
   }
 
   /** Draws the attempts or the name of each task whose bar is wide enough. */
-  #drawLong(pen, colour, rows) {
+  #drawLong(pen, color, rows) {
     const size = Math.min(11, this.rowHeight - 5);
     pen.font = `${size}px ui-monospace, monospace`;
     const letter = pen.measureText('0').width;
     for (const row of rows) {
       if (this.matches && !this.matches[row]) continue;
       const task = this.run.task(row);
-      if (task.attempts.length) this.#drawAttempts(pen, colour, task);
-      else if (size >= 8) this.#drawName(pen, colour, task, letter);
+      if (task.attempts.length) this.#drawAttempts(pen, color, task);
+      else if (size >= 8) this.#drawName(pen, color, task, letter);
     }
   }
 
-  #drawName(pen, colour, { row, name, outcome }, letter) {
+  #drawName(pen, color, { row, name, outcome }, letter) {
     const { x, y, width } = this.boxOf(row);
     const left = Math.max(0, x), right = Math.min(this.width, x + width);
     const room = Math.floor((right - left - 8) / letter);
     const text = visible(name).replace(/^https?:\/\//, '');
     if (room < Math.min(9, text.length)) return;
     const shown = middle(text, room);
-    if (outcome === 'cancelled') box(pen, colour.ground, left + 2, y, shown.length * letter + 4, this.rowHeight - 1);
-    pen.fillStyle = colour[`${outcome}-ink`] || colour.ink;
+    if (outcome === 'cancelled') box(pen, color.ground, left + 2, y, shown.length * letter + 4, this.rowHeight - 1);
+    pen.fillStyle = color[`${outcome}-ink`] || color.ink;
     pen.fillText(shown, left + 4, y + this.rowHeight / 2);
   }
 
   /** Draws a task's attempts, with gaps for backoff. Hedges use the lower half of the bar, and unsuccessful attempts are hollow. */
-  #drawAttempts(pen, colour, { row, attempts }) {
+  #drawAttempts(pen, color, { row, attempts }) {
     const { x, y, width } = this.boxOf(row);
     const height = this.rowHeight - 3, half = height / 2;
     const isHedged = attempts.some(attempt => attempt.isHedge);
-    box(pen, colour.ground, x, y, width, height + 2);
-    box(pen, colour.muted, x, y + half + 1, width - 1, 1);
+    box(pen, color.ground, x, y, width, height + 2);
+    box(pen, color.muted, x, y + half + 1, width - 1, 1);
     for (const { start, duration: length, outcome, isHedge } of attempts) {
       const hasSucceeded = outcome === 'succeeded';
       const left = this.xOf(start), wide = Math.max(2, this.xOf(start + length) - 1 - left);
       const tall = isHedged || !hasSucceeded ? half : height;
       const upper = isHedged ? y + 1 : y + 1 + (height - tall) / 2;
       const top = isHedge ? upper + half : upper;
-      box(pen, colour[outcome], left, top, wide, tall);
-      if (!hasSucceeded && wide > 4) box(pen, colour.area, left + 1.5, top + 1.5, wide - 3, tall - 3);
+      box(pen, color[outcome], left, top, wide, tall);
+      if (!hasSucceeded && wide > 4) box(pen, color.area, left + 1.5, top + 1.5, wide - 3, tall - 3);
     }
   }
 
-  #drawFrame(pen, colour, row, lineWidth) {
+  #drawFrame(pen, color, row, lineWidth) {
     if (row < 0) return;
     const { x, y, width } = this.boxOf(row);
-    pen.strokeStyle = colour.ink;
+    pen.strokeStyle = color.ink;
     pen.lineWidth = lineWidth;
     pen.strokeRect(x - 1.5, y - 0.5, Math.max(3, width + 2), this.rowHeight);
-    if (width < 6) box(pen, colour.ink, x, this.top, 1, y - this.top);  // a vertical line points to a task that is too short to see
+    if (width < 6) box(pen, color.ink, x, this.top, 1, y - this.top);  // a vertical line points to a task that is too short to see
   }
 
-  #drawScrollbar(pen, colour) {
+  #drawScrollbar(pen, color) {
     const part = this.height / (this.rowHeight * Math.max(1, this.numbers.length));
-    if (part < 1) box(pen, colour.ink, this.width - 3, this.top + this.scroll * part, 3, this.height * part);
+    if (part < 1) box(pen, color.ink, this.width - 3, this.top + this.scroll * part, 3, this.height * part);
   }
 
-  #drawAxis(pen, colour, { at, step }) {
+  #drawAxis(pen, color, { at, step }) {
     pen.clearRect(0, 0, this.width, this.top);  // erase any selection outline that has scrolled into the axis area
     pen.font = '11px system-ui';
-    pen.fillStyle = colour.muted;
+    pen.fillStyle = color.muted;
     for (const time of at) {
       const text = instant(time, step);
       const { width } = pen.measureText(text);
@@ -214,14 +214,14 @@ export class Waterfall {
 
   /** Moves keyboard focus to an adjacent task in the same lane (`along`), or to a concurrent task in an adjacent lane (`across`). */
   step(along, across) {
-    this.current = this.#neighbour(this.current < 0 ? this.selected : this.current, along, across);
+    this.current = this.#neighbor(this.current < 0 ? this.selected : this.current, along, across);
     if (this.current < 0) return;
     const task = this.run.task(this.current);
     this.reveal(this.current);
     byId('spoken').textContent = visible(`${task.name}, ${task.outcome}, ${duration(task.duration)}, lane ${task.lane}`);
   }
 
-  #neighbour(task, along, across) {
+  #neighbor(task, along, across) {
     const { lanes, run } = this;
     const isFirst = task < 0;
     const row = isFirst ? 0 : lanes.rowOf.get(run.tasks.lane[task]) + across;

@@ -59,7 +59,7 @@ class RunLogTest {
 
     private final FanOut crawl = FanOut.limit(2).withName("crawl");
 
-    /** Returns a recorder whose periodic update never fires during a test. */
+    /** Returns a recorder whose update interval is too long to elapse during a test. */
     private Recorder recorder(LongSupplier clock) {
         return new Recorder(ofDays(1), List.of(new RunLog(sink, ofSeconds(1), 1_000, clock)), clock);
     }
@@ -196,7 +196,8 @@ class RunLogTest {
             return "";
         });
 
-        assertThat(lines.get(2)).as("the cause is logged before the task").contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
+        assertThat(lines.get(2)).as("the cause is logged before the task")
+                .contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
         assertThat(linesOf("ended").getFirst())
                 .contains("[0,0,0,2030000,0,\"a\",{\"attempts\":[[0,10000,1,0,1],[1010000,10000,1,0,1,\"down at 1020\"],[2020000,10000,0,0]]}]");
     }

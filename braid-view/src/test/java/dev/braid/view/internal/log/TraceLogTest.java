@@ -83,7 +83,7 @@ class TraceLogTest {
 
         assertThat(events).filteredOn(Event::isTask).hasSize(TASKS);
         events.stream().collect(Collectors.groupingBy(Event::thread)).values().forEach(TraceLogTest::assertNested);
-        assertThat(mostAtOnce()).isLessThanOrEqualTo(LIMIT);
+        assertThat(maxConcurrency()).isLessThanOrEqualTo(LIMIT);
     }
 
     @Test
@@ -120,17 +120,17 @@ class TraceLogTest {
         }
     }
 
-    private int mostAtOnce() {
+    private int maxConcurrency() {
         List<Event> tasks = events.stream().filter(Event::isTask).toList();
         long[] starts = tasks.stream().mapToLong(Event::start).sorted().toArray();
         long[] ends = tasks.stream().mapToLong(Event::end).sorted().toArray();
-        int most = 0;
+        int maxRunning = 0;
         for (int begun = 0, ended = 0; begun < starts.length; begun++) {
             while (ended < ends.length && ends[ended] <= starts[begun]) {
                 ended++;
             }
-            most = Math.max(most, begun + 1 - ended);
+            maxRunning = Math.max(maxRunning, begun + 1 - ended);
         }
-        return most;
+        return maxRunning;
     }
 }

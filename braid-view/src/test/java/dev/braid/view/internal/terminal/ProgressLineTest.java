@@ -56,10 +56,10 @@ class ProgressLineTest {
 
     @Test
     void a_failure_turns_the_bar_red() {
-        var coloured = new ProgressLine(Style.COLOURED, Glyphs.ASCII);
+        var colored = new ProgressLine(Style.COLORED, Glyphs.ASCII);
 
-        assertThat(coloured.forTerminal(numbers(500, 0, 0, THOUSAND, ofSeconds(1)), 100)).startsWith("\033[32m##########\033[0m");
-        assertThat(coloured.forTerminal(numbers(500, 0, 1, THOUSAND, ofSeconds(1)), 100)).startsWith("\033[31m##########\033[0m");
+        assertThat(colored.forTerminal(numbers(500, 0, 0, THOUSAND, ofSeconds(1)), 100)).startsWith("\033[32m##########\033[0m");
+        assertThat(colored.forTerminal(numbers(500, 0, 1, THOUSAND, ofSeconds(1)), 100)).startsWith("\033[31m##########\033[0m");
     }
 
     @Test

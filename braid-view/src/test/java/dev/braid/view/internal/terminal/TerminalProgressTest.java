@@ -252,7 +252,7 @@ class TerminalProgressTest {
         assertThat(variables("TERM", "dumb").canRedraw()).isFalse();
         assertThat(variables().canRedraw()).isFalse();
         assertThat(variables("TERM", "xterm", "CI", "true").canRedraw()).isFalse();
-        assertThat(variables("TERM", "xterm").style()).isEqualTo(Style.COLOURED);
+        assertThat(variables("TERM", "xterm").style()).isEqualTo(Style.COLORED);
         assertThat(variables("TERM", "xterm", "NO_COLOR", "1").style()).isEqualTo(Style.PLAIN);
         assertThat(variables("LANG", "de_DE.UTF-8").glyphs()).isEqualTo(Glyphs.UNICODE);
         assertThat(variables("LANG", "de_DE.UTF-8", "LC_ALL", "C").glyphs()).isEqualTo(Glyphs.ASCII);
