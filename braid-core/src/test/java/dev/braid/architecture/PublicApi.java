@@ -2,66 +2,81 @@ package dev.braid.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What a user of a module can name: its public types and their members, one line each. It changes only on purpose. */
+/**
+ * Checks a module's public API against two lists in its test resources. The current list must match exactly, so that every change is
+ * reviewed. The list of the same name in {@code compatibility} comes from an earlier version, and the API must still contain all its lines.
+ */
 public final class PublicApi {
 
-    private static final Path LIST = Path.of("src/test/resources/public-api.txt");
-
-    /** The list of an earlier version, which users' programs rely on: no line of it is ever removed or changed. */
-    private static final Path EARLIER = Path.of("src/test/resources/compatibility/public-api.txt");
+    private static final Path RESOURCES = Path.of("src/test/resources");
 
     private PublicApi() {}
 
-    /** Asserts that the public API of {@code module}, whose packages stand below {@code root}, is what its list says. */
-    public static void assertListed(String module, String root) throws IOException {
-        List<String> api = lines(root);
-        if (Boolean.getBoolean("braid.api.update")) {
-            Files.write(LIST, api);
-        }
-
-        assertThat(api)
-                .as("the public API has changed; if that is meant: mvn test -pl :" + module + " -am -Dtest=PublicApiTest"
-                        + " -Dsurefire.failIfNoSpecifiedTests=false -Dbraid.api.update=true, and review the difference of " + LIST)
-                .isEqualTo(Files.readAllLines(LIST));
-        assertThat(api).as("users' programs rely on each line of " + EARLIER).containsAll(Files.readAllLines(EARLIER));
+    /** Checks the public types and members of the module that contains {@code anchor} against {@code public-api.txt}. */
+    public static void assertTypesListed(Class<?> anchor) throws IOException {
+        List<String> lines = new ArrayList<>();
+        classes(anchor).stream()
+                .filter(type -> !type.getPackageName().contains(".internal"))
+                .filter(PublicApi::isReachable)
+                .forEach(type -> describe(type, lines));
+        assertListed("public-api.txt", lines);
     }
 
-    private static List<String> lines(String root) {
-        List<String> lines = new ArrayList<>();
-        new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(root).stream()
-                        .filter(type -> !type.getPackageName().contains(".internal"))
-                        .map(JavaClass::reflect)
-                        .filter(PublicApi::isReachable)
-                        .sorted(Comparator.comparing(Class::getName))
-                        .forEach(type -> describe(type, lines));
-        return lines;
+    /** Checks {@code lines} against both lists named {@code fileName}. {@code -Dbraid.api.update=true} first rewrites the current list. */
+    public static void assertListed(String fileName, List<String> lines) throws IOException {
+        Path current = RESOURCES.resolve(fileName);
+        Path frozen = RESOURCES.resolve("compatibility").resolve(fileName);
+        if (Boolean.getBoolean("braid.api.update")) {
+            Files.write(current, lines);
+        }
+
+        assertThat(lines).as("users rely on every line of %s, so restore the missing API", frozen).containsAll(Files.readAllLines(frozen));
+        assertThat(lines)
+                .as("the public API has changed; if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true"
+                        + " and review the diff of %s", current)
+                .containsExactlyElementsOf(Files.readAllLines(current));
+    }
+
+    /** Returns the class path directory that {@code anchor} was loaded from. */
+    public static Path classDirectory(Class<?> anchor) {
+        return Path.of(URI.create(anchor.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
+    /** Returns the class files of the module that contains {@code anchor}, except for {@code module-info} and {@code package-info}. */
+    public static List<Path> classFiles(Class<?> anchor) throws IOException {
+        try (Stream<Path> files = Files.walk(classDirectory(anchor))) {
+            return files.filter(file -> file.toString().endsWith(".class") && !file.toString().endsWith("-info.class")).toList();
+        }
+    }
+
+    /** Returns the classes of the module that contains {@code anchor}, sorted by name, without initializing them. */
+    public static List<Class<?>> classes(Class<?> anchor) throws IOException {
+        Path directory = classDirectory(anchor);
+        return classFiles(anchor).stream()
+                .map(file -> directory.relativize(file).toString().replace(File.separatorChar, '.').replaceFirst("\\.class$", ""))
+                .sorted()
+                .<Class<?>>map(name -> Class.forName(anchor.getModule(), name))
+                .toList();
     }
 
     private static boolean isReachable(Class<?> type) {
-        return type == null
-                || (Modifier.isPublic(type.getModifiers())
-                        && !type.isSynthetic()
-                        && !type.getSimpleName().equals("package-info")
-                        && isReachable(type.getDeclaringClass()));
+        return type == null || (Modifier.isPublic(type.getModifiers()) && !type.isSynthetic() && isReachable(type.getDeclaringClass()));
     }
 
     private static void describe(Class<?> type, List<String> lines) {

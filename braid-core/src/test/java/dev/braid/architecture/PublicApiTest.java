@@ -1,13 +1,14 @@
 package dev.braid.architecture;
 
+import dev.braid.FanOut;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The public API is a short list, and it changes only on purpose. */
+/** Guards this module's public API against accidental changes. */
 class PublicApiTest {
 
     @Test
-    void the_public_api_is_what_the_list_says() throws IOException {
-        PublicApi.assertListed("braid-core", "dev.braid");
+    void public_types_and_members_match_the_stored_lists() throws IOException {
+        PublicApi.assertTypesListed(FanOut.class);
     }
 }

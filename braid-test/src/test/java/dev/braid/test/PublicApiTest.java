@@ -4,11 +4,11 @@ import dev.braid.architecture.PublicApi;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The kit's public API is a short list, and it changes only on purpose. */
+/** Guards this module's public API against accidental changes. */
 class PublicApiTest {
 
     @Test
-    void the_public_api_is_what_the_list_says() throws IOException {
-        PublicApi.assertListed("braid-test", "dev.braid.test");
+    void public_types_and_members_match_the_stored_lists() throws IOException {
+        PublicApi.assertTypesListed(VirtualTime.class);
     }
 }
