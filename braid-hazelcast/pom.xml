@@ -49,6 +49,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.braid</groupId>
+          <artifactId>braid-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.braid</groupId>
           <artifactId>braid-fixtures</artifactId>
           <scope>test</scope>
         </dependency>

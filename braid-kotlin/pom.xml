@@ -14,7 +14,7 @@
   <description>Kotlin extensions for Braid: fan-out without explicit type arguments, and kotlin.time.Duration overloads</description>
 
   <properties>
-    <!-- What kotlin-stdlib exports as a bundle has no version. -->
+    <!-- The kotlin-stdlib bundle exports its packages without versions. -->
     <osgi.imports>kotlin.*</osgi.imports>
   </properties>
 
@@ -58,7 +58,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Sets jdkHome: the Kotlin compiler takes a folder, not a toolchain. -->
+            <!-- Sets jdkHome, because the Kotlin compiler takes a directory, not a toolchain. -->
             <id>jdk-home</id>
             <phase>initialize</phase>
             <goals>
@@ -85,12 +85,12 @@
         <configuration>
           <jdkHome>${jdkHome}</jdkHome>
           <jvmTarget>${maven.compiler.release}</jvmTarget>
-          <!-- Would run for hours after the build. -->
+          <!-- The daemon would keep running for hours after the build. -->
           <useDaemon>false</useDaemon>
         </configuration>
         <executions>
           <execution>
-            <!-- Before javac, which compiles the module descriptor and wants to see the package. -->
+            <!-- Runs before javac, which needs the exported package to compile the module descriptor. -->
             <id>compile</id>
             <phase>process-sources</phase>
             <goals>
@@ -132,6 +132,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.braid</groupId>
+          <artifactId>braid-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.braid</groupId>
           <artifactId>braid-test</artifactId>
           <scope>test</scope>
         </dependency>
@@ -139,6 +145,25 @@
           <groupId>org.jetbrains.kotlinx</groupId>
           <artifactId>kotlinx-coroutines-core-jvm</artifactId>
           <version>${kotlinx-coroutines.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <!-- PublicApiTest uses the validator, which needs the next two libraries but does not declare them. -->
+        <dependency>
+          <groupId>org.jetbrains.kotlinx</groupId>
+          <artifactId>binary-compatibility-validator</artifactId>
+          <version>0.18.1</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.jetbrains.kotlin</groupId>
+          <artifactId>kotlin-metadata-jvm</artifactId>
+          <version>${kotlin.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm-tree</artifactId>
+          <version>9.9</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -171,7 +196,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The Javadoc tool finds no Java here. -->
+      <!-- Dokka builds the Javadoc jar, because the Javadoc tool cannot read Kotlin. -->
       <id>release</id>
       <build>
         <plugins>

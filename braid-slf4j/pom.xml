@@ -48,6 +48,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.braid</groupId>
+          <artifactId>braid-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.braid</groupId>
           <artifactId>braid-test</artifactId>
           <scope>test</scope>
         </dependency>

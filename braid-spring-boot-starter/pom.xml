@@ -15,7 +15,7 @@
 
   <properties>
     <javadoc.modules>dev.braid.spring</javadoc.modules>
-    <!-- Spring's jars are not bundles. Without version ranges, the manifest is the same for every version of Boot. -->
+    <!-- Spring's jars are not OSGi bundles. Omitting version ranges keeps the manifest the same for every Spring Boot version. -->
     <osgi.other-imports>dev.braid.*, *;version=0</osgi.other-imports>
   </properties>
 
@@ -49,8 +49,8 @@
       <artifactId>braid-slf4j</artifactId>
     </dependency>
     <!--
-      The parts of spring-boot-starter without its logging, which some applications replace. Not that starter with an exclusion: Maven would
-      apply it to the whole application, if this starter is its first.
+      These are the dependencies of spring-boot-starter, except for logging, which some applications replace. Depending on
+      spring-boot-starter with an exclusion would remove logging from any application that declares Braid's starter first.
     -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -65,7 +65,7 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
 
-    <!-- The starter configures what it finds of these in the application. -->
+    <!-- The starter integrates with each of these libraries only if the application includes it. -->
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-hazelcast</artifactId>
@@ -132,7 +132,7 @@
       <artifactId>jakarta.servlet-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Only for the compiler, which warns if it does not find the annotations of spring-boot-health. -->
+    <!-- spring-boot-health uses these annotations, and the compiler warns if they are missing. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -147,7 +147,7 @@
         <configuration>
           <parameters>true</parameters>
           <annotationProcessorPaths combine.children="append">
-            <!-- Writes what editors show about the properties. -->
+            <!-- Generates the property metadata that IDEs use for completion and documentation. -->
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -161,7 +161,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <!-- No descriptor: Spring Boot runs on the class path. -->
+              <!-- The jar has no module descriptor, because Spring Boot runs on the class path. -->
               <Automatic-Module-Name>dev.braid.spring</Automatic-Module-Name>
             </manifestEntries>
           </archive>
@@ -199,6 +199,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-test</artifactId>
