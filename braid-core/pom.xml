@@ -111,9 +111,10 @@
                   <!-- Maven resolves test dependencies even with -Dmaven.test.skip. -->
                   <skip>false</skip>
                   <includes>
-                    <include>dev/braid/ManualHost*.class</include>
                     <include>dev/braid/architecture/PublicApi.class</include>
                     <include>dev/braid/internal/crew/NoWork*.class</include>
+                    <include>dev/braid/support/ManualHost*.class</include>
+                    <include>dev/braid/support/package-info.class</include>
                   </includes>
                 </configuration>
               </execution>
@@ -168,7 +169,8 @@
               <!-- Each process that PIT starts runs all tests once to find them, so those that take long are left out. -->
               <excludedTestClasses>
                 <param>dev.braid.architecture.*</param>
-                <param>dev.braid.flight.*</param>
+                <param>dev.braid.flight.FlightToolsTest</param>
+                <param>dev.braid.flight.WithoutFlightRecorderTest</param>
                 <param>dev.braid.regression.LongSourceTest</param>
                 <param>dev.braid.pipeline.*TckTest</param>
                 <param>dev.braid.spec.BoundSpecTest</param>

@@ -3,7 +3,7 @@ package dev.braid.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.Polling;
+import dev.braid.support.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.braid.jdbc;
 
 import static java.time.Duration.ofMillis;
 
-import dev.braid.Simulation;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.support.Simulation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

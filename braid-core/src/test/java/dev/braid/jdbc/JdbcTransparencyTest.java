@@ -1,6 +1,6 @@
 package dev.braid.jdbc;
 
-import static dev.braid.Simulation.inFewSchedules;
+import static dev.braid.support.Simulation.inFewSchedules;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,8 @@
 package dev.braid.jdbc;
 
-import static dev.braid.Simulation.awaitOthers;
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.awaitOthers;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,9 +13,9 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.Scope;
-import dev.braid.Simulation;
 import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
+import dev.braid.support.Simulation;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

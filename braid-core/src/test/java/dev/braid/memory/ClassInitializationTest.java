@@ -3,7 +3,7 @@ package dev.braid.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.SmallJvm;
+import dev.braid.support.SmallJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.SmallJvm;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.SmallJvm;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@ package dev.braid.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.SmallJvm;
+import dev.braid.support.SmallJvm;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

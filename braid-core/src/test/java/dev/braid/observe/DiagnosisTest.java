@@ -7,7 +7,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Permits;
-import dev.braid.UnprintableException;
+import dev.braid.support.UnprintableException;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -152,8 +152,8 @@ class DiagnosisTest {
             found.add(SERVER.invoke(name, "dump", new Object[0], new String[0]));
         }));
 
-        assertThat(found.getFirst()).isEqualTo("dev.braid.UnprintableException");
-        assertThat((String) found.getLast()).contains("; cancelled: dev.braid.UnprintableException");
+        assertThat(found.getFirst()).isEqualTo("dev.braid.support.UnprintableException");
+        assertThat((String) found.getLast()).contains("; cancelled: dev.braid.support.UnprintableException");
     }
 
     @Test

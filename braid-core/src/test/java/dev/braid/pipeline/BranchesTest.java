@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.braid.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.Simulation;
-import dev.braid.SmallJvm;
 import dev.braid.TaskConsumer;
+import dev.braid.support.Simulation;
+import dev.braid.support.SmallJvm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package dev.braid.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

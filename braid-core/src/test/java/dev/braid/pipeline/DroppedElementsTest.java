@@ -3,7 +3,7 @@ package dev.braid.pipeline;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

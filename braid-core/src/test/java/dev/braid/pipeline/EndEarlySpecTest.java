@@ -3,8 +3,8 @@ package dev.braid.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.braid.Simulation;
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

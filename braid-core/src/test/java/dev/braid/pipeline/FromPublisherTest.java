@@ -8,7 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

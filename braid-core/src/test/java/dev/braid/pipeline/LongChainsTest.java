@@ -4,7 +4,7 @@ import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.SmallJvm;
+import dev.braid.support.SmallJvm;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

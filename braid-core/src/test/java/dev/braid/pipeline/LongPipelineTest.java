@@ -3,7 +3,7 @@ package dev.braid.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.SmallJvm;
+import dev.braid.support.SmallJvm;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import dev.braid.Observer;
 import dev.braid.Observer.StageCounts;
 import dev.braid.Outcome;
 import dev.braid.Retry;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

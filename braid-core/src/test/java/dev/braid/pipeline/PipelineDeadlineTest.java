@@ -10,8 +10,8 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.Simulation;
 import dev.braid.TaskFunction;
+import dev.braid.support.Simulation;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -24,7 +24,7 @@ class PipelineDeadlineTest {
 
     private static final FanOut TIMED = FanOut.unlimited().withName("crawl").withTimeout(ofSeconds(5));
     private static final FanOut FETCH = FanOut.limit(4).withName("fetch");
-    private static final String PLACE = "in dev.braid.Context.sleep, called by dev.braid.Simulation.sleep";
+    private static final String PLACE = "in dev.braid.Context.sleep, called by dev.braid.support.Simulation.sleep";
 
     private static long hangAtSeven(long page) throws InterruptedException {
         Simulation.sleep(page == 7 ? 1_000 : 0);

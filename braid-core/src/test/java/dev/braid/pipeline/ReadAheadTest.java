@@ -3,8 +3,8 @@ package dev.braid.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.Simulation;
 import dev.braid.TaskFunction;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;

@@ -10,7 +10,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.braid.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

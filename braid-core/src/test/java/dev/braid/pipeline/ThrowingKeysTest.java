@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;

@@ -5,9 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.braid.Simulation;
 import dev.braid.TaskTimeoutException;
 import dev.braid.channel.Channel;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

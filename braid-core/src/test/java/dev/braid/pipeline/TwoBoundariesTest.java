@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.Simulation;
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Simulation;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;

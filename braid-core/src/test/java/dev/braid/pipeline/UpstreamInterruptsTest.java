@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Polling;
-import dev.braid.Simulation;
+import dev.braid.support.Polling;
+import dev.braid.support.Simulation;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

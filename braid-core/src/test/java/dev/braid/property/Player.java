@@ -1,10 +1,10 @@
 package dev.braid.property;
 
 import dev.braid.FanOut;
-import dev.braid.TestInternals;
 import dev.braid.internal.host.Timer;
 import dev.braid.property.Tree.ExternalEvent;
 import dev.braid.property.Tree.Run;
+import dev.braid.support.TestInternals;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
-import dev.braid.Simulation;
 import dev.braid.TaskConsumer;
 import dev.braid.internal.host.Host;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.Simulation;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -18,7 +18,7 @@ import dev.braid.Propagator;
 import dev.braid.QueueFullException;
 import dev.braid.Rate;
 import dev.braid.Retry;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.Simulation;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Polling;
+import dev.braid.support.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,9 +1,9 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inFewSchedules;
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.inOrder;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inFewSchedules;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.inOrder;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
@@ -17,8 +17,8 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.QueueFullException;
 import dev.braid.Rate;
-import dev.braid.Simulation;
 import dev.braid.TaskRunnable;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

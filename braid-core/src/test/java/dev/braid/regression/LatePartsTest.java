@@ -1,7 +1,7 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,8 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.inOrder;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.inOrder;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
@@ -15,7 +15,7 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.QueueFullException;
 import dev.braid.Rate;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
-import dev.braid.Simulation;
 import dev.braid.TaskCallable;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inFewSchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inFewSchedules;
+import static dev.braid.support.Simulation.sleep;
 import static java.util.stream.Collectors.summingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

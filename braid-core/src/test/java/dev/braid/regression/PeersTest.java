@@ -8,7 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
-import dev.braid.Polling;
+import dev.braid.support.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.braid.FanOut;
 import dev.braid.Retry;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

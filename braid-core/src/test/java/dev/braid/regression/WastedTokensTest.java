@@ -1,13 +1,13 @@
 package dev.braid.regression;
 
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
 import dev.braid.Rate;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

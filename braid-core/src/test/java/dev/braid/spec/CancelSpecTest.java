@@ -9,7 +9,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
-import dev.braid.Polling;
+import dev.braid.support.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
-import dev.braid.Polling;
+import dev.braid.support.Polling;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

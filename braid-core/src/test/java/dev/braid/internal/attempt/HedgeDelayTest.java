@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
 import dev.braid.Hedge;
-import dev.braid.SkewedHost;
+import dev.braid.support.SkewedHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

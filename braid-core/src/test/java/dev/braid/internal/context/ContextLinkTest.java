@@ -8,7 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;

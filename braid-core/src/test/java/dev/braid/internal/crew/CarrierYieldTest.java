@@ -2,10 +2,10 @@ package dev.braid.internal.crew;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.host.TimedPark;
+import dev.braid.support.ManualHost;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

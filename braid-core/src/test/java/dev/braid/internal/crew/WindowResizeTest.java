@@ -2,8 +2,8 @@ package dev.braid.internal.crew;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
 import dev.braid.internal.fanin.Window;
+import dev.braid.support.ManualHost;
 import org.junit.jupiter.api.Test;
 
 /** When a crew of CPU-bound tasks resizes its window. */

@@ -2,9 +2,9 @@ package dev.braid.internal.fanin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
 import dev.braid.internal.crew.CrewControl;
 import dev.braid.internal.host.Host;
+import dev.braid.support.ManualHost;
 import java.time.Duration;
 import java.util.stream.Collector;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.braid.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package dev.braid.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import org.junit.jupiter.api.Test;
 
 /** The shared timer of a watchdog. */

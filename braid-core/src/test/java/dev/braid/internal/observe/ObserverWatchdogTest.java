@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
-import dev.braid.ManualHost;
 import dev.braid.Observer;
-import dev.braid.Observers;
 import dev.braid.Outcome;
-import dev.braid.Polling;
 import dev.braid.Propagator;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.ManualHost;
+import dev.braid.support.Observers;
+import dev.braid.support.Polling;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

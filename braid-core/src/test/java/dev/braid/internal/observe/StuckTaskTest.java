@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
-import dev.braid.ManualHost;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.ManualHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

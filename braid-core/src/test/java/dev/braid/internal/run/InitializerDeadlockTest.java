@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
-import dev.braid.Polling;
-import dev.braid.SmallJvm;
 import dev.braid.TaskCallable;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.Polling;
+import dev.braid.support.SmallJvm;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.net.InetAddress;

@@ -1,17 +1,17 @@
 package dev.braid.internal.run;
 
-import static dev.braid.FlightRecording.ALL;
-import static dev.braid.FlightRecording.DEFAULT;
-import static dev.braid.FlightRecording.ONLY_RUNS;
+import static dev.braid.support.FlightRecording.ALL;
+import static dev.braid.support.FlightRecording.DEFAULT;
+import static dev.braid.support.FlightRecording.ONLY_RUNS;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.FlightRecording;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.support.FlightRecording;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

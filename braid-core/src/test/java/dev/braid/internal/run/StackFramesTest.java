@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;

@@ -2,10 +2,10 @@ package dev.braid.internal.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
 import dev.braid.internal.crew.CrewControl;
 import dev.braid.internal.fanin.Window;
 import dev.braid.internal.host.Host;
+import dev.braid.support.ManualHost;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;

@@ -2,8 +2,8 @@ package dev.braid.internal.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.LogRecorder;
-import dev.braid.ManualHost;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.ManualHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

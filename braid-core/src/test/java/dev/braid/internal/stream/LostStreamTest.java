@@ -3,7 +3,6 @@ package dev.braid.internal.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.LogRecorder;
 import dev.braid.Observer;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.CurrentContext;
@@ -13,6 +12,7 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.LogRecorder;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
-import dev.braid.Simulation;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

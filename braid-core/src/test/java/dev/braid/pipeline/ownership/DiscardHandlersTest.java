@@ -1,7 +1,7 @@
 package dev.braid.pipeline.ownership;
 
-import static dev.braid.Simulation.inManySchedules;
-import static dev.braid.Simulation.sleep;
+import static dev.braid.support.Simulation.inManySchedules;
+import static dev.braid.support.Simulation.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

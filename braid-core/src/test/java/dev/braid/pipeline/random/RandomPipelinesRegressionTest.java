@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.Simulation;
 import dev.braid.pipeline.Overflow;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Simulation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -3,9 +3,9 @@ package dev.braid.pipeline.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.Simulation;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -1,0 +1,111 @@
+package dev.braid.forms;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.Permits;
+import dev.braid.Rate;
+import dev.braid.Retry;
+import dev.braid.support.Simulation;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** One call under a policy: {@code call} and {@code run}. */
+class SingleCallTest {
+
+    private static final FanOut CALLS = FanOut.limit(1).withName("calls");
+
+    private final AtomicInteger attempts = new AtomicInteger();
+
+    private String failing() throws IOException {
+        throw new IOException("attempt " + attempts.incrementAndGet());
+    }
+
+    /** Ends only when it is interrupted. */
+    private static String untilCancelled() throws InterruptedException {
+        new CountDownLatch(1).await();
+        throw new AssertionError("not cancelled");
+    }
+
+    @Test
+    void the_result_is_returned_even_null() throws InterruptedException {
+        assertThat(CALLS.call(() -> "page")).isEqualTo("page");
+        assertThat(CALLS.<@Nullable String, RuntimeException>call(() -> null)).isNull();
+    }
+
+    @Test
+    void P2_the_exception_of_the_block_is_thrown_with_its_type_and_the_place_of_the_call() throws InterruptedException {
+        try {
+            CALLS.call(this::failing);
+            throw new AssertionError("nothing was thrown");
+        } catch (IOException e) { // compiles only because it is declared
+            assertThat(e.getSuppressed()).extracting(Throwable::getMessage).containsExactly("calls: call was called here");
+        }
+        assertThatThrownBy(() -> CALLS.run(this::failing))
+                .isInstanceOf(IOException.class)
+                .satisfies(thrown -> assertThat(thrown.getSuppressed())
+                        .extracting(Throwable::getMessage)
+                        .containsExactly("calls: run was called here"));
+    }
+
+    @Test
+    void P4_a_time_out_interrupts_the_block_and_the_retry_tries_again() throws Exception {
+        Simulation.inManySchedules(_ -> {
+            attempts.set(0);
+            FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());
+
+            String answer = policy.call(() -> switch (attempts.incrementAndGet()) {
+                case 1 -> untilCancelled();
+                case 2 -> throw new IOException("connection reset");
+                default -> "third";
+            });
+
+            assertThat(answer).isEqualTo("third");
+        });
+    }
+
+    @Test
+    void a_hedge_takes_the_first_answer() throws Exception {
+        FanOut policy = CALLS.withHedge(ofMillis(1));
+
+        assertThat(policy.call(() -> attempts.incrementAndGet() == 1 ? untilCancelled() : "second")).isEqualTo("second");
+    }
+
+    @Test
+    void P8_the_block_holds_permits_and_has_had_its_turn_in_the_rate() throws Exception {
+        Permits permits = Permits.of(2);
+        FanOut policy = CALLS.withPermits(permits).withRate(Rate.of(1, ofSeconds(1)));
+
+        assertThat(policy.call(permits::available)).isEqualTo(1);
+        assertThat(permits.available()).isEqualTo(2);
+    }
+
+    /** There would be no result to return. */
+    @Test
+    void a_failure_is_thrown_whatever_the_policy_tolerates() {
+        for (FanOut policy : new FanOut[] {CALLS.toleratingAll(), CALLS.tolerating(5), CALLS.toleratingFraction(1)}) {
+            assertThatThrownBy(() -> policy.call(this::failing)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> policy.run(this::failing)).isInstanceOf(IOException.class);
+        }
+    }
+
+    /** Any limit allows one task, so the missing key makes no difference. */
+    @Test
+    void a_limit_per_key_has_no_effect() throws InterruptedException {
+        assertThat(CALLS.withLimitPer(String::length, 1).call(() -> "page")).isEqualTo("page");
+    }
+
+    @Test
+    void P9_the_deadline_is_thrown_even_if_partial_outcomes_are_wanted() {
+        assertThatThrownBy(() -> CALLS.withTimeout(ofMillis(1)).withPartialOnDeadline().call(SingleCallTest::untilCancelled))
+                .isInstanceOf(DeadlineExceededException.class)
+                .hasMessageStartingWith("calls: deadline of 1 ms passed with 0 of 1 tasks done");
+    }
+}

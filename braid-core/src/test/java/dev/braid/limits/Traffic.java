@@ -1,0 +1,75 @@
+package dev.braid.limits;
+
+import static java.time.Duration.ofNanos;
+
+import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.QueueFullException;
+import dev.braid.Scope;
+import dev.braid.TaskRunnable;
+import dev.braid.support.Simulation;
+import java.util.Random;
+import java.util.concurrent.TimeoutException;
+
+/** Requests that arrive at random in virtual time, however slowly they are answered. */
+final class Traffic {
+
+    private static final int WARM_UP_SECONDS = 3;
+
+    private final Simulation simulation;
+    private final long start;
+    private final int seconds;
+
+    private int sent;
+    private int answered;
+    private int answeredWhileMeasuring;
+
+    private Traffic(Simulation simulation, int seconds) {
+        this.seconds = seconds;
+        this.simulation = simulation;
+        this.start = simulation.seconds();
+    }
+
+    /** Sends the requests, and returns when all have finished. */
+    static Traffic send(Simulation simulation, double perSecond, TaskRunnable<Exception> request) throws Exception {
+        return send(simulation, perSecond, 10, request);
+    }
+
+    static Traffic send(Simulation simulation, double perSecond, int seconds, TaskRunnable<Exception> request) throws Exception {
+        var traffic = new Traffic(simulation, seconds);
+        var random = new Random((long) perSecond);
+        FanOut.unlimited().scopeRun((Scope<Exception> requests) -> {
+            while (traffic.secondsAfterWarmUp() < seconds) {
+                requests.fork(request, traffic::trySend);
+                Context.sleep(ofNanos((long) (random.nextExponential() * 1e9 / perSecond)));
+            }
+        });
+        return traffic;
+    }
+
+    /** Returns the goodput between the warm-up and the last arrival. This includes the onset of a mild overload. */
+    double answeredPerSecond() {
+        return (double) answeredWhileMeasuring / seconds;
+    }
+
+    double answeredFraction() {
+        return (double) answered / sent;
+    }
+
+    private boolean trySend(TaskRunnable<Exception> request) throws Exception {
+        sent++;
+        try {
+            request.run();
+        } catch (DeadlineExceededException | QueueFullException | TimeoutException _) {
+            return false;
+        }
+        answered++;
+        answeredWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < seconds ? 1 : 0;
+        return true;
+    }
+
+    private long secondsAfterWarmUp() {
+        return simulation.seconds() - start - WARM_UP_SECONDS;
+    }
+}

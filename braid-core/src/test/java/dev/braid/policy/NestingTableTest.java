@@ -1,0 +1,172 @@
+package dev.braid.policy;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.FanOut;
+import dev.braid.Permits;
+import dev.braid.Rate;
+import dev.braid.support.Simulation;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The effect of each pair of policies, the outer one first, with the check that proves it. The order in which they nest, and the rules for
+ * it, are in {@code docs/policies.md}.
+ */
+class NestingTableTest {
+
+    /**
+     * The effect of {@code outer} around {@code inner}.
+     *
+     * @param check proves the effect
+     */
+    record Row(String outer, String inner, String effect, Simulation.Body check) {
+
+        String pair() {
+            return outer + " around " + inner;
+        }
+
+        @Override
+        public String toString() {
+            return pair() + ": " + effect;
+        }
+    }
+
+    private static final List<String> FROM_OUTSIDE_IN = List.of(
+            "deadline", "partial", "tolerance", "limit", "limit per key", "retry", "hedge", "permits", "rate", "time-out");
+
+    private static final List<Row> TABLE = List.of(
+            new Row("deadline", "partial", "tasks that the deadline ends are returned as outcomes; any other cancel is thrown",
+                    CallNestingChecks::the_deadline_returns_outcomes_and_any_other_cancel_throws),
+            new Row("deadline", "tolerance", "the deadline is no failure, so no tolerance covers it",
+                    CallNestingChecks::the_deadline_is_not_a_failure_to_tolerate),
+            new Row("deadline", "limit", "a task that waits for a slot never begins",
+                    CallNestingChecks::a_task_without_a_slot_never_begins),
+            new Row("deadline", "limit per key", "a task that is set aside never begins, "
+                    + "unless it was taken from an iterator: then it begins cancelled (P3)",
+                    CallNestingChecks::a_task_that_is_set_aside_never_begins),
+            new Row("deadline", "retry", "a back-off that would outlast the deadline is not begun: the task fails at once",
+                    AttemptNestingChecks::no_back_off_outlasts_the_deadline),
+            new Row("deadline", "hedge", "both attempts are cancelled and joined",
+                    AttemptNestingChecks::both_attempts_end_at_the_deadline),
+            new Row("deadline", "permits", "the wait ends, and no permit is taken",
+                    AttemptNestingChecks::no_wait_for_permits_outlasts_the_deadline),
+            new Row("deadline", "rate", "the wait ends, and no turn is used up",
+                    AttemptNestingChecks::no_wait_for_a_turn_outlasts_the_deadline),
+            new Row("deadline", "time-out", "the sooner one ends the attempt; if both pass together, it is the deadline",
+                    AttemptNestingChecks::the_sooner_of_deadline_and_time_out_ends_the_attempt),
+            new Row("partial", "tolerance", "a task that the deadline ends has not failed; one failure too many is thrown at once",
+                    CallNestingChecks::a_task_that_the_deadline_ends_has_not_failed),
+            new Row("partial", "limit", "a task without a slot is Cancelled, after 0 attempts",
+                    CallNestingChecks::a_task_without_a_slot_is_cancelled_after_0_attempts),
+            new Row("partial", "limit per key", "a task that was set aside is Cancelled, after 0 attempts, "
+                    + "or in its first if it was taken from an iterator",
+                    CallNestingChecks::a_task_that_was_set_aside_is_cancelled_after_0_attempts),
+            new Row("partial", "retry", "an attempt that the deadline ends is Cancelled, with its number; "
+                    + "a task whose back-off would outlast the deadline has failed",
+                    CallNestingChecks::the_deadline_cancels_an_attempt_but_a_task_in_its_back_off_has_failed),
+            new Row("partial", "hedge", "both attempts are ended, and are one Cancelled",
+                    CallNestingChecks::two_cancelled_attempts_are_one_outcome),
+            new Row("partial", "permits", "a task that waits for permits is Cancelled, in its first attempt, and has taken none",
+                    CallNestingChecks::a_task_that_waits_for_permits_is_cancelled_and_takes_none),
+            new Row("partial", "rate", "a task that waits for its turn is Cancelled, in its first attempt, and has used none up",
+                    CallNestingChecks::a_task_that_waits_for_its_turn_is_cancelled_and_uses_none),
+            new Row("partial", "time-out", "a task that exceeded its time-out before is a Failure; "
+                    + "if both pass together, it is Cancelled",
+                    CallNestingChecks::a_time_out_before_the_deadline_is_a_failure),
+            new Row("tolerance", "limit", "a tolerated failure makes room for the next task",
+                    CallNestingChecks::a_tolerated_failure_frees_its_slot),
+            new Row("tolerance", "limit per key", "a tolerated failure makes room for the next task of its key; "
+                    + "a key function that throws fails its task",
+                    CallNestingChecks::a_tolerated_failure_frees_the_slot_of_its_key),
+            new Row("tolerance", "retry", "a task has failed after its last attempt, and counts once",
+                    CallNestingChecks::only_the_failure_of_the_last_attempt_counts),
+            new Row("tolerance", "hedge", "two attempts that fail count once",
+                    CallNestingChecks::two_failed_attempts_of_a_hedged_task_count_once),
+            new Row("tolerance", "permits", "a tolerated failure gives its permits back",
+                    CallNestingChecks::a_tolerated_failure_returns_its_permits),
+            new Row("tolerance", "rate", "a tolerated failure has used its turn up",
+                    CallNestingChecks::a_tolerated_failure_has_used_its_turn),
+            new Row("tolerance", "time-out", "a task that exceeds its time-out counts",
+                    CallNestingChecks::a_task_that_exceeds_its_time_out_counts_as_a_failure),
+            new Row("limit", "limit per key", "both hold; a task that is set aside takes no slot",
+                    SlotNestingChecks::a_task_that_is_set_aside_takes_no_slot),
+            new Row("limit", "retry", "the slot is kept during the back-off",
+                    SlotNestingChecks::the_slot_is_kept_during_the_back_off),
+            new Row("limit", "hedge", "the second attempt takes no slot",
+                    SlotNestingChecks::the_second_attempt_takes_no_slot),
+            new Row("limit", "permits", "the slot is kept while waiting for permits",
+                    SlotNestingChecks::the_slot_is_kept_while_waiting_for_permits),
+            new Row("limit", "rate", "the slot is kept while waiting for a turn",
+                    SlotNestingChecks::the_slot_is_kept_while_waiting_for_a_turn),
+            new Row("limit", "time-out", "waiting for a slot does not count; it is kept until the task has ended, however late",
+                    SlotNestingChecks::the_slot_outlasts_the_time_out_and_waiting_for_a_slot_does_not_count),
+            new Row("limit per key", "retry", "the key's slot is kept during the back-off; tasks of other keys pass",
+                    SlotNestingChecks::the_keys_slot_is_kept_during_the_back_off),
+            new Row("limit per key", "hedge", "the second attempt takes no slot of the key",
+                    SlotNestingChecks::the_second_attempt_takes_no_slot_of_the_key),
+            new Row("limit per key", "permits", "the key's slot is kept while waiting for permits",
+                    SlotNestingChecks::the_keys_slot_is_kept_while_waiting_for_permits),
+            new Row("limit per key", "rate", "the key's slot is kept while waiting for a turn",
+                    SlotNestingChecks::the_keys_slot_is_kept_while_waiting_for_a_turn),
+            new Row("limit per key", "time-out", "being set aside does not count; "
+                    + "the key's slot is kept until the task has ended, however late",
+                    SlotNestingChecks::the_keys_slot_outlasts_the_time_out_and_being_set_aside_does_not_count),
+            new Row("retry", "hedge", "each attempt is hedged anew; it has failed when both have",
+                    AttemptNestingChecks::each_attempt_is_hedged_anew),
+            new Row("retry", "permits", "a back-off holds no permit",
+                    AttemptNestingChecks::a_back_off_holds_no_permit),
+            new Row("retry", "rate", "each attempt takes a turn",
+                    AttemptNestingChecks::each_attempt_takes_a_turn),
+            new Row("retry", "time-out", "each attempt has the whole time-out, and one that exceeds it is tried again",
+                    AttemptNestingChecks::each_attempt_has_the_whole_time_out),
+            new Row("hedge", "permits", "the second attempt takes permits of its own",
+                    AttemptNestingChecks::the_second_attempt_takes_its_own_permits),
+            new Row("hedge", "rate", "the second attempt takes a turn of its own",
+                    AttemptNestingChecks::the_second_attempt_takes_its_own_turn),
+            new Row("hedge", "time-out", "the second attempt has a time-out of its own, from its own beginning",
+                    AttemptNestingChecks::the_second_attempt_has_its_own_time_out),
+            new Row("permits", "rate", "an attempt that waits for its turn yields its permits",
+                    AttemptNestingChecks::an_attempt_that_waits_for_its_turn_yields_its_permits),
+            new Row("permits", "time-out", "waiting for permits does not count; they are held until the attempt has ended, however late",
+                    AttemptNestingChecks::permits_are_outside_of_the_time_out),
+            new Row("rate", "time-out", "waiting for a turn does not count",
+                    AttemptNestingChecks::waiting_for_a_turn_does_not_count_towards_the_time_out));
+
+    static List<Row> table() {
+        return TABLE;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("table")
+    void policies_nest(Row row) {
+        Simulation.inManySchedules(row.check());
+    }
+
+    @Test
+    void the_table_has_each_pair_of_policies_once() {
+        List<String> pairs = new ArrayList<>();
+        for (int outer = 0; outer < FROM_OUTSIDE_IN.size(); outer++) {
+            for (String inner : FROM_OUTSIDE_IN.subList(outer + 1, FROM_OUTSIDE_IN.size())) {
+                pairs.add(FROM_OUTSIDE_IN.get(outer) + " around " + inner);
+            }
+        }
+
+        assertThat(TABLE).extracting(Row::pair).containsExactlyElementsOf(pairs);
+    }
+
+    @Test
+    void the_order_of_with_calls_does_not_matter() {
+        Permits permits = Permits.of(2);
+        Rate rate = Rate.of(1, ofSeconds(5));
+
+        FanOut one = FanOut.limit(1).withTaskTimeout(ofSeconds(1)).withRate(rate).withPermits(permits);
+        FanOut other = FanOut.limit(1).withPermits(permits).withRate(rate).withTaskTimeout(ofSeconds(1));
+
+        assertThat(one).isEqualTo(other);
+    }
+}

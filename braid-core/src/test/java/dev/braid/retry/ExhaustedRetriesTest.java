@@ -1,0 +1,300 @@
+package dev.braid.retry;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.braid.FanOut;
+import dev.braid.Fork;
+import dev.braid.Observer;
+import dev.braid.Outcome;
+import dev.braid.Permits;
+import dev.braid.RetriesExhaustedException;
+import dev.braid.Retry;
+import dev.braid.TaskCallable;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.support.LogRecorder;
+import dev.braid.support.Simulation;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What happens to a result that {@code onResult} rejects when it cannot be retried. */
+class ExhaustedRetriesTest {
+
+    private static final Retry WHILE_BUSY = Retry.times(2).onResult(result -> result instanceof Reply reply && reply.status == 503);
+
+    @RegisterExtension
+    final LogRecorder log = new LogRecorder();
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+
+    /** Not serializable, like most responses. */
+    record Reply(int status, int attempt) {}
+
+    private final Observer observer = new Observer() {
+        @Override
+        public OfRun observe(Run run) {
+            return new OfRun() {
+                @Override
+                public OfTask taskStarted(Task task) {
+                    return new OfTask() {
+                        @Override
+                        public void exhausted(RetriesExhaustedException reason) {
+                            events.add("exhausted by " + reason.lastResult());
+                        }
+
+                        @Override
+                        public void ended(Outcome<?> outcome, Duration elapsed) {
+                            events.add(outcome.getClass().getSimpleName());
+                        }
+                    };
+                }
+            };
+        }
+    };
+
+    /** Returns a service that replies with these statuses, and then keeps repeating the last one. */
+    private static TaskCallable<Reply, RuntimeException> replying(int... statuses) {
+        var attempts = new AtomicInteger();
+        return () -> {
+            int attempt = attempts.incrementAndGet();
+            return new Reply(statuses[Math.min(attempt, statuses.length) - 1], attempt);
+        };
+    }
+
+    /** Runs one task in some form, and returns its result or throws its failure. */
+    interface Form {
+        Object call(FanOut policy, TaskCallable<Reply, RuntimeException> task) throws Throwable;
+    }
+
+    static Stream<Named<Form>> forms() {
+        return Stream.of(
+                Named.of("call", FanOut::call),
+                Named.of("hedged call", (policy, task) -> policy.withHedge(ofHours(1)).call(task)),
+                Named.of("race", (policy, task) -> policy.firstSuccess(List.of(1), _ -> task.call())),
+                Named.of("scope", (policy, task) -> policy.<Reply, RuntimeException>scope(scope -> {
+                    Fork<Reply> fork = scope.fork(task);
+                    scope.join();
+                    return fork.get();
+                })),
+                Named.of("pipeline", (policy, task) -> Pipeline.of(1).parallel(policy, _ -> task.call()).toList().getFirst()),
+                Named.of("executor", ExhaustedRetriesTest::submit));
+    }
+
+    private static Reply submit(FanOut policy, TaskCallable<Reply, RuntimeException> task) throws Throwable {
+        try (ExecutorService executor = policy.executor()) {
+            return executor.submit(task::call).get();
+        } catch (ExecutionException e) {
+            throw e.getCause();
+        }
+    }
+
+    // By default
+
+    @Test
+    void without_an_observer_the_predicate_does_not_see_the_last_result() throws Exception {
+        List<Object> tested = new ArrayList<>();
+
+        Reply last = FanOut.limit(1).withRetry(Retry.times(1).onResult(tested::add)).call(replying(503));
+
+        assertThat(last).isEqualTo(new Reply(503, 2));
+        assertThat(tested).containsExactly(new Reply(503, 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("forms")
+    void an_observer_learns_that_the_returned_result_was_rejected(Form form) throws Throwable {
+        Object last = form.call(FanOut.limit(1).withRetry(WHILE_BUSY).withObserver(observer), replying(503));
+
+        assertThat(last).isEqualTo(new Reply(503, 3));
+        assertThat(events).containsExactly("exhausted by " + last, "Success");
+    }
+
+    @Test
+    void a_good_result_from_the_last_attempt_is_an_ordinary_success() throws Exception {
+        FanOut policy = FanOut.limit(1).withRetry(WHILE_BUSY.failWhenExhausted()).withObserver(observer);
+
+        assertThat(policy.call(replying(503, 503, 200))).isEqualTo(new Reply(200, 3));
+        assertThat(events).containsExactly("Success");
+    }
+
+    @Test
+    void a_predicate_that_throws_for_an_observer_is_logged_and_the_result_is_returned() throws Exception {
+        Retry retry = Retry.times(0).onResult(_ -> {
+            throw new AssertionError("the body is closed");
+        });
+
+        Reply last = FanOut.limit(1).withName("stock").withRetry(retry).withObserver(observer).call(replying(503));
+
+        assertThat(last).isEqualTo(new Reply(503, 1));
+        assertThat(events).containsExactly("Success");
+        assertThat(log.messages()).singleElement().asString().contains("Retry.onResult", "stock/0");
+    }
+
+    @Test
+    void a_predicate_that_throws_for_an_observer_is_logged_once_per_run() throws Exception {
+        Retry retry = Retry.times(0).onResult(_ -> {
+            throw new IllegalStateException("the body is closed");
+        });
+
+        assertThat(FanOut.limit(1).withRetry(retry).withObserver(observer).map(List.of(1, 2, 3), row -> row)).containsExactly(1, 2, 3);
+        assertThat(log.messages()).hasSize(1);
+    }
+
+    @Test
+    void giving_up_before_the_deadline_counts_as_exhausted() {
+        Simulation.inOrder(0, _ -> FanOut.limit(1)
+                .withTimeout(ofSeconds(5))
+                .withRetry(WHILE_BUSY.backoff(ofSeconds(10)))
+                .withObserver(observer)
+                .call(replying(503)));
+
+        assertThat(events).containsExactly("exhausted by " + new Reply(503, 1), "Success");
+    }
+
+    // With failWhenExhausted
+
+    @ParameterizedTest
+    @MethodSource("forms")
+    void the_last_result_is_discarded_once_and_then_thrown_in_the_failure(Form form) {
+        FanOut policy = FanOut.limit(1)
+                .withRetry(WHILE_BUSY.failWhenExhausted())
+                .handlingDiscarded(Reply.class, reply -> events.add("discarded " + reply.attempt))
+                .withObserver(observer);
+
+        var failure = catchThrowableOfType(RetriesExhaustedException.class, () -> form.call(policy, replying(503)));
+
+        assertThat(failure.lastResult()).isEqualTo(new Reply(503, 3));
+        assertThat(failure.attempts()).isEqualTo(3);
+        assertThat(events).containsExactly("discarded 1", "discarded 2", "discarded 3", "Failure");
+    }
+
+    @Test
+    void the_failure_explains_why_it_came_early_and_keeps_earlier_exceptions() {
+        var refused = new IOException("connection refused");
+        var attempts = new AtomicInteger();
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(15)).withRetry(WHILE_BUSY.backoff(ofSeconds(10)).failWhenExhausted());
+
+        Simulation.inOrder(0, _ -> {
+            var failure = catchThrowableOfType(RetriesExhaustedException.class, () -> policy.call(() -> {
+                if (attempts.incrementAndGet() == 1) {
+                    throw refused;
+                }
+                return new Reply(503, 2);
+            }));
+
+            assertThat(failure)
+                    .hasMessageStartingWith("gave up after 2 attempts because a wait of 10 s would outlast the deadline: returned a ")
+                    .hasSuppressedException(refused);
+        });
+    }
+
+    @Test
+    void a_last_attempt_that_throws_fails_with_its_own_exception() {
+        var refused = new IOException("connection refused");
+
+        assertThatThrownBy(() -> FanOut.limit(1).withRetry(WHILE_BUSY.failWhenExhausted()).call(() -> {
+                    throw refused;
+                }))
+                .isSameAs(refused);
+    }
+
+    @Test
+    void a_rejected_result_that_arrives_after_the_deadline_is_not_a_partial_success() {
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline().withRetry(WHILE_BUSY.failWhenExhausted());
+
+        Simulation.inManySchedules(simulation -> assertThat(policy.outcomes(List.of(1), _ -> {
+                    simulation.sleepUninterruptibly(2);
+                    return new Reply(503, 1);
+                }))
+                .singleElement()
+                .isInstanceOf(Outcome.Cancelled.class));
+    }
+
+    @Test
+    void P2_a_cancelled_task_that_returns_a_rejected_result_adds_nothing_to_the_real_failure() {
+        Simulation.inManySchedules(simulation -> {
+            var failure = new AssertionError("the real failure");
+
+            assertThatThrownBy(() -> FanOut.limit(2).withRetry(WHILE_BUSY.failWhenExhausted()).map(List.of(1, 2), task -> {
+                        simulation.sleepUninterruptibly(task);
+                        if (task == 1) {
+                            throw failure;
+                        }
+                        return new Reply(503, 1);
+                    }))
+                    .isSameAs(failure);
+
+            assertThat(failure.getSuppressed()).noneMatch(Exception.class::isInstance);
+        });
+    }
+
+    @Test
+    void P3_no_task_gets_the_permits_of_the_one_that_has_failed() {
+        Simulation.inManySchedules(_ -> {
+            var started = new AtomicInteger();
+            FanOut policy = FanOut.limit(4).withPermits(Permits.of(1)).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
+
+            assertThatThrownBy(() -> policy.map(List.of(1, 2, 3, 4), _ -> started.incrementAndGet()))
+                    .isInstanceOf(RetriesExhaustedException.class);
+
+            assertThat(started).hasValue(1);
+        });
+    }
+
+    @Test
+    void the_discard_handler_can_use_the_permits_of_the_attempt() {
+        Simulation.inOrder(0, _ -> {
+            Permits connection = Permits.of(1);
+            FanOut policy = FanOut.limit(1)
+                    .withPermits(connection)
+                    .withRetry(WHILE_BUSY.failWhenExhausted())
+                    .handlingDiscarded(Reply.class, reply -> connection.run(() -> events.add("undone " + reply.attempt)));
+
+            assertThatThrownBy(() -> policy.call(replying(503))).isInstanceOf(RetriesExhaustedException.class);
+        });
+
+        assertThat(events).containsExactly("undone 1", "undone 2", "undone 3");
+    }
+
+    @Test
+    void the_result_is_not_serialized_with_the_failure() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        var failure = new RetriesExhaustedException("still busy", new Reply(503, 3), 3);
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(failure);
+        }
+
+        var copy = (RetriesExhaustedException) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+
+        assertThat(copy).hasMessage(failure.getMessage());
+        assertThat(copy.attempts()).isEqualTo(3);
+        assertThat(copy.lastResult()).isNull();
+    }
+
+    @Test
+    void the_message_shows_only_results_that_cannot_hold_a_secret() {
+        FanOut policy = FanOut.limit(1).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
+
+        assertThatThrownBy(() -> policy.call(() -> 503)).hasMessage("retries exhausted after 1 attempt: returned 503");
+        assertThatThrownBy(() -> policy.call(() -> "token=abc")).hasMessageEndingWith(": returned a java.lang.String");
+    }
+}

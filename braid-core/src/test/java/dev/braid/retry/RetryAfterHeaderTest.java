@@ -1,0 +1,82 @@
+package dev.braid.retry;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.RetryAfterHeader;
+import dev.braid.support.ManualHost;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The delays that the header {@code Retry-After} asks for, on a clock that stands at the beginning of 2026. */
+class RetryAfterHeaderTest {
+
+    private static final ZonedDateTime NOW = ZonedDateTime.of(2026, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
+
+    private static Optional<Duration> parse(String value) throws InterruptedException {
+        return new ManualHost().call(() -> RetryAfterHeader.parse(value));
+    }
+
+    @Test
+    void a_number_is_a_delay_in_seconds() throws InterruptedException {
+        assertThat(parse("90")).hasValue(ofSeconds(90));
+        assertThat(parse(" 0007\t")).hasValue(ofSeconds(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Thu, 01 Jan 2026 00:01:30 GMT", "Thursday, 01-Jan-26 00:01:30 GMT", "Thu Jan  1 00:01:30 2026"})
+    void a_date_in_each_of_the_three_formats_is_a_delay_until_then(String date) throws InterruptedException {
+        assertThat(parse(date)).hasValue(ofSeconds(90));
+    }
+
+    @Test
+    void any_later_date_gives_the_time_until_then() throws InterruptedException {
+        List<DateTimeFormatter> formats = List.of(
+                DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US),
+                DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.US),
+                DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US));
+        var random = new Random(42);
+        for (int i = 0; i < 300; i++) {
+            long seconds = random.nextLong(1, 49L * 365 * 24 * 3600);
+            String date = formats.get(i % 3).format(NOW.plusSeconds(seconds));
+
+            assertThat(parse(date)).as(date).hasValue(ofSeconds(seconds));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "Thu, 01 Jan 2026 00:00:00 GMT", "Wed, 31 Dec 2025 23:59:59 GMT", "Sunday, 06-Nov-94 08:49:37 GMT"})
+    void zero_and_dates_that_have_passed_ask_for_no_delay(String value) throws InterruptedException {
+        assertThat(parse(value)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "", " ", "-5", "+5", "1.5", "1e3", "５", "soon", "5 seconds", "2026-01-01T00:01:30Z", "Fri, 01 Jan 2026 00:01:30 GMT"
+            })
+    void anything_else_asks_for_no_delay(String value) throws InterruptedException {
+        assertThat(parse(value)).isEmpty();
+    }
+
+    @Test
+    void a_number_too_large_for_a_duration_is_the_longest_one() throws InterruptedException {
+        assertThat(parse("9".repeat(1_000))).hasValue(ofSeconds(Long.MAX_VALUE));
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // passes null on purpose
+    void null_is_rejected_by_name() {
+        assertThatThrownBy(() -> RetryAfterHeader.parse(null)).isInstanceOf(NullPointerException.class).hasMessage("value");
+    }
+}

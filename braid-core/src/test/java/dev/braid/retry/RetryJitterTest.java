@@ -1,0 +1,43 @@
+package dev.braid.retry;
+
+import static dev.braid.support.Simulation.inOrder;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofNanos;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.FanOut;
+import dev.braid.Retry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Jitter and the longest backoff. */
+class RetryJitterTest {
+
+    private static final Retry RETRY = Retry.times(300).onResult(_ -> true).jitter(0.5);
+    private static final Retry CAPPED = RETRY.backoff(ofMillis(200), 2, ofMillis(200));
+
+    @Test
+    void delays_stay_spread_out_below_the_longest_backoff() {
+        assertThat(delays(CAPPED)).allSatisfy(delay -> assertThat(delay).isBetween(ofMillis(100), ofMillis(200))).doesNotHaveDuplicates();
+        assertThat(Collections.max(delays(RETRY.decorrelated(ofMillis(50), ofMillis(200))))).isBetween(ofMillis(190), ofMillis(200));
+    }
+
+    @Test
+    void a_delay_that_the_service_asks_for_is_not_capped() {
+        assertThat(delays(CAPPED.delayFrom(Object.class, _ -> Optional.of(ofSeconds(2)))))
+                .hasSize(300)
+                .allSatisfy(delay -> assertThat(delay).isBetween(ofSeconds(2), ofSeconds(3)));
+    }
+
+    private static List<Duration> delays(Retry retry) {
+        List<Long> starts = new ArrayList<>();
+        inOrder(0, simulation -> FanOut.limit(1).withRetry(retry).call(() -> starts.add(simulation.nanos())));
+        return IntStream.range(1, starts.size()).mapToObj(i -> ofNanos(starts.get(i) - starts.get(i - 1))).toList();
+    }
+}

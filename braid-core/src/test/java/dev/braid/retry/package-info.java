@@ -1,0 +1,5 @@
+/** Tests retries, retry budgets and hedging. */
+@NullMarked
+package dev.braid.retry;
+
+import org.jspecify.annotations.NullMarked;

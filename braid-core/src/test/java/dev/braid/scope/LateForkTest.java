@@ -1,0 +1,225 @@
+package dev.braid.scope;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Fork;
+import dev.braid.Observer;
+import dev.braid.Outcome;
+import dev.braid.Scope;
+import dev.braid.TaskCallable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Forks from a thread of the user that runs in the scope's context, while the scope is being joined or ends. The scope does not wait for
+ * that thread.
+ */
+class LateForkTest {
+
+    private final CountDownLatch entered = new CountDownLatch(1);
+    private final CountDownLatch mayFork = new CountDownLatch(1);
+    private final AtomicReference<Fork<Integer>> fork = new AtomicReference<>();
+
+    /** The propagator is called after the scope has accepted the call of {@code fork} and before it has the fork. */
+    private final FanOut crawl = FanOut.unlimited().withName("crawl").withPropagator(() -> {
+        entered.countDown();
+        await(mayFork);
+        return () -> () -> {};
+    });
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new AssertionError("nobody interrupts", e);
+        }
+    }
+
+    /** Returns a thread that is in the middle of {@code fork}, and continues after {@link #mayFork}. */
+    private Thread startFork(Scope<RuntimeException> scope, TaskCallable<Integer, RuntimeException> call) throws InterruptedException {
+        Context context = Context.current();
+        Thread user = Thread.ofVirtual().start(() -> {
+            try {
+                context.run(() -> fork.set(scope.fork(call)));
+            } catch (InterruptedException e) {
+                throw new AssertionError("nobody interrupts", e);
+            }
+        });
+        entered.await();
+        return user;
+    }
+
+    @Test
+    void P4_a_fork_that_arrives_after_the_scope_has_ended_is_cancelled_and_does_not_wait_forever() throws InterruptedException {
+        var ran = new CountDownLatch(1);
+
+        Thread user = crawl.<Thread, RuntimeException>scope(scope -> startFork(scope, () -> {
+            ran.countDown();
+            return 1;
+        }));
+        mayFork.countDown();
+        user.join();
+
+        assertThat(fork.get().state()).isEqualTo(Fork.State.CANCELLED);
+        assertThat(fork.get().cause())
+                .get()
+                .isInstanceOf(CancelledException.class)
+                .extracting("message")
+                .isEqualTo("crawl has finished");
+        assertThat(fork.get().outcome()).isInstanceOf(Outcome.Cancelled.class);
+        assertThat(ran.getCount()).as("the fork has not run").isEqualTo(1);
+    }
+
+    @Test
+    void a_fork_that_arrives_after_the_join_has_no_result_before_it_has_ended() throws InterruptedException {
+        var running = new CountDownLatch(1);
+        var done = new CountDownLatch(1);
+
+        crawl.scopeRun(scope -> {
+            Thread user = startFork(scope, () -> {
+                running.countDown();
+                await(done);
+                return 1;
+            });
+            scope.join();
+            mayFork.countDown();
+            user.join();
+            running.await();
+
+            assertThatThrownBy(() -> fork.get().get())
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("the scope has not been joined since the fork");
+            assertThatThrownBy(() -> fork.get().outcome()).isInstanceOf(IllegalStateException.class);
+            done.countDown();
+            scope.join();
+            assertThat(fork.get().get()).isEqualTo(1);
+        });
+    }
+
+    // Events for observers
+
+    private final List<String> events = Collections.synchronizedList(new ArrayList<>());
+
+    private Observer observer(Runnable whenForked) {
+        return new Observer() {
+            @Override
+            public OfRun observe(Run run) {
+                return new OfRun() {
+                    @Override
+                    public void taskForked() {
+                        whenForked.run();
+                        events.add("forked");
+                    }
+
+                    @Override
+                    public OfTask taskStarted(Task task) {
+                        events.add("started");
+                        return OfTask.NOBODY;
+                    }
+
+                    @Override
+                    public void ended(Summary summary) {
+                        events.add("ended, not started: " + summary.notStarted().orElse(-1));
+                    }
+                };
+            }
+        };
+    }
+
+    @Test
+    void observers_do_not_receive_a_fork_that_arrives_after_the_scope_has_ended() throws InterruptedException {
+        Thread user = crawl.withObserver(observer(() -> {})).<Thread, RuntimeException>scope(scope -> startFork(scope, () -> 1));
+        mayFork.countDown();
+        user.join();
+
+        assertThat(fork.get().state()).isEqualTo(Fork.State.CANCELLED);
+        assertThat(events).containsExactly("ended, not started: 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_end_of_a_scope_is_reported_after_a_fork_that_observers_are_receiving(boolean cancelled) throws InterruptedException {
+        mayFork.countDown();
+        var telling = new CountDownLatch(1);
+        var received = new CountDownLatch(1);
+        var atItsEnd = new CountDownLatch(1);
+        FanOut observed = crawl.withObserver(observer(() -> {
+            telling.countDown();
+            await(received);
+        }));
+
+        Thread owner = Thread.ofVirtual().start(() -> {
+            try {
+                observed.<RuntimeException>scopeRun(scope -> {
+                    startFork(scope, () -> 1);
+                    telling.await();
+                    if (cancelled) {
+                        scope.cancel(new CancelledException("enough"));
+                    }
+                    atItsEnd.countDown();
+                });
+            } catch (InterruptedException e) {
+                throw new AssertionError("nobody interrupts", e);
+            }
+        });
+        await(atItsEnd);
+        while (owner.isAlive() && owner.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+        }
+        received.countDown();
+        owner.join();
+
+        assertThat(events)
+                .isEqualTo(
+                        cancelled
+                                ? List.of("forked", "ended, not started: 1")
+                                : List.of("forked", "started", "ended, not started: 0"));
+    }
+
+    /**
+     * A thread keeps forking while the scope ends. The summary must count exactly the forks that observers received and that did not start.
+     */
+    @Test
+    void each_fork_that_observers_receive_precedes_the_end_and_is_counted() throws InterruptedException {
+        mayFork.countDown();
+        var forkingThread = new AtomicReference<Thread>();
+
+        crawl.withLimit(1).withObserver(observer(() -> {})).<RuntimeException>scopeRun(scope -> {
+            Context context = Context.current();
+            var first = new CountDownLatch(1);
+            forkingThread.set(Thread.ofPlatform().start(() -> forkUntilScopeEnds(scope, context, first)));
+            first.await();
+            scope.cancel(new CancelledException("enough"));
+        });
+        forkingThread.get().join();
+
+        long forked = events.stream().filter("forked"::equals).count();
+        long started = events.stream().filter("started"::equals).count();
+        assertThat(events).last().isEqualTo("ended, not started: " + (forked - started));
+    }
+
+    private static void forkUntilScopeEnds(Scope<RuntimeException> scope, Context context, CountDownLatch first) {
+        try {
+            context.run(() -> {
+                while (true) {
+                    scope.forkRun(() -> {});
+                    first.countDown();
+                }
+            });
+        } catch (IllegalStateException e) {
+            assertThat(e).hasMessageContaining("the scope has finished");
+        } catch (InterruptedException e) {
+            throw new AssertionError("nobody interrupts", e);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package dev.braid.scope;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.Fork;
+import dev.braid.Observer;
+import dev.braid.Outcome;
+import dev.braid.Retry;
+import dev.braid.Scope;
+import dev.braid.support.ManualHost;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** All policies apply to forks. */
+class ScopePoliciesTest {
+
+    private static final FanOut ANY = FanOut.unlimited().withName("crawl");
+
+    private final ManualHost host = new ManualHost();
+
+    private static void untilCancelled() throws InterruptedException {
+        new CountDownLatch(1).await();
+    }
+
+    @Test
+    void P8_the_limit_per_key_applies_to_forks_and_other_keys_pass() throws InterruptedException {
+        var running = new AtomicInteger();
+        var peak = new AtomicInteger();
+        var other = new CountDownLatch(1);
+
+        ANY.withLimitPer(String::length, 1).scopeRun(scope -> {
+            for (int i = 0; i < 50; i++) {
+                scope.forkRun("host", name -> {
+                    other.await(); // counted down by a fork of another key that comes later
+                    peak.accumulateAndGet(running.incrementAndGet(), Math::max);
+                    Thread.yield();
+                    running.decrementAndGet();
+                });
+            }
+            scope.forkRun("another host", name -> other.countDown());
+        });
+
+        assertThat(peak).hasValue(1);
+    }
+
+    /** For example, a site that does not answer must not delay the pages of other sites. */
+    @Test
+    void P4_any_number_of_waiting_forks_of_one_key_do_not_delay_other_keys() throws InterruptedException {
+        FanOut.limit(2).withLimitPer(String::length, 1).scopeRun(scope -> {
+            var other = new CountDownLatch(1);
+            for (int i = 0; i < 1_000; i++) {
+                scope.forkRun("host", name -> other.await());
+            }
+            scope.forkRun("another host", name -> other.countDown());
+        });
+    }
+
+    @Test
+    void P4_forks_that_are_set_aside_for_their_key_end_when_the_scope_is_cancelled() {
+        List<Fork<Integer>> setAside = new ArrayList<>();
+        var ran = new AtomicInteger();
+
+        assertThatThrownBy(() -> ANY.withLimitPer(String::length, 1).scopeRun((Scope<IOException> scope) -> {
+                    var allForked = new CountDownLatch(1);
+                    scope.forkRun("host", name -> {
+                        allForked.await();
+                        throw new IOException("disk on fire");
+                    });
+                    for (int i = 0; i < 100; i++) {
+                        setAside.add(scope.fork("host", name -> ran.incrementAndGet()));
+                    }
+                    scope.forkRun("another host", name -> allForked.countDown()); // the forks before this one are set aside by now
+                    scope.join();
+                }))
+                .isInstanceOf(IOException.class);
+
+        assertThat(ran).hasValue(0);
+        assertThat(setAside).allSatisfy(fork -> assertThat(fork.state()).isEqualTo(Fork.State.CANCELLED));
+    }
+
+    @Test
+    void a_fork_without_a_task_fails_under_a_limit_per_key_with_an_explanation() {
+        assertThatThrownBy(() -> ANY.withLimitPer(String::length, 1).scopeRun(scope -> {
+                    scope.fork(() -> 1);
+                    scope.join();
+                }))
+                .isInstanceOf(ClassCastException.class)
+                .hasMessageStartingWith("FanOut.withLimitPer: the key function does not accept task crawl/0");
+    }
+
+    /** The number of forks at the first join must not apply to later ones. */
+    @Test
+    void each_join_applies_the_tolerated_fraction_to_all_forks_so_far() throws Exception {
+        FanOut.limit(1).toleratingFraction(0.5).scopeRun((Scope<IOException> scope) -> {
+            for (int join = 0; join < 3; join++) {
+                scope.forkRun(() -> {
+                    throw new IOException("disk on fire");
+                });
+                scope.forkRun(() -> {});
+                assertThatCode(scope::join).as("%s of %s forks failed", join + 1, 2 * (join + 1)).doesNotThrowAnyException();
+            }
+        });
+    }
+
+    @Test
+    void tolerated_failures_are_in_their_forks_and_one_more_is_thrown() throws IOException, InterruptedException {
+        ANY.tolerating(1).scopeRun((Scope<IOException> scope) -> {
+            Fork<Integer> bad = scope.fork(() -> {
+                throw new IOException("disk on fire");
+            });
+            Fork<Integer> good = scope.fork(() -> 1);
+            scope.join();
+            assertThat(bad.state()).isEqualTo(Fork.State.FAILED);
+            assertThat(scope.<Integer>joinOutcomes(List.of(bad, good)))
+                    .satisfiesExactly(
+                            first -> assertThat(first).isInstanceOf(Outcome.Failure.class),
+                            second -> assertThat(second).isEqualTo(new Outcome.Success<>(1)));
+            scope.forkRun(() -> {
+                throw new IOException("once more");
+            });
+            assertThatThrownBy(scope::join).hasMessage("once more").satisfies(thrown -> assertThat(thrown.getSuppressed())
+                    .anySatisfy(earlier -> assertThat(earlier).hasMessage("disk on fire")));
+        });
+    }
+
+    @Test
+    void a_join_throws_once_more_than_the_tolerated_fraction_has_failed() throws IOException, InterruptedException {
+        ANY.toleratingFraction(0.5).scopeRun((Scope<IOException> scope) -> {
+            scope.fork(() -> 1);
+            scope.forkRun(() -> {
+                throw new IOException("half of them");
+            });
+            scope.join();
+            scope.forkRun(() -> {
+                throw new IOException("two of three");
+            });
+            assertThatThrownBy(scope::join).isInstanceOf(IOException.class).hasMessage("two of three");
+        });
+    }
+
+    @Test
+    void without_a_join_the_tolerated_fraction_applies_to_all_forks() {
+        assertThatThrownBy(() -> ANY.toleratingFraction(0.5).scopeRun((Scope<IOException> scope) -> {
+                    scope.fork(() -> 1);
+                    for (int i = 0; i < 2; i++) {
+                        scope.forkRun(() -> {
+                            throw new IOException("two of three");
+                        });
+                    }
+                }))
+                .isInstanceOf(IOException.class)
+                .hasMessage("two of three");
+    }
+
+    @Test
+    void observers_receive_the_start_and_end_of_a_scope_and_its_deadline_leaves_no_timer() throws InterruptedException {
+        List<String> events = new ArrayList<>();
+        var observer = new Observer() {
+            @Override
+            public void runStarted(Run run) {
+                events.add(run.name() + " begins");
+            }
+
+            @Override
+            public void runEnded(Run run, Summary summary) {
+                events.add(summary.succeeded() + " have succeeded");
+            }
+        };
+
+        host.run(() -> ANY.withTimeout(Duration.ofHours(1)).withObserver(observer).scopeRun(scope -> scope.fork(() -> 1)));
+
+        assertThat(events).containsExactly("crawl begins", "1 have succeeded");
+        assertThat(host.pendingTimers()).isZero();
+    }
+
+    @Test
+    void a_fork_is_retried_and_counts_its_attempts() throws IOException, InterruptedException {
+        var tries = new AtomicInteger();
+
+        ANY.withRetry(Retry.times(2)).scopeRun((Scope<IOException> scope) -> {
+            Fork<String> fork = scope.fork(() -> {
+                if (tries.incrementAndGet() < 3) {
+                    throw new IOException("not yet");
+                }
+                return "done";
+            });
+            scope.join();
+            assertThat(fork.outcome()).isEqualTo(new Outcome.Success<>("done", 3));
+        });
+        ANY.withRetry(Retry.times(2)).toleratingAll().scopeRun((Scope<IOException> scope) -> {
+            Fork<String> fork = scope.fork(() -> {
+                throw new IOException("never");
+            });
+            scope.join();
+            assertThat(fork.outcome().attempts()).isEqualTo(3);
+        });
+    }
+
+    @Test
+    void P9_forks_finished_by_the_deadline_have_outcomes_and_the_others_are_cancelled() throws InterruptedException {
+        FanOut hour = ANY.withTimeout(Duration.ofHours(1)).withPartialOnDeadline();
+
+        List<Outcome<Integer>> outcomes = host.call(() -> hour.scope(scope -> {
+            var done = new CountDownLatch(1);
+            Fork<Integer> quick = scope.fork(() -> 1);
+            Fork<Integer> slow = scope.fork(() -> {
+                done.countDown();
+                untilCancelled();
+                return 2;
+            });
+            done.await();
+            while (!quick.state().isEnded()) {
+                Thread.onSpinWait();
+            }
+            host.advance(Duration.ofHours(1));
+            return scope.joinOutcomes(List.of(quick, slow));
+        }));
+
+        assertThat(outcomes.getFirst()).isEqualTo(new Outcome.Success<>(1));
+        assertThat(outcomes.getLast()).satisfies(outcome -> assertThat(((Outcome.Cancelled<Integer>) outcome).cause())
+                .isInstanceOf(DeadlineExceededException.class));
+    }
+}

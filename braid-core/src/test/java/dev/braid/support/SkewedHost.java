@@ -1,0 +1,34 @@
+package dev.braid.support;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A manual host whose clocks can be set forward and back without effect on its timers. */
+public final class SkewedHost extends ManualHost {
+
+    private final AtomicLong skew = new AtomicLong();
+    private final AtomicLong wallSkew = new AtomicLong();
+
+    public SkewedHost() {}
+
+    @Override
+    public long nanoTime() {
+        return super.nanoTime() + skew.get();
+    }
+
+    @Override
+    public Instant now() {
+        return super.now().plusNanos(wallSkew.get());
+    }
+
+    /** Moves the clock that measures elapsed time. */
+    public void skew(Duration by) {
+        skew.addAndGet(by.toNanos());
+    }
+
+    /** Moves the wall clock. */
+    public void skewWall(Duration by) {
+        wallSkew.addAndGet(by.toNanos());
+    }
+}

@@ -1,0 +1,37 @@
+package dev.braid.support;
+
+import dev.braid.FanOut;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs programs in a JVM with a heap of 64 MB, to show that they need no more. */
+public final class SmallJvm {
+
+    private SmallJvm() {}
+
+    /** Runs {@code program} to its end and returns its output, which must fit into the buffer of a pipe. */
+    public static String run(List<String> options, Class<?> program, String argument) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx64m",
+                "-cp",
+                location(FanOut.class) + File.pathSeparator + location(SmallJvm.class)));
+        command.addAll(options);
+        command.addAll(List.of(program.getName(), argument));
+        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            process.waitFor(); // limited by the time-out of the test
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static String location(Class<?> type) {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath()).toString();
+    }
+}
