@@ -16,9 +16,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -87,5 +90,23 @@ class ContextClassLoaderTest {
         streams.forEach(stream -> assertThat(stream).containsExactly(1));
 
         assertThat(loaders).containsExactly(application, application);
+    }
+
+    @Test
+    void P11_tasks_have_the_callers_class_loader() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        Thread caller = Thread.currentThread();
+        ClassLoader before = caller.getContextClassLoader();
+        ClassLoader own = new ClassLoader(before) {};
+        caller.setContextClassLoader(own);
+        try {
+            Set<ClassLoader> seen = ConcurrentHashMap.newKeySet();
+            FanOut.unlimited().forEach(tasks, task -> {
+                seen.add(Thread.currentThread().getContextClassLoader());
+            });
+            assertThat(seen).containsExactly(own);
+        } finally {
+            caller.setContextClassLoader(before);
+        }
     }
 }

@@ -12,6 +12,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Permits;
 import dev.braid.TaskCallable;
 import dev.braid.support.ManualHost;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -251,5 +253,27 @@ class ContextInTasksTest {
                     throw interrupt;
                 }))
                 .isSameAs(interrupt);
+    }
+
+    /**
+     * The context of a task that held permits did not end with the task. Actions that the task had registered there were kept, and were
+     * called when a surrounding context was cancelled, long after the run.
+     */
+    @Test
+    @Tag("slow")
+    void an_onCancel_action_of_a_task_with_permits_is_not_called_after_its_run_has_finished() throws Exception {
+        CancellableContext around = Context.current().withCancel();
+        List<Context> inside = new ArrayList<>();
+        List<Throwable> called = new ArrayList<>();
+
+        around.run(() -> FanOut.unlimited().withPermits(Permits.of(1)).forEach(List.of(0), task -> {
+            inside.add(Context.current());
+            Context.current().onCancel(called::add);
+        }));
+        around.cancel();
+
+        assertThat(called).isEmpty();
+        assertThat(inside.getFirst().isEnded()).isTrue();
+        assertThat(inside.getFirst().isCancelled()).isFalse();
     }
 }

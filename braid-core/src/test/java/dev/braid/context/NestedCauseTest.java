@@ -2,16 +2,23 @@ package dev.braid.context;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
 import dev.braid.support.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,5 +73,32 @@ class NestedCauseTest {
 
             assertThat(causes).containsExactly(TaskTimeoutException.class, TaskTimeoutException.class);
         });
+    }
+
+    /**
+     * One task failed with the DeadlineExceededException of a nested run. The run nested in the other task then reported that a surrounding
+     * deadline had passed, though there was none.
+     */
+    @Test
+    @Tag("slow")
+    void P9_a_nested_run_reports_cancellation_when_a_sibling_task_misses_its_own_deadline() throws Exception {
+        var waits = new CountDownLatch(1);
+        var below = new AtomicReference<Throwable>();
+
+        Throwable thrown = catchThrowable(() -> FanOut.unlimited().withoutInterrupts().forEach(List.of(0, 1), task -> {
+            if (task == 0) {
+                below.set(catchThrowable(() -> FanOut.unlimited().forEach(List.of(0), inner -> {
+                    waits.countDown();
+                    new CountDownLatch(1).await();
+                })));
+            } else {
+                waits.await();
+                FanOut.unlimited()
+                        .withTimeout(Duration.ofMillis(1))
+                        .forEach(List.of(0), inner -> new CountDownLatch(1).await());
+            }
+        }));
+
+        assertThat(below.get()).isInstanceOf(CancelledException.class).hasCause(thrown);
     }
 }

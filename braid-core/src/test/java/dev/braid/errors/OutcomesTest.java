@@ -242,4 +242,25 @@ class OutcomesTest {
             assertThatThrownBy(call).isInstanceOf(NullPointerException.class).hasMessage("an outcome is null");
         }
     }
+
+    // conc: one failure discards the results of all other tasks.
+    @Test
+    void one_failure_does_not_discard_the_results_of_the_other_tasks() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+
+        List<Outcome<Integer>> outcomes = FanOut.limit(4).outcomes(tasks, task -> {
+            if (task == 50) {
+                throw new IOException("disk on fire");
+            }
+            return task;
+        });
+
+        for (int i = 0; i < 100; i++) {
+            if (i == 50) {
+                assertThat(outcomes.get(i)).isInstanceOf(Outcome.Failure.class);
+            } else {
+                assertThat(outcomes.get(i)).isEqualTo(new Outcome.Success<>(i));
+            }
+        }
+    }
 }

@@ -1,17 +1,22 @@
 package dev.braid.pipeline;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
 import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -265,5 +270,100 @@ class BranchesTest {
                         .recover(failure -> -1)
                         .toList())
                 .containsExactly(0, 1, 20, -1, 3);
+    }
+
+    @Test
+    void a_failure_that_no_branch_has_reached_is_not_thrown() throws Exception {
+        for (int tries = 0; tries < 100; tries++) {
+            var failing = new CountDownLatch(1);
+            assertThat(Pipeline.range(0, 1_000)
+                            .map(x -> {
+                                if (x == 100) {
+                                    failing.countDown();
+                                    throw new IllegalStateException("too far");
+                                }
+                                return x;
+                            })
+                            .broadcast(2, branches -> branches.get(0).zip(branches.get(1), Long::sum).take(10))
+                            .peek(x -> {
+                                if (x == 10) {
+                                    failing.await();
+                                }
+                            })
+                            .toList())
+                    .hasSize(10);
+        }
+    }
+
+    @Test
+    void branches_and_groups_can_be_named() throws Exception {
+        assertThat(Pipeline.of(1, 2).broadcast(2, branches -> branches.get(0).named("left").zip(branches.get(1), Integer::sum)).toList())
+                .containsExactly(2, 4);
+        assertThat(Pipeline.of(1, 2, 3).groupBy(x -> x % 2, 2, (_, group) -> group.named("group")).toList())
+                .containsExactlyInAnyOrder(1, 2, 3);
+    }
+
+    @Test
+    void composing_many_broadcasts_is_fast() throws Exception {
+        Pipeline<Long> pipeline = Pipeline.range(0, 10);
+        for (int i = 0; i < 60; i++) {
+            pipeline = pipeline.broadcast(2, branches -> branches.get(0).zip(branches.get(1), (x, _) -> x));
+        }
+        assertThat(pipeline.count()).isEqualTo(10);
+    }
+
+    @Test
+    void a_run_does_not_accumulate_the_branches_of_finished_inner_pipelines() throws Exception {
+        assertThat(Pipeline.range(0, 50_000)
+                        .flatMap(x -> Pipeline.of(x).broadcast(2, branches -> branches.get(0).zip(branches.get(1), Long::sum)))
+                        .count())
+                .isEqualTo(50_000); // anything kept of each would make the run slower and slower
+    }
+
+    /** Each branch of the inner split leads back to the outer branch, which was therefore counted as used twice, and rejected. */
+    @Test
+    void a_branch_may_be_split_again() throws Exception {
+        Pipeline<Integer> numbers = Pipeline.of(1, 2, 3);
+
+        assertThat(numbers.broadcast(2, all -> all.get(0)
+                                .zip(all.get(1).broadcast(2, more -> more.get(0).zip(more.get(1), Integer::sum)), Integer::sum))
+                        .toList())
+                .containsExactly(3, 6, 9);
+        assertThat(numbers.<Integer>broadcast(branch -> branch, branch -> branch.balance(3, each -> each)).toList())
+                .containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3);
+        assertThat(numbers.partition(x -> x > 1, (big, small) -> big.partition(x -> x > 2, (bigger, two) -> bigger.concat(two))
+                                .concat(small))
+                        .toList())
+                .containsExactly(3, 2, 1);
+        assertThat(numbers.groupBy(x -> x, 3, (_, group) -> group.<Integer>broadcast(x -> x, x -> x)).count()).isEqualTo(6);
+    }
+
+    /** The check for branches that are used twice also looks behind an inner split. */
+    @Test
+    void a_branch_that_is_split_and_also_used_directly_is_rejected() {
+        assertThatThrownBy(() -> Pipeline.of(1).broadcast(2, all -> all.get(0)
+                        .merge(all.get(1).<Integer>broadcast(x -> x, x -> x), all.get(1))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("uses branch 1 more than once");
+        assertThatThrownBy(() -> Pipeline.of(1).broadcast(1, all -> {
+                    Pipeline<Integer> split = all.get(0).<Integer>broadcast(x -> x, x -> x);
+                    return split.merge(split);
+                }))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("uses branch 0 more than once");
+    }
+
+    /** When the task that fills a branch was cancelled, the branch seemed to have ended, and the next one was read. */
+    @Test
+    void P3_concat_does_not_move_on_to_the_next_branch_after_cancellation() {
+        Simulation.inManySchedules(simulation -> {
+            Throwable stopped = catchThrowable(() -> Pipeline.of(1, 2, 3)
+                    .peek(x -> Simulation.sleep(x == 3 ? 60 : 0))
+                    .partition(x -> x == 1, (one, others) -> others.concat(one))
+                    .under(FanOut.unlimited().withTimeout(ofSeconds(10)))
+                    .forEach(x -> simulation.note("stopped " + x)));
+            assertThat(stopped).isInstanceOf(DeadlineExceededException.class);
+            assertThat(simulation.notes()).noneMatch(note -> note.startsWith("stopped 1"));
+        });
     }
 }

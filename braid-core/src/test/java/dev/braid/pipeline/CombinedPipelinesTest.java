@@ -1,17 +1,22 @@
 package dev.braid.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.support.Simulation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
 /** Stages that combine several pipelines, and buffers. */
@@ -95,6 +100,21 @@ class CombinedPipelinesTest {
         assertThat(thrown).isInstanceOf(IllegalStateException.class);
         assertThat(arrived).containsExactly(0);
         assertThat(started).hasValue(0);
+    }
+
+    @Test
+    @NullUnmarked
+    void P1_concat_closes_its_first_source_if_the_second_cannot_be_opened() {
+        var closed = new AtomicBoolean();
+
+        assertThatThrownBy(() -> Pipeline.of(1)
+                        .flatMap(_ -> Pipeline.from(Stream.of(1).onClose(() -> closed.set(true)))
+                                .concat(Pipeline.from(Arrays.asList(1, null))))
+                        .count())
+                .isInstanceOf(NullPointerException.class)
+                .hasMessage("elements[1] is null; null elements are not allowed");
+
+        assertThat(closed).isTrue();
     }
 
     @Test
@@ -255,6 +275,26 @@ class CombinedPipelinesTest {
     @Test
     void a_large_buffer_needs_no_memory_until_it_fills() throws Exception {
         assertThat(from(0, 3).buffer(Integer.MAX_VALUE).toList()).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void P4_a_buffer_is_filled_while_its_reader_is_busy() throws Exception {
+        var ahead = new CountDownLatch(1);
+
+        Pipeline.range(0, 1_000)
+                .peek(x -> {
+                    if (x == 10) {
+                        ahead.countDown();
+                    }
+                })
+                .buffer(8)
+                .forEach(x -> {
+                    if (x == 3) {
+                        ahead.await();
+                    }
+                });
+
+        assertThat(ahead.getCount()).isZero();
     }
 
     @Test

@@ -410,6 +410,21 @@ class FailedElementsTest {
     }
 
     @Test
+    void outcomes_report_the_attempt_count_of_a_stage_that_is_named_twice() throws Exception {
+        assertThat(Pipeline.of(1)
+                        .parallel(FanOut.limit(1).withRetry(Retry.times(2).on(IOException.class)), _ -> {
+                            throw new IOException("down");
+                        })
+                        .named("first")
+                        .named("second")
+                        .outcomes()
+                        .toList())
+                .singleElement()
+                .extracting(Outcome::attempts)
+                .isEqualTo(3);
+    }
+
+    @Test
     void a_handler_also_receives_tolerated_failures() throws Exception {
         FanOut policy = FanOut.limit(1).tolerating(0);
 
@@ -424,5 +439,22 @@ class FailedElementsTest {
 
         assertThat(common.recover(_ -> 0).toList()).containsExactly(1, 0, 3);
         assertThatThrownBy(common::toList).isInstanceOf(FanOutException.class);
+    }
+
+    @Test
+    void zip_does_not_lose_a_failed_element_without_a_partner() throws Exception {
+        List<Outcome<Integer>> outcomes = Pipeline.of(1, 2)
+                .map(x -> {
+                    if (x == 2) {
+                        throw new IOException("second");
+                    }
+                    return x;
+                })
+                .zip(Pipeline.of(1), Integer::sum)
+                .outcomes()
+                .toList();
+
+        assertThat(outcomes).hasSize(2);
+        assertThat(outcomes.get(1)).isInstanceOf(Outcome.Failure.class);
     }
 }

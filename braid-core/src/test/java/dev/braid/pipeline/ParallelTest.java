@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -179,6 +180,21 @@ class ParallelTest {
 
             assertThat(simulation.notes()).hasSize(10).allMatch(note -> note.startsWith("true"), "within the bound");
         });
+    }
+
+    @Test
+    void P4_the_window_does_not_shrink_when_tasks_block_repeatedly() throws Exception {
+        var meeting = new Phaser(2);
+
+        assertThat(Pipeline.range(0, 600_000)
+                        .parallel(FanOut.unlimited().withWindow(2), x -> {
+                            if (x % 20_000 > 19_997) { // of two tasks the first waits for the second
+                                meeting.arriveAndAwaitAdvance();
+                            }
+                            return x;
+                        })
+                        .count())
+                .isEqualTo(600_000);
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -493,5 +494,43 @@ class SinksTest {
             assertThatThrownBy(() -> lines.dropFailed(dropped::add).writeTo(out)).cause().isSameAs(full);
             assertThat(dropped).isEmpty();
         });
+    }
+
+    @Test
+    void P2_a_failed_flush_does_not_mask_an_earlier_failure() {
+        var failing = new OutputStream() {
+
+            private final IOException broken = new IOException("broken pipe");
+
+            @Override
+            public void write(int b) throws IOException {
+                throw broken;
+            }
+
+            @Override
+            public void flush() throws IOException {
+                throw broken;
+            }
+        };
+        assertThatThrownBy(() -> Pipeline.of(1).writeTo(failing)).hasRootCauseMessage("broken pipe");
+
+        var odd = new OutputStream() {
+
+            @Override
+            public void write(int b) {}
+
+            @Override
+            public void flush() {
+                throw new IllegalStateException("cannot flush");
+            }
+        };
+        assertThatThrownBy(() -> Pipeline.of(1)
+                        .writeTo(odd, _ -> {
+                            throw new IllegalArgumentException("cannot encode");
+                        }))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("cannot encode")
+                .satisfies(thrown -> assertThat(Arrays.asList(thrown.getSuppressed()))
+                        .anyMatch(suppressed -> "cannot flush".equals(suppressed.getMessage())));
     }
 }

@@ -1,6 +1,7 @@
 package dev.braid.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancellableContext;
@@ -8,6 +9,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +149,30 @@ class StreamTest {
                 .stream();
         assertThat(left.iterator().next()).isEqualTo(1);
         assertThatThrownBy(left::close).isInstanceOf(FanOutException.class).hasMessage("java.io.IOException: cannot close");
+    }
+
+    /** A prefetched element had failed, and its source was being closed, when the stream was closed: that threw the failure. */
+    @Test
+    void closing_a_stream_does_not_throw_the_failure_of_a_prefetched_element() {
+        Simulation.inManySchedules(simulation -> {
+            Pipeline<Integer> failing = Pipeline.using(
+                    () -> "resource",
+                    _ -> Pipeline.of(1, 2).map(x -> {
+                        if (x == 2) {
+                            throw new IllegalStateException("disk on fire");
+                        }
+                        return x;
+                    }),
+                    _ -> simulation.sleepUninterruptibly(60));
+
+            assertThatCode(() -> {
+                        try (Stream<Integer> stream = failing.stream()) {
+                            assertThat(stream.iterator().next()).isEqualTo(1);
+                            Simulation.sleep(1);
+                        }
+                    })
+                    .doesNotThrowAnyException();
+        });
     }
 
     @Test

@@ -203,6 +203,11 @@ class TimedStagesTest {
         });
     }
 
+    @Test
+    void throttle_does_not_preallocate_memory_for_its_limit() throws Exception {
+        assertThat(Pipeline.of(1, 2).throttle(Integer.MAX_VALUE, ofSeconds(1)).count()).isEqualTo(2);
+    }
+
     // Silence
 
     private static Throwable failureOf(Pipeline<Integer> pipeline, Simulation simulation) {

@@ -13,8 +13,8 @@
  *     reports to observers with the record. {@link dev.braid.property.Trace} collects all events and violations.</li>
  * </ol>
  *
- * <p>{@code RandomTreesTest} does this for many seeds, {@code FoundByTreesTest} for trees that once failed. Violations do not stop a tree,
- * so a failure shows all of them.
+ * <p>{@code RandomTreesTest} does this for many seeds. Regression tests such as {@code CancellationRaceTest} play fixed trees. Violations
+ * do not stop a tree, so a failure shows all of them.
  *
  * <p>One run in five is a scope, whose block and tasks fork, join, cancel, sleep, start other runs and throw. One run in three has options
  * that affect attempts. All runs in a tree share one {@code Permits}, one {@code Rate} and one {@code RetryBudget}.

@@ -47,6 +47,27 @@ class CallerInterruptedTest {
         assertThat(end.flag()).as("it is thrown, not left in the flag as well").isFalse();
     }
 
+    // Gatherers.mapConcurrent continues when its caller is interrupted.
+    @Test
+    void P1_interrupting_the_caller_from_a_task_stops_all_tasks() {
+        Thread caller = Thread.currentThread();
+
+        Throwable thrown = catchThrowable(() -> FanOut.limit(2).map(TASKS, task -> {
+            running.incrementAndGet();
+            try {
+                caller.interrupt();
+                new CountDownLatch(1).await();
+                return task;
+            } finally {
+                running.decrementAndGet();
+            }
+        }));
+
+        assertThat(thrown).isInstanceOf(InterruptedException.class);
+        assertThat(running).hasValue(0);
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
     @ParameterizedTest
     @MethodSource("callers")
     void P1_an_interrupt_while_only_the_source_blocks_ends_the_source(Thread.Builder caller) throws Exception {

@@ -47,6 +47,20 @@ class NestedRunsTest {
         assertThat(depth(FanOut.limit(limit), 10)).isEqualTo(1 << 10);
     }
 
+    // errgroup with SetLimit: an inner group that shares the outer group's limit waits for itself.
+    @Test
+    void P8_nested_runs_do_not_deadlock_at_limit_1() throws InterruptedException {
+        FanOut one = FanOut.limit(1);
+
+        List<Integer> sums = one.map(List.of(1, 2, 3), a -> one.map(List.of(1, 2, 3), b -> one.map(List.of(a), c -> c + b)
+                        .getFirst())
+                .stream()
+                .mapToInt(i -> i)
+                .sum());
+
+        assertThat(sums).containsExactly(9, 12, 15);
+    }
+
     @Test
     void P2_the_failure_of_a_nested_run_is_thrown_unchanged_and_cancels_all_others() {
         var failure = new IOException("disk on fire");

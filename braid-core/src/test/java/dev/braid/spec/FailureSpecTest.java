@@ -7,12 +7,16 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
+import dev.braid.Outcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +84,19 @@ class FailureSpecTest {
                 .isSameAs(error);
     }
 
+    // The usual hand-written fan-out in Go hangs when runtime.Goexit ends a goroutine without a result; the nearest equivalent in Java is
+    // an Error.
+    @Test
+    void P4_an_Error_in_every_task_fails_the_run() {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var error = new NoClassDefFoundError("some/Class");
+
+        assertThat(catchThrowable(() -> FanOut.limit(4).map(tasks, task -> {
+                    throw error;
+                })))
+                .isSameAs(error);
+    }
+
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
     void P2_an_interrupt_that_braid_did_not_cause_is_not_taken_for_the_callers(Combination combination) {
@@ -136,6 +153,25 @@ class FailureSpecTest {
         assertThat(failFast.getSuppressed()).anyMatch(IOException.class::isInstance);
     }
 
+    // The usual hand-written fan-out in Go returns the first error and drops the second.
+    @Test
+    void P2_firstSuccess_and_outcomes_report_both_of_two_failures() throws InterruptedException {
+        var both = new CountDownLatch(2);
+        TaskThatFails failing = task -> {
+            both.countDown();
+            both.await();
+            throw new IOException("failure " + task);
+        };
+
+        Throwable thrown = catchThrowable(() -> FanOut.unlimited().firstSuccess(List.of(0, 1), failing::run));
+        assertThat(thrown).isInstanceOf(IOException.class);
+        assertThat(List.of(thrown.getMessage(), messageOfSuppressed(thrown)))
+                .containsExactlyInAnyOrder("failure 0", "failure 1");
+
+        List<Outcome<Integer>> outcomes = FanOut.unlimited().outcomes(List.of(2, 3), failing::run);
+        assertThat(outcomes).hasSize(2).allMatch(Outcome.Failure.class::isInstance);
+    }
+
     @Test
     void P2_one_instance_thrown_by_many_tasks_is_not_suppressed_in_itself() {
         var shared = new IllegalStateException("constant");
@@ -176,11 +212,99 @@ class FailureSpecTest {
         assertThat(closed.getSuppressed()).isEmpty();
     }
 
+    // mapConcurrent checks results in order: it reports a failure only when the slow first task has ended, two seconds late.
+    @Test
+    void P2_a_failure_is_thrown_without_waiting_for_a_slow_earlier_task() {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var firstStarted = new CountDownLatch(1);
+
+        Throwable thrown = catchThrowable(() -> FanOut.limit(4).collect(
+                tasks,
+                task -> {
+                    if (task == 0) {
+                        firstStarted.countDown();
+                        new CountDownLatch(1).await(); // until cancelled
+                    }
+                    firstStarted.await();
+                    throw new IOException("disk on fire");
+                },
+                Collectors.toList()));
+
+        assertThat(thrown).isInstanceOf(IOException.class);
+    }
+
+    // parallel-collectors completes its future exceptionally and leaves the siblings running.
+    @Test
+    void P1_the_other_tasks_have_stopped_when_a_failure_is_thrown() {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var running = new AtomicInteger();
+        var threeThere = new CountDownLatch(3);
+
+        Throwable thrown = catchThrowable(() -> FanOut.limit(4).map(tasks, task -> {
+            running.incrementAndGet();
+            try {
+                if (task == 0) {
+                    threeThere.await();
+                    throw new IOException("disk on fire");
+                }
+                threeThere.countDown();
+                new CountDownLatch(1).await();
+                return task;
+            } finally {
+                for (int i = 0; i < 100; i++) {
+                    Thread.yield();
+                }
+                running.decrementAndGet();
+            }
+        }));
+
+        assertThat(thrown).isInstanceOf(IOException.class);
+        assertThat(running).hasValue(0);
+    }
+
+    // The usual hand-written fan-out in Go hangs: it takes a task's own context.Canceled for a consequence of its cancel, and waits for a
+    // result that never comes.
+    @Test
+    void P4_a_CancellationException_thrown_by_a_task_fails_the_run() {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var cancellation = new CancellationException("of some future inside");
+
+        assertThat(catchThrowable(() -> FanOut.limit(4).map(tasks, task -> {
+                    throw cancellation;
+                })))
+                .isSameAs(cancellation);
+    }
+
+    @Test
+    void P4_a_wrapped_CancellationException_fails_the_run() {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var wrapped = new IOException("call failed", new CancellationException());
+
+        assertThat(catchThrowable(() -> FanOut.limit(4).map(tasks, task -> {
+                    throw wrapped;
+                })))
+                .isSameAs(wrapped);
+    }
+
     private static final class ClosedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         ClosedException() {
             super("takes no suppressed exceptions", null, false, true);
         }
+    }
+
+    @FunctionalInterface
+    private interface TaskThatFails {
+        Integer run(Integer task) throws IOException, InterruptedException;
+    }
+
+    private static String messageOfSuppressed(Throwable thrown) {
+        for (Throwable suppressed : thrown.getSuppressed()) {
+            if (suppressed instanceof IOException) {
+                return String.valueOf(suppressed.getMessage());
+            }
+        }
+        return "none";
     }
 }

@@ -144,6 +144,23 @@ class OrderSpecTest {
         }
     }
 
+    // The usual hand-written fan-out in Go appends results as they arrive.
+    @Test
+    void P7_map_returns_results_in_input_order_when_all_tasks_wait_for_the_last() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var lastEnded = new CountDownLatch(1);
+
+        List<Integer> results = FanOut.unlimited().map(tasks, task -> {
+            if (task == 99) {
+                lastEnded.countDown();
+            }
+            lastEnded.await();
+            return task;
+        });
+
+        assertThat(results).isEqualTo(tasks);
+    }
+
     private static Collector<Integer, List<Integer>, List<Integer>> delivering(AtomicInteger delivered) {
         return Collector.of(
                 ArrayList::new,

@@ -7,9 +7,13 @@ import dev.braid.FanOut;
 import dev.braid.Propagator;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,5 +63,21 @@ class PropagationSpecTest {
         }
 
         assertThat(found).containsExactly("local local");
+    }
+
+    @Test
+    void P11_an_inheritable_thread_local_does_not_leak_into_tasks() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var local = new InheritableThreadLocal<String>();
+        local.set("the caller's");
+        try {
+            Set<String> seen = ConcurrentHashMap.newKeySet();
+            FanOut.limit(4).forEach(tasks, task -> {
+                seen.add(String.valueOf(local.get()));
+            });
+            assertThat(seen).containsExactly("null");
+        } finally {
+            local.remove();
+        }
     }
 }

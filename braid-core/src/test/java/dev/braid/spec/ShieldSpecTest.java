@@ -6,7 +6,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
@@ -17,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -146,6 +150,27 @@ class ShieldSpecTest {
 
         assertThat(closed.getCount()).isEqualTo(1);
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    /**
+     * A shield withheld the interrupt of a cancelled task, to restore it at the end of the shield. In a run without interrupts, that was
+     * the user's own interrupt, and it was not restored.
+     */
+    @Test
+    @Tag("slow")
+    void P5_a_shield_in_a_run_without_interrupts_preserves_the_users_interrupt() {
+        CancellableContext around = Context.current().withCancel();
+        var kept = new AtomicBoolean();
+
+        Throwable thrown = catchThrowable(() -> around.run(() -> FanOut.unlimited().withoutInterrupts().forEach(List.of(0), task -> {
+            around.cancel();
+            Thread.currentThread().interrupt();
+            Context.shielded().run(() -> {});
+            kept.set(Thread.currentThread().isInterrupted());
+        })));
+
+        assertThat(thrown).isInstanceOf(CancelledException.class);
+        assertThat(kept).isTrue();
     }
 
     private static void uninterrupted(CountDownLatch done) {

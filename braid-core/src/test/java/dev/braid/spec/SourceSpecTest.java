@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.FanOut;
 import dev.braid.TaskFunction;
+import dev.braid.support.Polling;
 import java.io.IOException;
 import java.util.AbstractList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,6 +64,39 @@ class SourceSpecTest {
         }
     }
 
+    @Test
+    void P8_firstSuccess_stops_reading_an_infinite_source_once_it_has_a_result() throws Exception {
+        int found = FanOut.limit(4).firstSuccess(IntStream.iterate(0, i -> i + 1).boxed(), task -> {
+            if (task < 1_000) {
+                throw new IOException("not yet");
+            }
+            return task;
+        });
+
+        assertThat(found).isBetween(1_000, 1_004);
+    }
+
+    @Test
+    void P8_collect_buffers_a_bounded_number_of_elements_of_a_long_stream() throws Exception {
+        long n = 1_000_000;
+        var live = new AtomicInteger();
+        var most = new AtomicInteger();
+
+        long sum = FanOut.limit(4).collect(
+                LongStream.range(0, n).mapToObj(i -> {
+                    most.accumulateAndGet(live.incrementAndGet(), Math::max);
+                    return i;
+                }),
+                task -> task,
+                Collectors.summingLong(result -> {
+                    live.decrementAndGet();
+                    return result;
+                }));
+
+        assertThat(sum).isEqualTo(n * (n - 1) / 2);
+        assertThat(most).as("pulled and not yet delivered").hasValueLessThanOrEqualTo(8 + 1);
+    }
+
     @ParameterizedTest
     @MethodSource("iteratorsAndStreams")
     void P1_P2_a_source_that_throws_fails_the_call_and_cancels_the_tasks_taken_before(Combination combination) {
@@ -83,6 +122,22 @@ class SourceSpecTest {
 
         assertThat(thrown).isSameAs(failure);
         assertThat(running).hasValue(0);
+    }
+
+    @Test
+    void P2_outcomes_throws_the_exception_of_its_source() {
+        var failure = new IllegalStateException("page 3 is gone");
+        Iterator<Integer> source = IntStream.range(0, 100)
+                .mapToObj(i -> {
+                    if (i == 30) {
+                        throw failure;
+                    }
+                    return i;
+                })
+                .iterator();
+
+        assertThat(catchThrowable(() -> FanOut.limit(4).outcomes(source, task -> task)))
+                .isSameAs(failure);
     }
 
     @ParameterizedTest
@@ -113,6 +168,42 @@ class SourceSpecTest {
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
         assertThat(reading).isFalse();
+    }
+
+    @Test
+    void P4_a_task_failure_interrupts_and_joins_a_source_that_is_blocked_on_a_queue() {
+        var queue = new LinkedBlockingQueue<>(List.of(1, 2));
+        var inSource = new AtomicInteger();
+        Iterator<Integer> source = new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return true;
+            }
+
+            @Override
+            public Integer next() {
+                inSource.incrementAndGet();
+                try {
+                    return queue.take();
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                } finally {
+                    inSource.decrementAndGet();
+                }
+            }
+        };
+
+        Throwable thrown = catchThrowable(() -> FanOut.limit(4).forEach(source, task -> {
+            if (task == 2) {
+                while (inSource.get() == 0) {
+                    Polling.pause(); // another thread waits for a third task
+                }
+                throw new IOException("disk on fire");
+            }
+        }));
+
+        assertThat(thrown).isInstanceOf(IOException.class);
+        assertThat(inSource).hasValue(0);
     }
 
     @ParameterizedTest

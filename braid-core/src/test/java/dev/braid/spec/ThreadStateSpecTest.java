@@ -135,4 +135,18 @@ class ThreadStateSpecTest {
 
         assertThat(handled).containsExactly("one: failure of one", "two: failure of two");
     }
+
+    @Test
+    void P11_threadPerTask_hides_the_thread_locals_of_earlier_tasks() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
+        var local = new ThreadLocal<Integer>();
+
+        List<Integer> seen = FanOut.limit(1).threadPerTask().map(tasks, task -> {
+            Integer before = local.get();
+            local.set(task);
+            return before == null ? -1 : before;
+        });
+
+        assertThat(seen).hasSize(100).containsOnly(-1);
+    }
 }

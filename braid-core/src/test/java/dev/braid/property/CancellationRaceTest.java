@@ -1,0 +1,102 @@
+package dev.braid.property;
+
+import static dev.braid.property.Samples.COLLECTION;
+import static dev.braid.property.Samples.UNLIMITED;
+import static dev.braid.property.Samples.map;
+import static dev.braid.property.Samples.task;
+import static dev.braid.property.Samples.tree;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.property.Tree.Form;
+import dev.braid.property.Tree.ObserverKind;
+import dev.braid.property.Tree.Policy;
+import dev.braid.property.Tree.Run;
+import dev.braid.property.Tree.Source;
+import dev.braid.property.Tree.Step;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Races between cancellation and tasks, retries or nested runs. Each test plays a fixed tree under many schedules. */
+@Tag("slow")
+class CancellationRaceTest {
+
+    /**
+     * The cancel interrupted the caller of the middle run, which then cancelled that run itself. The cancelling thread found the middle run
+     * already cancelled and returned, while the innermost run had not been told yet and started one more task.
+     */
+    @Test
+    void P3_no_task_of_a_nested_run_starts_after_cancel_has_returned() {
+        var innermost = map(task(new Step.CancelContext(2)), task());
+        var middle = map(task(), task(new Step.NestedRun(innermost)), task());
+        var root = map(task(new Step.IgnoreInterrupts(1)), task(new Step.NestedRun(middle)));
+
+        for (long schedule = 0; schedule < 5_000; schedule++) {
+            List<Trace.Event> events = Player.play(tree(root, schedule)).events();
+            int cancelled = indexOf(events, 0, "is cancelled");
+            assertThat(cancelled < 0 ? List.of() : events.subList(cancelled, events.size()))
+                    .as("schedule %d: %s", schedule, events)
+                    .noneMatch(event -> event instanceof Trace.Event(long nanos, String what, int call, int task)
+                            && call == 2
+                            && what.equals("starts"));
+        }
+    }
+
+    /**
+     * A run records the cause of a cancel before it tells each task. A task that looked at its context in between threw because of that
+     * cause, and the exception was reported as the task's own failure.
+     */
+    @Test
+    void P6_a_task_that_throws_because_its_context_is_cancelled_has_not_failed() {
+        var policy = new Policy(0, false, false, 0, 0, 0, 0, ObserverKind.CHECKS, 1);
+        var barrier = new Run(Form.FIRST_SUCCESS, 0, policy, COLLECTION, true, List.of(task(), task()));
+
+        for (long schedule = 0; schedule < 5_000; schedule++) {
+            assertThat(Player.play(tree(barrier, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
+    /**
+     * An attempt left its thread interrupted, and its run was cancelled before the task was told. The wait for the next attempt took the
+     * old interrupt for a new one, and the task failed with it instead of being cancelled.
+     */
+    @Test
+    void P6_a_leftover_interrupt_does_not_fail_a_task_that_is_cancelled_before_its_retry() {
+        var once = new AttemptPolicy.RetryPolicy(1, AttemptPolicy.Backoff.NONE, 0, AttemptPolicy.RetryCondition.ALL, false, false);
+        var retried = UNLIMITED.withAttemptPolicy(new AttemptPolicy(once, 0, 0, false));
+        var leaves = new Tree.Body(
+                List.of(new Step.Yield(), new Step.Compute(1), new Step.InterruptSelf()), Tree.End.THROWS_CHECKED);
+        var run = map(retried, COLLECTION, leaves, task(), task(new Step.Sleep(2)));
+        var cancel = new Tree.ExternalEvent(1, Tree.ExternalEvent.Action.CANCEL_THE_ROOT);
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            assertThat(Player.play(new Tree(run, List.of(cancel, cancel), schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
+    /**
+     * A hedged task begins its first attempt even if its run is over, because its element has already been taken from the source. It did so
+     * for a retry, too.
+     */
+    @Test
+    void P3_a_hedged_task_is_not_retried_after_its_run_is_cancelled() {
+        var once = new AttemptPolicy.RetryPolicy(1, AttemptPolicy.Backoff.NONE, 0, AttemptPolicy.RetryCondition.ALL, false, false);
+        var policy = UNLIMITED.withAttemptPolicy(new AttemptPolicy(once, 1, 0, false));
+        var iterator = new Source(Source.Kind.ITERATOR, Source.Behaviour.PLAIN, 0);
+        var fails = new Tree.Body(List.of(), Tree.End.THROWS_CHECKED);
+        var run = new Run(Form.FIRST_SUCCESS, 0, policy, iterator, false, List.of(fails, task(), task(), task()));
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
+
+    private static int indexOf(List<Trace.Event> events, int call, String what) {
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i).call() == call && events.get(i).what().equals(what)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

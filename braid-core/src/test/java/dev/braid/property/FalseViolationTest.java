@@ -1,0 +1,50 @@
+package dev.braid.property;
+
+import static dev.braid.property.Samples.COLLECTION;
+import static dev.braid.property.Samples.UNLIMITED;
+import static dev.braid.property.Samples.task;
+import static dev.braid.property.Samples.tree;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.property.Tree.Form;
+import dev.braid.property.Tree.ObserverKind;
+import dev.braid.property.Tree.Policy;
+import dev.braid.property.Tree.Run;
+import dev.braid.property.Tree.Step;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The checks in this package do not report correct behavior as a violation. */
+@Tag("slow")
+class FalseViolationTest {
+
+    /**
+     * One exception that many calls throw collects their later failures until it has the 16 that P2 allows. The check of the observer took
+     * the next one for lost.
+     */
+    @Test
+    void P2_a_failure_may_be_omitted_once_16_exceptions_are_suppressed() {
+        var shared = new Tree.Body(List.of(), Tree.End.THROWS_SHARED);
+        var later = new Tree.Body(List.of(new Step.Sleep(1)), Tree.End.THROWS_CHECKED);
+        var observed = new Policy(0, false, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1);
+        var fails = new Run(Form.FIRST_SUCCESS, 0, observed, COLLECTION, false, List.of(shared, later));
+        var calls = Collections.nCopies(ResultChecks.MAX_SUPPRESSED + 1, task(new Step.NestedRun(fails)));
+
+        assertThat(Player.play(tree(new Run(Form.OUTCOMES, 0, UNLIMITED, COLLECTION, false, calls), 0)).violations()).isEmpty();
+    }
+
+    /** The observer hears of a task's end after the collector has had its result. The check counted the task as running until then. */
+    @Test
+    void P8_a_task_whose_result_is_in_the_collector_does_not_count_toward_the_limit() {
+        var hedged = new Policy(3, true, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1)
+                .withAttemptPolicy(new AttemptPolicy(AttemptPolicy.ONCE.retry(), 1, 0, false));
+        var fork = new Step.Fork(0, task(new Step.Sleep(1)));
+        var keyed = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false));
+        var scope = new Run(Form.SCOPE, 0, keyed, COLLECTION, false, List.of(task(fork)));
+        var tasks = List.of(task(), task(), task(), task(new Step.Sleep(5)), task(new Step.Compute(1), new Step.NestedRun(scope)), task());
+
+        assertThat(Player.play(tree(new Run(Form.COLLECT, 0, hedged, COLLECTION, false, tasks), -27_718)).violations()).isEmpty();
+    }
+}
