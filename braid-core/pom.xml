@@ -113,6 +113,7 @@
                   <includes>
                     <include>dev/braid/architecture/PublicApi.class</include>
                     <include>dev/braid/internal/crew/NoWork*.class</include>
+                    <include>dev/braid/support/FormCaller*.class</include>
                     <include>dev/braid/support/ManualHost*.class</include>
                     <include>dev/braid/support/package-info.class</include>
                   </includes>

@@ -134,19 +134,19 @@ final class Player {
         }
         CheckingObserver observer = new CheckingObserver(host, call);
         observers.add(observer);
-        FormCaller forms = new FormCaller(host, call, steps);
+        RunDriver driver = new RunDriver(host, call, steps);
         FanOut policy = observer.addTo(PolicyFactory.of(call, shared, host));
         Object answer = null;
         Throwable thrown = null;
         try {
-            answer = call.context().<@Nullable Object, Exception>call(() -> forms.run(policy));
+            answer = call.context().<@Nullable Object, Exception>call(() -> driver.run(policy));
             return answer;
         } catch (Throwable t) {
             thrown = t;
             throw t;
         } finally {
             call.recordReturn(thrown);
-            forms.check();
+            driver.check();
             observer.check(thrown);
             ResultChecks.check(call, answer, thrown);
         }

@@ -6,7 +6,7 @@
  *     data: a run with its policy and source, the steps of its tasks, which may call further runs, and cancels and interrupts from
  *     outside.</li>
  * <li><em>Run.</em> {@link dev.braid.property.Player} plays the tree on a host in virtual time, where the tree's schedule determines the
- *     order of threads. {@code PolicyFactory} and {@code FormCaller} make the real calls of Braid, {@code StepRunner} and {@code
+ *     order of threads. {@code PolicyFactory} and {@code RunDriver} make the real calls of Braid, {@code StepRunner} and {@code
  *     ScopeBlock} run the steps of tasks and blocks.</li>
  * <li><em>Checks.</em> Each run has a {@link dev.braid.property.Call}, which records its events and checks each event when it
  *     happens. The classes whose names end in {@code Checks} hold one part of the promises each; {@code CheckingObserver} compares the

@@ -32,7 +32,7 @@ final class CheckedRun {
     private final Findings findings;
     private final SharedLimits shared;
     private final DelayedFaults faults;
-    private final FormCaller calls;
+    private final ShapeDriver driver;
     private final boolean inTask;
     private final Thread caller = Thread.currentThread();
     private final CancellableContext context = Context.current().withCancel();
@@ -68,7 +68,7 @@ final class CheckedRun {
         this.shape = shape;
         this.findings = findings;
         this.shared = shared;
-        this.calls = new FormCaller(shape);
+        this.driver = new ShapeDriver(shape);
         this.faults = faults;
         this.inTask = inTask;
         this.started = new AtomicIntegerArray(shape.tasks());
@@ -102,7 +102,7 @@ final class CheckedRun {
         Object answer = null;
         Throwable thrown = null;
         try {
-            answer = context.<@Nullable Object, Exception>call(() -> calls.run(policy, this::perform));
+            answer = context.<@Nullable Object, Exception>call(() -> driver.run(policy, this::perform));
         } catch (Throwable t) {
             thrown = t;
             throw t;
@@ -301,7 +301,7 @@ final class CheckedRun {
         int failed = 0;
         int done = 0;
         for (int i = 0; i < shape.tasks(); i++) {
-            Fork<Integer> fork = calls.forks().of(i).orElse(null);
+            Fork<Integer> fork = driver.forks().of(i).orElse(null);
             if (fork != null) {
                 require(fork.state().isEnded(), "P1 a fork has not ended: " + fork);
                 require(isOf(i, fork.outcome(), true), "P6 an outcome does not match its fork: " + fork.outcome());
@@ -330,7 +330,7 @@ final class CheckedRun {
                 && (failures.contains(thrown)
                         || (thrown instanceof FanOutException && failures.contains(thrown.getCause()))
                         || (thrown instanceof TaskTimeoutException && shape.taskTimeout() != 0)
-                        || FormCaller.SOURCE_INTERRUPTED.equals(thrown.getMessage()));
+                        || ShapeDriver.SOURCE_INTERRUPTED.equals(thrown.getMessage()));
     }
 
     private boolean isFromCancel(Throwable thrown) {

@@ -4,6 +4,7 @@ import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.property.Tree.Run;
 import dev.braid.property.Tree.Source.Kind;
+import dev.braid.support.FormCaller;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the form that a {@link Run} names, with its kind of source, and reads the results if it is a stream. */
-final class FormCaller {
+/** Executes a {@link Run} with a source, a collector and a stream reader that report their events to its {@link Call}. */
+final class RunDriver {
 
     private final VirtualTimeHost host;
     private final Call call;
@@ -28,7 +29,7 @@ final class FormCaller {
     /** How often the stream that is the source of tasks was closed. */
     private int timesClosed;
 
-    FormCaller(VirtualTimeHost host, Call call, StepRunner steps) {
+    RunDriver(VirtualTimeHost host, Call call, StepRunner steps) {
         this.host = host;
         this.call = call;
         this.run = call.run();
@@ -37,69 +38,22 @@ final class FormCaller {
     }
 
     @Nullable Object run(FanOut policy) throws Exception {
-        if (run.form() == Tree.Form.STREAM) {
-            return read(switch (run.source().kind()) {
-                case COLLECTION -> policy.stream(tasks(), function);
-                case ITERATOR -> policy.stream(iterator(), function);
-                case STREAM -> policy.stream(stream(), function);
-            });
-        }
         if (run.form() == Tree.Form.SCOPE) {
             return new ScopeBlock(host, call, steps).run(policy);
         }
-        call.setWaiting(true);
+        // A stream's caller waits only while it reads or closes the stream.
+        if (run.form() != Tree.Form.STREAM) {
+            call.setWaiting(true);
+        }
         if (run.form() == Tree.Form.CALL) {
             return policy.call(() -> function.apply(0));
         }
+        var form = FormCaller.Form.valueOf(run.form().name());
+        var caller = new FormCaller<@Nullable Integer>(policy, function, run.resultsWanted(), collector(), this::read);
         return switch (run.source().kind()) {
-            case COLLECTION -> onCollection(policy, tasks());
-            case ITERATOR -> onIterator(policy, iterator());
-            case STREAM -> onStream(policy, stream());
-        };
-    }
-
-    private @Nullable Object onCollection(FanOut policy, List<Integer> tasks) throws Exception {
-        return switch (run.form()) {
-            case MAP -> policy.map(tasks, function);
-            case FOR_EACH -> {
-                policy.forEach(tasks, function::apply);
-                yield null;
-            }
-            case OUTCOMES -> policy.outcomes(tasks, function);
-            case FIRST_SUCCESS -> policy.firstSuccess(tasks, function);
-            case QUORUM -> policy.quorum(run.resultsWanted(), tasks, function);
-            case COLLECT -> policy.collect(tasks, function, collector());
-            case STREAM, SCOPE, CALL -> throw new AssertionError();
-        };
-    }
-
-    private @Nullable Object onIterator(FanOut policy, Iterator<Integer> tasks) throws Exception {
-        return switch (run.form()) {
-            case MAP -> policy.map(tasks, function);
-            case FOR_EACH -> {
-                policy.forEach(tasks, function::apply);
-                yield null;
-            }
-            case OUTCOMES -> policy.outcomes(tasks, function);
-            case FIRST_SUCCESS -> policy.firstSuccess(tasks, function);
-            case QUORUM -> policy.quorum(run.resultsWanted(), tasks, function);
-            case COLLECT -> policy.collect(tasks, function, collector());
-            case STREAM, SCOPE, CALL -> throw new AssertionError();
-        };
-    }
-
-    private @Nullable Object onStream(FanOut policy, Stream<Integer> tasks) throws Exception {
-        return switch (run.form()) {
-            case MAP -> policy.map(tasks, function);
-            case FOR_EACH -> {
-                policy.forEach(tasks, function::apply);
-                yield null;
-            }
-            case OUTCOMES -> policy.outcomes(tasks, function);
-            case FIRST_SUCCESS -> policy.firstSuccess(tasks, function);
-            case QUORUM -> policy.quorum(run.resultsWanted(), tasks, function);
-            case COLLECT -> policy.collect(tasks, function, collector());
-            case STREAM, SCOPE, CALL -> throw new AssertionError();
+            case COLLECTION -> caller.call(form, tasks());
+            case ITERATOR -> caller.call(form, iterator());
+            case STREAM -> caller.call(form, stream());
         };
     }
 
