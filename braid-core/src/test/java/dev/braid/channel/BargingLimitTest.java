@@ -26,16 +26,16 @@ class BargingLimitTest {
     void a_spinning_receiver_barges_at_most_32_times_in_a_row() {
         var spin = new Spinner();
 
-        assertThat(mostInARow(slot -> slot.receive(spin))).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
+        assertThat(maxInARow(slot -> slot.receive(spin))).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
     }
 
     @Test
     void a_receiver_that_does_not_spin_barges_at_most_32_times_in_a_row() {
-        assertThat(mostInARow(RendezvousSlot::tryReceive)).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
+        assertThat(maxInARow(RendezvousSlot::tryReceive)).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
     }
 
     /** Returns how often in a row a receiver takes elements from the slot while a sender waits in the queue. */
-    private static int mostInARow(Function<RendezvousSlot, @Nullable Object> receive) {
+    private static int maxInARow(Function<RendezvousSlot, @Nullable Object> receive) {
         var senders = new ChannelWaitQueue();
         var slot = new RendezvousSlot(Exchange.rendezvous(), senders, new ChannelWaitQueue());
         senders.add(entry());
@@ -47,7 +47,7 @@ class BargingLimitTest {
             }
         });
         int inARow = 0;
-        int most = 0;
+        int maxInARow = 0;
 
         for (int received = 0; received < 10_000; ) {
             if (!slot.mayReceive()) {
@@ -55,14 +55,14 @@ class BargingLimitTest {
             } else if (receive.apply(slot) != null) {
                 received++;
                 inARow++;
-                most = Math.max(most, inARow);
+                maxInARow = Math.max(maxInARow, inARow);
             } else {
                 inARow = 0;
             }
         }
         stop.set(true);
         busy.join();
-        return most;
+        return maxInARow;
     }
 
     private static WaitEntry entry() {

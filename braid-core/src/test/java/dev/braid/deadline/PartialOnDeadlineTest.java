@@ -81,9 +81,9 @@ class PartialOnDeadlineTest {
             await(blocked);
             host.advance(ofSeconds(3));
         });
-        A answer = host.call(() -> call.of(task -> work(task, blocked)));
+        A result = host.call(() -> call.of(task -> work(task, blocked)));
         clock.join();
-        return answer;
+        return result;
     }
 
     private interface Call<A> {
@@ -292,14 +292,14 @@ class PartialOnDeadlineTest {
         List<Integer> visited = new CopyOnWriteArrayList<>();
 
         host.run(() -> PARTIAL.scopeRun(scope -> crawl(scope, visited)));
-        String answer = host.call(() -> PARTIAL.scope(scope -> {
+        String result = host.call(() -> PARTIAL.scope(scope -> {
             crawl(scope, visited);
             scope.join();
             return "joined";
         }));
 
         assertThat(visited).containsExactly(0, 0);
-        assertThat(answer).isEqualTo("joined");
+        assertThat(result).isEqualTo("joined");
     }
 
     @Test
@@ -368,14 +368,14 @@ class PartialOnDeadlineTest {
 
         List<Outcome<List<Outcome<Integer>>>> outcomes =
                 atDeadline(function -> PARTIAL.outcomes(List.of("outer"), outer -> {
-                    List<Outcome<Integer>> answer = inner.outcomes(TASKS, function);
+                    List<Outcome<Integer>> result = inner.outcomes(TASKS, function);
                     interrupted.set(Thread.currentThread().isInterrupted());
-                    return answer;
+                    return result;
                 }));
 
         assertThat(outcomes).hasSize(1);
-        if (outcomes.getFirst() instanceof Outcome.Success<List<Outcome<Integer>>>(List<Outcome<Integer>> answer, _)) {
-            assertPartial(answer);
+        if (outcomes.getFirst() instanceof Outcome.Success<List<Outcome<Integer>>>(List<Outcome<Integer>> result, _)) {
+            assertPartial(result);
         }
         assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Success.class);
         assertThat(interrupted.get()).isTrue();

@@ -358,8 +358,8 @@ class ExecutorContractTest {
     void invokeAny_ends_in_time() throws Exception {
         try (ExecutorService executor = kind.create()) {
             assertThatThrownBy(() -> executor.invokeAny(List.of(new Blocker()), 1, MILLISECONDS)).isInstanceOf(TimeoutException.class);
-            String answer = executor.invokeAny(List.of(() -> "up"), 1, HOURS);
-            assertThat(answer).isEqualTo("up");
+            String result = executor.invokeAny(List.of(() -> "up"), 1, HOURS);
+            assertThat(result).isEqualTo("up");
         }
     }
 

@@ -83,11 +83,11 @@ class ExecutorTest {
     @Test
     void P8_no_more_tasks_run_at_once_than_the_limit_allows() {
         var running = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxRunning = new AtomicInteger();
         try (ExecutorService executor = FanOut.limit(3).executor()) {
             List<CompletableFuture<Integer>> futures = IntStream.range(0, 500)
                     .mapToObj(i -> CompletableFuture.supplyAsync(() -> {
-                        most.accumulateAndGet(running.incrementAndGet(), Math::max);
+                        maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
                         Thread.yield();
                         running.decrementAndGet();
                         return i;
@@ -96,7 +96,7 @@ class ExecutorTest {
 
             assertThat(futures.stream().mapToInt(CompletableFuture::join).sum()).isEqualTo(499 * 500 / 2);
         }
-        assertThat(most).hasValueLessThanOrEqualTo(3);
+        assertThat(maxRunning).hasValueLessThanOrEqualTo(3);
     }
 
     @Test

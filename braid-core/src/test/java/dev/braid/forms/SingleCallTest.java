@@ -61,18 +61,18 @@ class SingleCallTest {
             attempts.set(0);
             FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());
 
-            String answer = policy.call(() -> switch (attempts.incrementAndGet()) {
+            String result = policy.call(() -> switch (attempts.incrementAndGet()) {
                 case 1 -> untilCancelled();
                 case 2 -> throw new IOException("connection reset");
                 default -> "third";
             });
 
-            assertThat(answer).isEqualTo("third");
+            assertThat(result).isEqualTo("third");
         });
     }
 
     @Test
-    void a_hedge_takes_the_first_answer() throws Exception {
+    void a_hedge_takes_the_first_result() throws Exception {
         FanOut policy = CALLS.withHedge(ofMillis(1));
 
         assertThat(policy.call(() -> attempts.incrementAndGet() == 1 ? untilCancelled() : "second")).isEqualTo("second");

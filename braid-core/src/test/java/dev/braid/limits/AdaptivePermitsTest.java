@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 /** Permits that find their own number, under runs and calls. {@code AdaptiveLimitTest} has the rule that they follow. */
 class AdaptivePermitsTest {
 
-    private static final int MOST = 100;
+    private static final int MAX_PERMITS = 100;
 
-    private final Permits permits = Permits.adaptive(1, MOST);
+    private final Permits permits = Permits.adaptive(1, MAX_PERMITS);
 
     /** A service that works on a number of requests at once, and lets the others wait. */
     private final Permits workers = Permits.of(20);
 
-    private final FanOut calls = FanOut.limit(2 * MOST).withPermits(permits);
+    private final FanOut calls = FanOut.limit(2 * MAX_PERMITS).withPermits(permits);
 
     private void request(int number) throws InterruptedException {
         workers.run(() -> Context.sleep(ofMillis(100)));
@@ -122,8 +122,9 @@ class AdaptivePermitsTest {
 
     @Test
     void an_attempt_may_weigh_as_much_as_the_largest_size() throws InterruptedException {
-        assertThat(calls.withPermits(permits.weighing(MOST)).map(List.of(1, 2), task -> permits.inUse())).containsExactly(MOST, MOST);
-        assertThatThrownBy(() -> permits.weighing(MOST + 1))
+        assertThat(calls.withPermits(permits.weighing(MAX_PERMITS)).map(List.of(1, 2), task -> permits.inUse()))
+                .containsExactly(MAX_PERMITS, MAX_PERMITS);
+        assertThatThrownBy(() -> permits.weighing(MAX_PERMITS + 1))
                 .hasMessage("Permits.weighing(101): the weight must be between 1 and 100, the largest size of the pool");
     }
 

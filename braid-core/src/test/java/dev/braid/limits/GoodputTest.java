@@ -177,7 +177,7 @@ class GoodputTest {
         inOrder(0, simulation -> {
             Traffic traffic = Traffic.send(simulation, capacity * load, SECONDS, request);
 
-            assertThat(traffic.answeredPerSecond()).isGreaterThan(target * capacity);
+            assertThat(traffic.servedPerSecond()).isGreaterThan(target * capacity);
         });
     }
 

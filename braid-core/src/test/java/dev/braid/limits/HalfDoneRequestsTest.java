@@ -73,7 +73,7 @@ class HalfDoneRequestsTest {
                 }
             }));
 
-            assertThat(traffic.answeredPerSecond()).isGreaterThan(9);
+            assertThat(traffic.servedPerSecond()).isGreaterThan(9);
         });
     }
 

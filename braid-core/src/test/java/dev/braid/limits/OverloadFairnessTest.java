@@ -32,7 +32,7 @@ class OverloadFairnessTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 100, 250, 400})
-    void short_calls_that_share_a_pool_with_too_many_long_ones_are_all_answered(int longCallsPerSecond) {
+    void short_calls_that_share_a_pool_with_too_many_long_ones_are_all_served(int longCallsPerSecond) {
         FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but another object
 
         inOrder(0, simulation -> {
@@ -41,8 +41,8 @@ class OverloadFairnessTest {
                     () -> Traffic.send(simulation, longCallsPerSecond, () -> work(calls, 400)),
                     List::of);
 
-            assertThat(traffic.getFirst().answeredFraction()).isEqualTo(1);
-            assertThat(traffic.getLast().answeredPerSecond()).isGreaterThan(0.9 * 19.5 / 0.4);
+            assertThat(traffic.getFirst().servedFraction()).isEqualTo(1);
+            assertThat(traffic.getLast().servedPerSecond()).isGreaterThan(0.9 * 19.5 / 0.4);
         });
     }
 
@@ -108,7 +108,7 @@ class OverloadFairnessTest {
         inOrder(0, simulation -> {
             simulation.runConcurrently(() -> Traffic.send(simulation, 300, () -> work(calls, 100)));
 
-            assertThat(Traffic.send(simulation, 10, () -> work(large, 100)).answeredFraction()).isGreaterThan(0.25);
+            assertThat(Traffic.send(simulation, 10, () -> work(large, 100)).servedFraction()).isGreaterThan(0.25);
             Simulation.awaitOthers();
         });
     }
@@ -123,7 +123,7 @@ class OverloadFairnessTest {
 
             Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 10 == 0 ? 60_000 : 100));
 
-            assertThat(traffic.answeredFraction()).isGreaterThan(0.89);
+            assertThat(traffic.servedFraction()).isGreaterThan(0.89);
             Simulation.awaitOthers();
         });
     }
@@ -153,7 +153,7 @@ class OverloadFairnessTest {
         inOrder(0, simulation -> {
             simulation.runConcurrently(() -> Traffic.send(simulation, 100, () -> work(calls.withTimeout(ofSeconds(1)), 400)));
 
-            assertThat(Traffic.send(simulation, 50, () -> work(shortCalls.withTimeout(ofSeconds(1)), 10)).answeredFraction()).isEqualTo(1);
+            assertThat(Traffic.send(simulation, 50, () -> work(shortCalls.withTimeout(ofSeconds(1)), 10)).servedFraction()).isEqualTo(1);
             Simulation.awaitOthers();
         });
     }
@@ -183,7 +183,7 @@ class OverloadFairnessTest {
 
             Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 4 == 0 ? 900 : 50));
 
-            assertThat(traffic.answeredFraction()).isGreaterThan(0.74);
+            assertThat(traffic.servedFraction()).isGreaterThan(0.74);
             Simulation.awaitOthers();
         });
     }

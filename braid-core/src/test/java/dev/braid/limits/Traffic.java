@@ -22,8 +22,8 @@ final class Traffic {
     private final int seconds;
 
     private int sent;
-    private int answered;
-    private int answeredWhileMeasuring;
+    private int served;
+    private int servedWhileMeasuring;
 
     private Traffic(Simulation simulation, int seconds) {
         this.seconds = seconds;
@@ -49,12 +49,12 @@ final class Traffic {
     }
 
     /** Returns the goodput between the warm-up and the last arrival. This includes the onset of a mild overload. */
-    double answeredPerSecond() {
-        return (double) answeredWhileMeasuring / seconds;
+    double servedPerSecond() {
+        return (double) servedWhileMeasuring / seconds;
     }
 
-    double answeredFraction() {
-        return (double) answered / sent;
+    double servedFraction() {
+        return (double) served / sent;
     }
 
     private boolean trySend(TaskRunnable<Exception> request) throws Exception {
@@ -64,8 +64,8 @@ final class Traffic {
         } catch (DeadlineExceededException | QueueFullException | TimeoutException _) {
             return false;
         }
-        answered++;
-        answeredWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < seconds ? 1 : 0;
+        served++;
+        servedWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < seconds ? 1 : 0;
         return true;
     }
 

@@ -46,7 +46,7 @@ class ObserverFaultsTest {
     private record FaultyObserver(Call faultyCall, Supplier<@Nullable Object> fault, String name) implements Observer {
 
         @SuppressWarnings({"unchecked", "NullAway"}) // returns null on purpose
-        private <V> V answer(Call call, V normalResult) {
+        private <V> V resultOf(Call call, V normalResult) {
             return call == faultyCall ? (V) fault.get() : normalResult;
         }
 
@@ -58,10 +58,10 @@ class ObserverFaultsTest {
 
         @Override
         public OfRun observe(Run run) {
-            return answer(Call.observe, new OfRun() {
+            return resultOf(Call.observe, new OfRun() {
                 @Override
                 public OfTask taskStarted(Task task) {
-                    return answer(Call.taskStarted, ofTask());
+                    return resultOf(Call.taskStarted, ofTask());
                 }
 
                 @Override
@@ -75,12 +75,12 @@ class ObserverFaultsTest {
             return new OfTask() {
                 @Override
                 public Restore enter() {
-                    return answer(Call.enterOfTask, Restore.NOTHING);
+                    return resultOf(Call.enterOfTask, Restore.NOTHING);
                 }
 
                 @Override
                 public OfAttempt attemptStarted(Attempt attempt) {
-                    return answer(Call.attemptStarted, ofAttempt());
+                    return resultOf(Call.attemptStarted, ofAttempt());
                 }
 
                 @Override
@@ -99,7 +99,7 @@ class ObserverFaultsTest {
             return new OfAttempt() {
                 @Override
                 public Restore enter() {
-                    return answer(Call.enter, () -> failIfFaulty(Call.restore));
+                    return resultOf(Call.enter, () -> failIfFaulty(Call.restore));
                 }
 
                 @Override

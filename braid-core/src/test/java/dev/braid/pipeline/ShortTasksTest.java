@@ -431,19 +431,19 @@ class ShortTasksTest {
                 }
             }
         };
-        var answered = new AtomicBoolean();
+        var flushedInTime = new AtomicBoolean();
         byte[] question = {'?'};
 
         Pipeline.range(0, Long.MAX_VALUE)
                 .parallel(FanOut.limit(2), x -> {
                     if (x == 10 * MANY) {
-                        answered.set(flushed.await(5, TimeUnit.MINUTES));
+                        flushedInTime.set(flushed.await(5, TimeUnit.MINUTES));
                     }
                     return x;
                 })
                 .take(10 * MANY + 1)
                 .writeTo(out, _ -> question);
 
-        assertThat(answered).isTrue();
+        assertThat(flushedInTime).isTrue();
     }
 }

@@ -16,7 +16,7 @@ final class Attempt {
     private boolean interruptedByUser;
     private boolean sawCancel;
     private boolean superseded;
-    private boolean over;
+    private boolean finished;
     private @Nullable Integer value;
     private @Nullable Throwable thrown;
     private int endedAt;
@@ -48,18 +48,18 @@ final class Attempt {
     // End
 
     void end(@Nullable Integer value, @Nullable Throwable thrown, int position) {
-        this.over = true;
+        this.finished = true;
         this.value = value;
         this.thrown = thrown;
         this.endedAt = position;
     }
 
-    boolean isOver() {
-        return over;
+    boolean isFinished() {
+        return finished;
     }
 
     boolean isSuccess() {
-        return over && thrown == null;
+        return finished && thrown == null;
     }
 
     @Nullable Integer value() {

@@ -73,7 +73,7 @@ final class Call {
     private long tasksNotifiedAt = Long.MAX_VALUE;
 
     private boolean waiting;
-    private boolean over;
+    private boolean returned;
 
     /** The position in the trace of the first event that may have cancelled this call from outside. */
     private int possiblyCancelledFrom = NEVER;
@@ -269,7 +269,7 @@ final class Call {
 
     /** Checks that nothing has ended the run, so that a task may be claimed or a further attempt may begin. */
     void requireOpen(int task) {
-        require(!over, "P1 nothing starts after the return", task);
+        require(!returned, "P1 nothing starts after the return", task);
         require(!decided, "P3 nothing starts after the first failure, or the last success that was wanted", task);
         require(!cancelled, "P3 nothing starts after a cancel", task);
         // The deadline of a surrounding context may not have reached this call yet: the thread that passes it on may still be on its way.
@@ -301,7 +301,7 @@ final class Call {
     }
 
     void attemptEnds(Attempt attempt, @Nullable Integer value, @Nullable Throwable thrown) {
-        require(!over, "P1 nothing runs after the return", attempt.task());
+        require(!returned, "P1 nothing runs after the return", attempt.task());
         String how = thrown == null ? "returns" : "throws " + thrown.getClass().getSimpleName();
         attempt.end(value, thrown, trace.add(how, this, attempt.task()));
         if (hasAttemptPolicy()) {
@@ -317,7 +317,7 @@ final class Call {
 
     /** Records the end of a task in a call with an attempt policy, as its observer reports it. */
     void taskEnds(int task, Outcome<?> outcome) {
-        require(!over, "P1 nothing ends after the return", task);
+        require(!returned, "P1 nothing ends after the return", task);
         int now = trace.add("has ended: " + outcome.getClass().getSimpleName(), this, task);
         int position = attempts(task).taskEnds(outcome).orElse(now);
         taskEnds(Completion.of(task, outcome, position, host.time()));
@@ -391,7 +391,7 @@ final class Call {
         if (first) {
             recordNotification();
         }
-        if (!cancelled && !over) {
+        if (!cancelled && !returned) {
             cancelled = true;
             trace.add("is cancelled", this, -1);
             children().forEach(Call::recordCancelFromParent);
@@ -406,7 +406,7 @@ final class Call {
 
     /** Returns the calls that a cancel of this one reaches. */
     private List<Call> children() {
-        return children.stream().filter(child -> !child.shielded && !child.over).toList();
+        return children.stream().filter(child -> !child.shielded && !child.returned).toList();
     }
 
     /** Returns whether the only attempt of a task ended because it saw that its run was cancelled, and not by its time-out. */
@@ -454,7 +454,7 @@ final class Call {
 
     /** Records that the call has returned, or has thrown {@code thrown}. */
     void recordReturn(@Nullable Throwable thrown) {
-        over = true;
+        returned = true;
         waiting = false;
         trace.add(thrown == null ? "is over" : "is over by " + thrown.getClass().getSimpleName(), this, -1);
         require(runningTasks == 0, "P1 no task runs after the return", runningTasks);
@@ -462,8 +462,8 @@ final class Call {
         require(!sourceChecks.isBusy(), "P1 no thread is in the source after the return");
     }
 
-    boolean isOver() {
-        return over;
+    boolean hasReturned() {
+        return returned;
     }
 
     void require(boolean holds, String promise, Object... details) {

@@ -58,7 +58,7 @@ final class InterruptChecks {
     /** Records that a user interrupt of the caller is about to come. It may cancel each call on the same thread. */
     void recordUserInterrupt() {
         outermost.userInterrupts++;
-        outermost.callsOnThread.stream().filter(other -> !other.isOver()).forEach(Call::recordPossibleCancel);
+        outermost.callsOnThread.stream().filter(other -> !other.hasReturned()).forEach(Call::recordPossibleCancel);
         if (outermost.parentAttempt != null) {
             outermost.parentAttempt.recordUserInterrupt();
         }

@@ -22,7 +22,7 @@ final class KeyChecks {
     /** Records that the key function is called for {@code task}. */
     void keyRequested(int task) {
         call.require(!busy, "one thread at a time calls the key function");
-        call.require(!call.isOver(), "P1 the key function is not called after the return");
+        call.require(!call.hasReturned(), "P1 the key function is not called after the return");
         call.require(task == requestedKeys++, "the key function is called once for each task, in order", task);
         busy = true;
     }

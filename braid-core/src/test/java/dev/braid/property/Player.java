@@ -87,7 +87,7 @@ final class Player {
                 switch (event.action()) {
                     case CANCEL_THE_ROOT -> cancel(root);
                     case CANCEL_A_SCOPE -> calls.stream()
-                            .filter(call -> call.run().form() == Tree.Form.SCOPE && !call.isOver())
+                            .filter(call -> call.run().form() == Tree.Form.SCOPE && !call.hasReturned())
                             .findFirst()
                             .ifPresent(ScopeBlock::cancelScope);
                     case INTERRUPT_THE_CALLER -> interruptCaller(root);
@@ -103,7 +103,7 @@ final class Player {
 
     /** Cancels the context of {@code call}, unless the call is over. */
     static void cancel(Call call) {
-        if (!call.isOver()) {
+        if (!call.hasReturned()) {
             boolean first = !call.mayBeCancelled();
             call.recordPossibleCancel();
             if (call.context().cancel()) {
@@ -113,7 +113,7 @@ final class Player {
     }
 
     static void interruptCaller(Call call) {
-        if (!call.isOver()) {
+        if (!call.hasReturned()) {
             call.interruptChecks().interruptCaller();
         }
     }
@@ -136,11 +136,11 @@ final class Player {
         observers.add(observer);
         RunDriver driver = new RunDriver(host, call, steps);
         FanOut policy = observer.addTo(PolicyFactory.of(call, shared, host));
-        Object answer = null;
+        Object result = null;
         Throwable thrown = null;
         try {
-            answer = call.context().<@Nullable Object, Exception>call(() -> driver.run(policy));
-            return answer;
+            result = call.context().<@Nullable Object, Exception>call(() -> driver.run(policy));
+            return result;
         } catch (Throwable t) {
             thrown = t;
             throw t;
@@ -148,7 +148,7 @@ final class Player {
             call.recordReturn(thrown);
             driver.check();
             observer.check(thrown);
-            ResultChecks.check(call, answer, thrown);
+            ResultChecks.check(call, result, thrown);
         }
     }
 }

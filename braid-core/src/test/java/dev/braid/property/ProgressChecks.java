@@ -11,7 +11,7 @@ final class ProgressChecks {
     static void checkIdle(Call call) {
         boolean isScope = call.run().form() == Tree.Form.SCOPE; // its forks run also while the block does not wait
         boolean isInUserCode = call.sourceChecks().isBusy() || call.keyChecks().isBusy();
-        if ((!call.isWaiting() && !isScope) || call.isOver() || isInUserCode) {
+        if ((!call.isWaiting() && !isScope) || call.hasReturned() || isInUserCode) {
             return;
         }
         call.require(call.runningTasks() > 0 || !call.isWaiting(), "P4 a call without running tasks has returned");

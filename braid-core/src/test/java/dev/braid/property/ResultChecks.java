@@ -26,8 +26,8 @@ final class ResultChecks {
 
     private ResultChecks() {}
 
-    /** Checks a call that has just returned {@code answer} or thrown {@code thrown}. To be called on the caller's thread. */
-    static void check(Call call, @Nullable Object answer, @Nullable Throwable thrown) {
+    /** Checks a call that has just returned {@code result} or thrown {@code thrown}. To be called on the caller's thread. */
+    static void check(Call call, @Nullable Object result, @Nullable Throwable thrown) {
         if (call.mustBeRejected()) {
             boolean lazy = call.run().form() == Form.STREAM && call.run().resultsWanted() == 0 && thrown == null;
             call.require(lazy || isRejection(thrown), "a run is rejected if an enclosing task holds permits of its pool", thrown);
@@ -35,11 +35,11 @@ final class ResultChecks {
             return;
         }
         if (call.run().form() == Form.SCOPE) {
-            call.block().ifPresent(block -> ScopeExitChecks.check(call, block, answer, thrown));
+            call.block().ifPresent(block -> ScopeExitChecks.check(call, block, result, thrown));
             return;
         }
         if (thrown == null) {
-            checkReturned(call, answer);
+            checkReturned(call, result);
         } else {
             checkThrown(call, thrown);
             checkSuppressed(call, thrown);
@@ -55,7 +55,7 @@ final class ResultChecks {
 
     // Results
 
-    private static void checkReturned(Call call, @Nullable Object answer) {
+    private static void checkReturned(Call call, @Nullable Object result) {
         Form form = call.run().form();
         int tasks = call.run().tasks().size();
         List<@Nullable Integer> successes = values(call.completions().all().stream().filter(end -> end.thrown() == null));
@@ -63,34 +63,34 @@ final class ResultChecks {
         boolean partial = form == Form.OUTCOMES && call.isPartial();
         call.require(!call.wasCancelledAtStart() || !isRead || partial, "P3 a call in a cancelled context is cancelled");
         switch (form) {
-            case MAP, COLLECT -> call.require(valuesInTaskOrder(call).equals(answer), "P7 results are in the order of tasks", answer);
-            case CALL -> call.require(successes.equals(Collections.singletonList(answer)), "the result of the call is returned", answer);
+            case MAP, COLLECT -> call.require(valuesInTaskOrder(call).equals(result), "P7 results are in the order of tasks", result);
+            case CALL -> call.require(successes.equals(Collections.singletonList(result)), "the result of the call is returned", result);
             case FOR_EACH -> {}
-            case OUTCOMES -> checkOutcomes(call, (List<?>) answer, partial);
+            case OUTCOMES -> checkOutcomes(call, (List<?>) result, partial);
             case FIRST_SUCCESS -> call.require(
-                    startsWith(call, Collections.singletonList(answer), successes), "the first success is returned", answer);
+                    startsWith(call, Collections.singletonList(result), successes), "the first success is returned", result);
             case QUORUM -> {
-                call.require(((List<?>) answer).size() == call.run().resultsWanted(), "a quorum has the wanted size", answer);
-                call.require(startsWith(call, (List<?>) answer, successes), "P7 a quorum holds the first successes, as completed", answer);
+                call.require(((List<?>) result).size() == call.run().resultsWanted(), "a quorum has the wanted size", result);
+                call.require(startsWith(call, (List<?>) result, successes), "P7 a quorum holds the first successes, as completed", result);
             }
             case STREAM -> call.require(
-                    startsWith(call, (List<?>) answer, successes), "P7 a stream gives results as completed", answer, successes);
+                    startsWith(call, (List<?>) result, successes), "P7 a stream gives results as completed", result, successes);
             case SCOPE -> throw new AssertionError();
         }
-        boolean readToEnd = form != Form.STREAM || ((List<?>) answer).size() < call.run().resultsWanted();
+        boolean readToEnd = form != Form.STREAM || ((List<?>) result).size() < call.run().resultsWanted();
         if (!form.isQuorum() && readToEnd && !partial) {
             long ended = call.completions().all().stream().filter(end -> end.task() >= 0).count();
             call.require(ended == tasks, "every task has an outcome", ended);
         }
     }
 
-    /** Returns whether {@code answer} holds the first successes, or any of them if their order cannot be observed. */
-    private static boolean startsWith(Call call, List<?> answer, List<@Nullable Integer> successes) {
+    /** Returns whether {@code result} holds the first successes, or any of them if their order cannot be observed. */
+    private static boolean startsWith(Call call, List<?> result, List<@Nullable Integer> successes) {
         if (call.isOrderObservable()) {
-            return successes.size() >= answer.size() && successes.subList(0, answer.size()).equals(answer);
+            return successes.size() >= result.size() && successes.subList(0, result.size()).equals(result);
         }
         List<@Nullable Integer> remaining = new ArrayList<>(successes);
-        return answer.stream().allMatch(remaining::remove);
+        return result.stream().allMatch(remaining::remove);
     }
 
     private static List<@Nullable Integer> values(Stream<Completion> ends) {

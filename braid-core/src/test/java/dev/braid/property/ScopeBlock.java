@@ -106,7 +106,7 @@ final class ScopeBlock {
     }
 
     private static @Nullable ScopeBlock open(Call call) {
-        return call.isOver() ? null : call.block().filter(block -> block.scope != null).orElse(null);
+        return call.hasReturned() ? null : call.block().filter(block -> block.scope != null).orElse(null);
     }
 
     private Scope<Exception> requireScope() {

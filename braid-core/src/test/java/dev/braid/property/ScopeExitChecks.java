@@ -12,10 +12,10 @@ final class ScopeExitChecks {
 
     private ScopeExitChecks() {}
 
-    static void check(Call call, ScopeBlock block, @Nullable Object answer, @Nullable Throwable thrown) {
+    static void check(Call call, ScopeBlock block, @Nullable Object result, @Nullable Throwable thrown) {
         block.check();
         if (thrown == null) {
-            checkReturned(call, block, answer);
+            checkReturned(call, block, result);
         } else {
             checkThrown(call, block, thrown);
             ResultChecks.checkSuppressed(call, thrown);
@@ -23,9 +23,9 @@ final class ScopeExitChecks {
         ResultChecks.checkInterrupts(call, thrown);
     }
 
-    private static void checkReturned(Call call, ScopeBlock block, @Nullable Object answer) {
+    private static void checkReturned(Call call, ScopeBlock block, @Nullable Object result) {
         call.require(block.blockFailure() == null, "a scope throws the exception of its block", block.blockFailure());
-        call.require(Objects.equals(answer, block.result()), "a scope returns the result of its block", answer);
+        call.require(Objects.equals(result, block.result()), "a scope returns the result of its block", result);
         call.require(!call.wasCancelledAtStart() || call.isPartial(), "P3 a scope in a cancelled context is cancelled");
         Optional<Completion> first = firstFailure(call);
         boolean excused = block.isCauseKnown() || block.mayBeCancelledByScope();

@@ -18,7 +18,7 @@ final class SourceChecks {
     /** Records that a thread enters the source. */
     void pullStarted() {
         call.require(!busy, "one thread at a time is in a source");
-        call.require(!call.isOver(), "P1 nothing is pulled after the return");
+        call.require(!call.hasReturned(), "P1 nothing is pulled after the return");
         call.requireOpen(pulled);
         int succeeded = call.completions().succeeded();
         boolean full = call.run().form().hasWindow()
@@ -47,7 +47,7 @@ final class SourceChecks {
      */
     void requireMayBegin(int task) {
         if (task < pulled) {
-            call.require(!call.isOver(), "P1 nothing starts after the return", task);
+            call.require(!call.hasReturned(), "P1 nothing starts after the return", task);
         } else {
             call.requireOpen(task);
         }

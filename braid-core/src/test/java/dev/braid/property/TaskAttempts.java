@@ -78,7 +78,7 @@ final class TaskAttempts {
     void attemptEnds(Attempt attempt) {
         shared.recordPermitsReturned(policy.weight());
         if (attempt.isSuccess()) {
-            attempts.stream().filter(other -> other.round() == round && !other.isOver()).forEach(other -> {
+            attempts.stream().filter(other -> other.round() == round && !other.isFinished()).forEach(other -> {
                 other.supersede();
                 call.attemptSuperseded(other, attempt.endedAt());
             });
@@ -104,7 +104,7 @@ final class TaskAttempts {
     }
 
     private boolean isAnyRunning() {
-        return attempts.stream().anyMatch(attempt -> !attempt.isOver());
+        return attempts.stream().anyMatch(attempt -> !attempt.isFinished());
     }
 
     private long attemptsInRound() {

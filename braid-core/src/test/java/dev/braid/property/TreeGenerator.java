@@ -57,14 +57,14 @@ final class TreeGenerator {
      * @param mayWait whether tasks may wait until they are cancelled; false in a shield, which a cancel does not reach
      */
     private static Arbitrary<Run> runs(int depth, boolean mayWait) {
-        int most = depth == DEPTH ? MAX_TASKS : MAX_TASKS / 2;
+        int maxTasks = depth == DEPTH ? MAX_TASKS : MAX_TASKS / 2;
         return Combinators.combine(
                         Arbitraries.of(Form.class).filter(form -> form != Form.SCOPE),
-                        Arbitraries.integers().between(0, most),
+                        Arbitraries.integers().between(0, maxTasks),
                         policies(),
                         sources(mayWait),
                         rarely(),
-                        bodies(depth, mayWait).list().ofMaxSize(most))
+                        bodies(depth, mayWait).list().ofMaxSize(maxTasks))
                 .as(TreeGenerator::run);
     }
 
@@ -84,10 +84,10 @@ final class TreeGenerator {
                         rarely(),
                         Arbitraries.integers().between(2, 8),
                         tasks.list().ofMaxSize(MAX_SHORT_TASKS))
-                .as((form, resultsWanted, most, without, batchSize, bodies) -> run(
+                .as((form, resultsWanted, maxValue, without, batchSize, bodies) -> run(
                         form,
                         resultsWanted,
-                        new Policy(most, false, !without, 0, 0, 0, 0, ObserverKind.NONE, batchSize),
+                        new Policy(maxValue, false, !without, 0, 0, 0, 0, ObserverKind.NONE, batchSize),
                         new Source(Kind.COLLECTION, Behaviour.PLAIN, 0),
                         false,
                         bodies));
@@ -220,18 +220,18 @@ final class TreeGenerator {
         return Arbitraries.lazy(() -> any(depth - 1, mayWait)).map(Step.NestedRun::new);
     }
 
-    /** Generates one of {@link #NUMBERS} up to {@code most}. */
-    private static Arbitrary<Integer> upTo(int most) {
-        return Arbitraries.of(NUMBERS.stream().filter(number -> number <= most).toList());
+    /** Generates one of {@link #NUMBERS} up to {@code maxValue}. */
+    private static Arbitrary<Integer> upTo(int maxValue) {
+        return Arbitraries.of(NUMBERS.stream().filter(number -> number <= maxValue).toList());
     }
 
     static Arbitrary<Boolean> rarely() {
         return Arbitraries.frequency(Tuple.of(5, false), Tuple.of(1, true));
     }
 
-    /** Generates mostly 0, else one of {@link #NUMBERS} up to {@code most}. */
-    private static Arbitrary<Integer> rarelyUpTo(int most) {
-        Integer[] numbers = NUMBERS.stream().filter(number -> number <= most).toArray(Integer[]::new);
+    /** Generates mostly 0, else one of {@link #NUMBERS} up to {@code maxValue}. */
+    private static Arbitrary<Integer> rarelyUpTo(int maxValue) {
+        Integer[] numbers = NUMBERS.stream().filter(number -> number <= maxValue).toArray(Integer[]::new);
         return mostlyZero(5 * numbers.length, numbers);
     }
 

@@ -68,9 +68,9 @@ class LatePartsTest {
     @CsvSource({"REQUIRED, 2", "OPTIONAL, 60"})
     void a_late_part_that_succeeds_or_is_optional_does_not_fail_the_call(Kind charge, int seconds) {
         inManySchedules(_ -> {
-            String answer = POLICY.parts(parts -> order(parts, Kind.OPTIONAL, charge, seconds));
+            String result = POLICY.parts(parts -> order(parts, Kind.OPTIONAL, charge, seconds));
 
-            assertThat(answer).isEqualTo("order accepted");
+            assertThat(result).isEqualTo("order accepted");
         });
     }
 

@@ -28,14 +28,14 @@ class LongSourceTest {
     private static final int LIMIT = 4;
 
     private final AtomicInteger unfinished = new AtomicInteger();
-    private final AtomicInteger mostUnfinished = new AtomicInteger();
+    private final AtomicInteger maxUnfinished = new AtomicInteger();
     private final AtomicLong sum = new AtomicLong();
 
     private Stream<Long> numbers() {
         return LongStream.range(0, N).mapToObj(i -> {
             int now = unfinished.incrementAndGet();
-            if (now > mostUnfinished.get()) { // written only here, by one thread at a time
-                mostUnfinished.set(now);
+            if (now > maxUnfinished.get()) { // written only here, by one thread at a time
+                maxUnfinished.set(now);
             }
             return i;
         });
@@ -56,7 +56,7 @@ class LongSourceTest {
         }
 
         assertThat(sum).hasValue(N * (N - 1) / 2);
-        assertThat(mostUnfinished).hasValueLessThanOrEqualTo(LIMIT);
+        assertThat(maxUnfinished).hasValueLessThanOrEqualTo(LIMIT);
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class LongSourceTest {
         assertThat(count).isEqualTo(N);
         assertThat(sum).hasValue(N * (N - 1) / 2);
         // The result that is being accumulated has left the window.
-        assertThat(mostUnfinished).hasValueLessThanOrEqualTo(2 * LIMIT + 1);
+        assertThat(maxUnfinished).hasValueLessThanOrEqualTo(2 * LIMIT + 1);
     }
 
     @Test
@@ -84,7 +84,7 @@ class LongSourceTest {
         }
 
         assertThat(sum).hasValue(100_000L * 99_999 / 2);
-        assertThat(mostUnfinished).hasValueLessThanOrEqualTo(2 * LIMIT + 1);
+        assertThat(maxUnfinished).hasValueLessThanOrEqualTo(2 * LIMIT + 1);
     }
 
     @ParameterizedTest

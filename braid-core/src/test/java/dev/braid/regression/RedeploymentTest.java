@@ -47,7 +47,7 @@ class RedeploymentTest {
     private static List<WeakReference<Object>> deploy(ClassLoader parent, URL... classes) throws Exception {
         var loader = new URLClassLoader(classes, parent);
         var user = new Object();
-        var answer = new FutureTask<>(() -> {
+        var result = new FutureTask<>(() -> {
             Thread.currentThread().setContextClassLoader(loader);
             USER.set(user);
             Callable<?> application = (Callable<?>) loader.loadClass(DeployedApplication.class.getName()).getConstructor().newInstance();
@@ -55,9 +55,9 @@ class RedeploymentTest {
             return application.call();
         });
         var caller = new ThreadGroup("of the application") {};
-        Thread thread = new Thread(caller, answer);
+        Thread thread = new Thread(caller, result);
         thread.start();
-        assertThat(answer.get()).isEqualTo(15);
+        assertThat(result.get()).isEqualTo(15);
         thread.join();
         List<WeakReference<Object>> references = new ArrayList<>();
         for (Object each : List.of(loader, user, caller)) {

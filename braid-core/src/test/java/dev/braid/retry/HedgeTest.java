@@ -334,7 +334,7 @@ class HedgeTest {
      */
     @Test
     void the_delay_begins_when_the_first_attempt_begins_and_not_while_it_waits_for_a_thread() throws Exception {
-        String answer = new LeapingHost().call(() -> HEDGED.map(
+        String result = new LeapingHost().call(() -> HEDGED.map(
                         List.of(1),
                         attempts(
                                 () -> {
@@ -344,7 +344,7 @@ class HedgeTest {
                                 () -> "second")))
                 .getFirst();
 
-        assertThat(answer).isIn("first", "second");
+        assertThat(result).isIn("first", "second");
     }
 
     // The delay from observed latencies

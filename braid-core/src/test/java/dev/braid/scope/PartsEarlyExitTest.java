@@ -50,7 +50,7 @@ class PartsEarlyExitTest {
     @MethodSource("policies")
     void P1_the_call_returns_without_waiting_for_the_deadline(FanOut policy) {
         Simulation.inManySchedules(simulation -> {
-            String answer = policy.parts(page -> {
+            String result = policy.parts(page -> {
                 var product = page.required("product", () -> after(1, "sold out"));
                 page.optional("reviews", PartsEarlyExitTest::hang);
                 Simulation.sleep(7);
@@ -58,7 +58,7 @@ class PartsEarlyExitTest {
                 return product.get();
             });
 
-            assertThat(answer).isEqualTo("sold out");
+            assertThat(result).isEqualTo("sold out");
             assertThat(simulation.seconds()).isEqualTo(7);
         });
     }

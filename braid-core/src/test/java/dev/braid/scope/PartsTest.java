@@ -71,7 +71,7 @@ class PartsTest {
     }
 
     @Test
-    void all_parts_are_in_the_answer() throws Exception {
+    void all_parts_are_in_the_result() throws Exception {
         assertThat(page(() -> List.of("good"), () -> "Ada")).isEqualTo(new Page("tea", 4, List.of("good"), "Ada", List.of()));
     }
 
@@ -90,7 +90,7 @@ class PartsTest {
     }
 
     @Test
-    void P2_the_failure_of_a_required_part_ends_the_answer_at_once_and_names_the_part() {
+    void P2_a_failed_required_part_fails_the_call_at_once_and_is_named_in_the_exception() {
         assertThatThrownBy(() -> PAGE.parts(page -> {
                     var reviews = page.optional("reviews", PartsTest::<String>late);
                     page.required("price", () -> {
@@ -105,7 +105,7 @@ class PartsTest {
     }
 
     @Test
-    void P2_a_required_part_that_the_block_does_not_ask_for_can_still_fail_the_answer() {
+    void P2_a_required_part_that_the_block_does_not_ask_for_can_still_fail_the_call() {
         var mayFail = new CountDownLatch(1);
 
         assertThatThrownBy(() -> PAGE.parts(page -> {
@@ -120,7 +120,7 @@ class PartsTest {
     }
 
     @Test
-    void P2_an_Error_of_an_optional_part_fails_the_answer() {
+    void P2_an_Error_of_an_optional_part_fails_the_call() {
         assertThatThrownBy(() -> PAGE.parts(page -> page.optional("reviews", () -> {
                     throw new StackOverflowError();
                 }).or("none")))
@@ -128,7 +128,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_a_required_part_that_is_late_fails_the_answer_with_the_deadline() {
+    void P9_a_required_part_that_is_late_fails_the_call_with_the_deadline() {
         assertThatThrownBy(() -> host.call(() -> PAGE.parts(page -> {
                     var price = page.required("price", () -> {
                         host.advance(ofSeconds(1));
@@ -142,13 +142,13 @@ class PartsTest {
 
     @Test
     void P10_a_part_may_wait_for_another_one() throws Exception {
-        String answer = PAGE.parts(page -> {
+        String result = PAGE.parts(page -> {
             var product = page.required("product", PartsTest::product);
             var similar = page.optional("similar", () -> "like " + product.get());
             return similar.or("");
         });
 
-        assertThat(answer).isEqualTo("like tea");
+        assertThat(result).isEqualTo("like tea");
     }
 
     @Test
@@ -182,7 +182,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_there_is_no_answer_if_the_deadline_had_passed_before_the_block() {
+    void P9_there_is_no_result_if_the_deadline_had_passed_before_the_block() {
         assertThatThrownBy(() -> PAGE.withDeadline(Instant.EPOCH).parts(_ -> "answer")).isInstanceOf(DeadlineExceededException.class);
         assertThatThrownBy(() -> PAGE.withDeadline(Instant.EPOCH).withPartialOnDeadline().scope(_ -> "answer"))
                 .isInstanceOf(DeadlineExceededException.class);
@@ -203,10 +203,10 @@ class PartsTest {
     }
 
     @Test
-    void P9_a_task_gets_its_answer_when_the_deadline_around_it_passes() throws Exception {
+    void P9_a_task_gets_its_result_when_the_deadline_around_it_passes() throws Exception {
         FanOut requests = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline();
 
-        List<Outcome<String>> answers = host.call(() -> requests.outcomes(List.of("/tea"), _ -> FanOut.unlimited().parts(page -> {
+        List<Outcome<String>> results = host.call(() -> requests.outcomes(List.of("/tea"), _ -> FanOut.unlimited().parts(page -> {
             var reviews = page.optional("reviews", () -> {
                 host.advance(ofSeconds(2));
                 return late();
@@ -214,7 +214,7 @@ class PartsTest {
             return reviews.or("none");
         })));
 
-        assertThat(answers).singleElement().isEqualTo(new Outcome.Success<>("none", 1));
+        assertThat(results).singleElement().isEqualTo(new Outcome.Success<>("none", 1));
     }
 
     @Test
@@ -302,7 +302,7 @@ class PartsTest {
 
     @ParameterizedTest
     @MethodSource("uses")
-    void a_part_that_the_block_has_not_got_is_closed_if_there_is_no_answer(Use use) {
+    void a_part_that_the_block_has_not_got_is_closed_if_there_is_no_result(Use use) {
         var closed = new AtomicInteger();
         AutoCloseable resource = closed::incrementAndGet;
 
@@ -359,7 +359,7 @@ class PartsTest {
                 rendered.send("page");
             });
 
-            String answer = PAGE.interruptingBlock().parts(page -> {
+            String result = PAGE.interruptingBlock().parts(page -> {
                 var reviews = page.optional("reviews", () -> {
                     Simulation.sleep(60);
                     return "good";
@@ -370,7 +370,7 @@ class PartsTest {
                 return reviews.or("no reviews") + " on the " + rendered.receive();
             });
 
-            assertThat(answer).isEqualTo("no reviews on the page");
+            assertThat(result).isEqualTo("no reviews on the page");
         });
     }
 

@@ -64,9 +64,9 @@ class ScopeBlockWaitTest {
                 wait("send with a time-out", () -> full.trySend("two", ofDays(1))),
                 wait("select", () -> select(receive(channel, text -> text), send(full, "two", () -> "sent"))),
                 wait("closed for the cancel", () -> {
-                    Channel<String> answers = Channel.rendezvous();
-                    try (Context.Registration _ = Context.current().onCancel(answers::close)) {
-                        answers.receive();
+                    Channel<String> results = Channel.rendezvous();
+                    try (Context.Registration _ = Context.current().onCancel(results::close)) {
+                        results.receive();
                     }
                 }),
                 wait("sleep", () -> Context.sleep(ofDays(1))),
@@ -215,18 +215,18 @@ class ScopeBlockWaitTest {
         Thread block = Thread.currentThread();
 
         List<String> read = CRAWL.scope(scope -> {
-            Channel<String> answers = Channel.rendezvous();
+            Channel<String> results = Channel.rendezvous();
             scope.forkRun(() -> {
                 untilWaiting(block);
                 scope.cancel(new CancelledException("enough"));
                 Context.shielded().run(() -> {
                     untilWaiting(block);
-                    answers.send("last");
-                    answers.close();
+                    results.send("last");
+                    results.close();
                 });
             });
             List<String> all = new ArrayList<>();
-            answers.receiveEach(all::add);
+            results.receiveEach(all::add);
             return all;
         });
 
@@ -237,7 +237,7 @@ class ScopeBlockWaitTest {
     void a_block_can_wait_for_something_else_after_a_join_has_thrown_the_failure() throws Exception {
         Thread block = Thread.currentThread();
 
-        String answer = CRAWL.scope((Scope<IOException> scope) -> {
+        String result = CRAWL.scope((Scope<IOException> scope) -> {
             scope.forkRun(() -> {
                 throw new IOException("disk on fire");
             });
@@ -250,7 +250,7 @@ class ScopeBlockWaitTest {
             return cache.receive();
         });
 
-        assertThat(answer).isEqualTo("yesterday's");
+        assertThat(result).isEqualTo("yesterday's");
     }
 
     @Test

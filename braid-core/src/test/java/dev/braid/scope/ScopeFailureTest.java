@@ -80,7 +80,7 @@ class ScopeFailureTest {
 
     @Test
     void P2_a_failure_that_the_block_has_caught_is_not_thrown_again() throws IOException, InterruptedException {
-        String answer = ANY.scope((Scope<IOException> scope) -> {
+        String result = ANY.scope((Scope<IOException> scope) -> {
             scope.forkRun(() -> {
                 throw new IOException("disk on fire");
             });
@@ -92,7 +92,7 @@ class ScopeFailureTest {
             }
         });
 
-        assertThat(answer).isEqualTo("caught");
+        assertThat(result).isEqualTo("caught");
     }
 
     @Test
@@ -312,7 +312,7 @@ class ScopeFailureTest {
     void P6_a_scope_that_is_cancelled_by_its_own_task_returns_the_result_of_its_block() throws InterruptedException {
         var found = new AtomicReference<String>();
 
-        String answer = ANY.scope(scope -> {
+        String result = ANY.scope(scope -> {
             Fork<?> endless = scope.forkRun(ScopeFailureTest::untilCancelled);
             Fork<?> finder = scope.forkRun(() -> {
                 found.set("needle");
@@ -329,7 +329,7 @@ class ScopeFailureTest {
             return found.get();
         });
 
-        assertThat(answer).isEqualTo("needle");
+        assertThat(result).isEqualTo("needle");
     }
 
     @Test
@@ -401,7 +401,7 @@ class ScopeFailureTest {
                 }))
                 .isSameAs(failure);
 
-        String answer = ANY.scope(outer -> {
+        String result = ANY.scope(outer -> {
             Fork<String> fork = outer.fork(() -> {
                 try {
                     ANY.scopeRun(failing);
@@ -413,7 +413,7 @@ class ScopeFailureTest {
             outer.join();
             return fork.get();
         });
-        assertThat(answer).isEqualTo("caught");
+        assertThat(result).isEqualTo("caught");
     }
 
     /** The join must check the flag even if it has nothing to wait for. */

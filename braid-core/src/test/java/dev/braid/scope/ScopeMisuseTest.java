@@ -104,7 +104,7 @@ class ScopeMisuseTest {
     void any_thread_can_cancel() throws InterruptedException {
         var canceller = new AtomicReference<Thread>();
 
-        String answer = CRAWL.scope(scope -> {
+        String result = CRAWL.scope(scope -> {
             Fork<?> fork = scope.forkRun(() -> {
                 canceller.set(Thread.ofVirtual().start(() -> scope.cancel(new CancelledException("enough"))));
                 new CountDownLatch(1).await();
@@ -113,7 +113,7 @@ class ScopeMisuseTest {
             return fork.state().toString();
         });
 
-        assertThat(answer).isEqualTo("CANCELLED");
+        assertThat(result).isEqualTo("CANCELLED");
     }
 
     @Test

@@ -116,9 +116,9 @@ class BoundSpecTest {
     void P8_an_iterator_is_pulled_only_as_threads_become_free() throws InterruptedException {
         var pulled = new AtomicInteger();
         var ended = new AtomicInteger();
-        var mostUnfinished = new AtomicInteger();
+        var maxUnfinished = new AtomicInteger();
         Iterator<Integer> tasks = IntStream.range(0, 1_000)
-                .peek(i -> mostUnfinished.accumulateAndGet(pulled.incrementAndGet() - ended.get(), Math::max))
+                .peek(i -> maxUnfinished.accumulateAndGet(pulled.incrementAndGet() - ended.get(), Math::max))
                 .iterator();
 
         FanOut.limit(4).forEach(tasks, task -> {
@@ -127,7 +127,7 @@ class BoundSpecTest {
         });
 
         assertThat(ended).hasValue(1_000);
-        assertThat(mostUnfinished).hasValueLessThanOrEqualTo(4);
+        assertThat(maxUnfinished).hasValueLessThanOrEqualTo(4);
     }
 
     @ParameterizedTest

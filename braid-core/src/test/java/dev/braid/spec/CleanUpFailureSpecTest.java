@@ -219,17 +219,17 @@ class CleanUpFailureSpecTest {
     }
 
     /** Calls that cancel a task and throw nothing. */
-    private static Stream<Call> callsWithAnswer() {
+    private static Stream<Call> callsWithResult() {
         return Stream.of(
                 new Call("race", () -> {
                     var waiting = new CountDownLatch(1);
-                    FanOut.unlimited().race(failingAfter(waiting), answeringAfter(waiting));
+                    FanOut.unlimited().race(failingAfter(waiting), returningAfter(waiting));
                 }),
                 new Call("hedge", () -> {
                     var waiting = new CountDownLatch(1);
                     var attempts = new AtomicInteger();
                     FanOut.unlimited().withHedge(ofNanos(1)).call(
-                            () -> (attempts.getAndIncrement() == 0 ? answeringAfter(waiting) : failingAfter(waiting)).call());
+                            () -> (attempts.getAndIncrement() == 0 ? returningAfter(waiting) : failingAfter(waiting)).call());
                 }),
                 new Call("retry after a time-out", () -> {
                     var attempts = new AtomicInteger();
@@ -248,7 +248,7 @@ class CleanUpFailureSpecTest {
                 new Call("stream", () -> {
                     var waiting = new CountDownLatch(1);
                     try (Stream<Integer> results = FanOut.unlimited().stream(
-                            List.of(1, 2), task -> (task == 1 ? failingAfter(waiting) : answeringAfter(waiting)).call())) {
+                            List.of(1, 2), task -> (task == 1 ? failingAfter(waiting) : returningAfter(waiting)).call())) {
                         assertThat(results.findFirst()).isPresent();
                     }
                 }),
@@ -263,7 +263,7 @@ class CleanUpFailureSpecTest {
                 new Call("pipeline", () -> {
                     var waiting = new CountDownLatch(1);
                     Pipeline.of(1, 2)
-                            .parallel(FanOut.unlimited(), task -> (task == 2 ? failingAfter(waiting) : answeringAfter(waiting)).call())
+                            .parallel(FanOut.unlimited(), task -> (task == 2 ? failingAfter(waiting) : returningAfter(waiting)).call())
                             .take(1)
                             .toList();
                 }));
@@ -285,7 +285,7 @@ class CleanUpFailureSpecTest {
         };
     }
 
-    private static TaskCallable<Integer, Exception> answeringAfter(CountDownLatch waiting) {
+    private static TaskCallable<Integer, Exception> returningAfter(CountDownLatch waiting) {
         return () -> {
             waiting.await();
             return 1;
@@ -293,7 +293,7 @@ class CleanUpFailureSpecTest {
     }
 
     @ParameterizedTest
-    @MethodSource("callsWithAnswer")
+    @MethodSource("callsWithResult")
     void P2_an_error_is_logged_where_the_call_throws_nothing(Call call) throws Exception {
         call.block.run();
 

@@ -122,10 +122,10 @@ class EndingSpecTest {
             runs[i] = new AtomicInteger();
         }
         var running = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxRunning = new AtomicInteger();
 
         combination.run(TASKS, task -> {
-            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             runs[task].incrementAndGet();
             Thread.yield();
             running.decrementAndGet();
@@ -134,7 +134,7 @@ class EndingSpecTest {
 
         assertThat(runs).allSatisfy(count -> assertThat(count).hasValue(1));
         assertThat(running).hasValue(0);
-        assertThat(most).hasValueLessThanOrEqualTo(combination.concurrency(TASKS));
+        assertThat(maxRunning).hasValueLessThanOrEqualTo(combination.concurrency(TASKS));
     }
 
     @ParameterizedTest

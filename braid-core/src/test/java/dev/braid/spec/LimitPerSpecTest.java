@@ -28,14 +28,14 @@ class LimitPerSpecTest {
             throws Exception {
         AtomicInteger[] runs = counters(TASKS);
         AtomicInteger[] runningPerKey = counters(KEYS);
-        var mostPerKey = new AtomicInteger();
+        var maxPerKey = new AtomicInteger();
         var running = new AtomicInteger();
-        var mostRunning = new AtomicInteger();
+        var maxRunning = new AtomicInteger();
         FanOut policy = combination.policy().withLimitPer(LimitPerSpecTest::key, PER_KEY);
 
         List<Integer> results = combination.run(policy, TASKS, task -> {
-            mostRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
-            mostPerKey.accumulateAndGet(runningPerKey[key(task)].incrementAndGet(), Math::max);
+            maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
+            maxPerKey.accumulateAndGet(runningPerKey[key(task)].incrementAndGet(), Math::max);
             runs[task].incrementAndGet();
             Thread.yield();
             runningPerKey[key(task)].decrementAndGet();
@@ -44,8 +44,8 @@ class LimitPerSpecTest {
         });
 
         assertThat(runs).allSatisfy(count -> assertThat(count).hasValue(1));
-        assertThat(mostPerKey).hasValueLessThanOrEqualTo(PER_KEY);
-        assertThat(mostRunning).hasValueLessThanOrEqualTo(combination.concurrency(TASKS));
+        assertThat(maxPerKey).hasValueLessThanOrEqualTo(PER_KEY);
+        assertThat(maxRunning).hasValueLessThanOrEqualTo(combination.concurrency(TASKS));
         if (combination.form().isOrdered()) {
             assertThat(results).isEqualTo(IntStream.range(0, TASKS).boxed().toList());
         } else if (combination.form() != Form.FOR_EACH) {

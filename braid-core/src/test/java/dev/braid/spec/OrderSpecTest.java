@@ -85,12 +85,12 @@ class OrderSpecTest {
     void P7_collect_holds_back_at_most_a_window(int window) throws InterruptedException {
         var started = new AtomicInteger();
         var delivered = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxUndelivered = new AtomicInteger();
         var ahead = new CountDownLatch(window);
         Iterator<Integer> tasks = IntStream.range(0, 500).iterator();
 
         List<Integer> results = FanOut.limit(4).withWindow(window).collect(tasks, task -> {
-            most.accumulateAndGet(started.incrementAndGet() - delivered.get(), Math::max);
+            maxUndelivered.accumulateAndGet(started.incrementAndGet() - delivered.get(), Math::max);
             ahead.countDown();
             if (task == 0) {
                 ahead.await(); // a slow first task: others start until the window is full, this one included
@@ -99,7 +99,7 @@ class OrderSpecTest {
         }, delivering(delivered));
 
         assertThat(results).isEqualTo(IntStream.range(0, 500).boxed().toList());
-        assertThat(most).hasValue(window);
+        assertThat(maxUndelivered).hasValue(window);
     }
 
     @ParameterizedTest

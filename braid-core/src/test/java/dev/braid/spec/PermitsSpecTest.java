@@ -110,7 +110,7 @@ class PermitsSpecTest {
     }
 
     @RepeatedTest(CALLS)
-    void P3_a_hedge_does_not_begin_after_the_first_answer() throws Exception {
+    void P3_a_hedge_does_not_begin_after_the_first_result() throws Exception {
         var began = new AtomicInteger();
 
         policy.withHedge(ofNanos(1)).run(() -> {

@@ -89,10 +89,10 @@ class ShortTasksSpecTest {
         // One barrier for each meeting. With a shared one, a task that starts late would wait for tasks beyond the window of results.
         List<CyclicBarrier> barriers = Stream.generate(() -> new CyclicBarrier(limit)).limit(meetings).toList();
         var running = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxRunning = new AtomicInteger();
 
         combination.run(SHORT + meetings * limit, task -> {
-            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             if (task >= SHORT) {
                 barriers.get((task - SHORT) / limit).await();
             }
@@ -101,9 +101,9 @@ class ShortTasksSpecTest {
         });
 
         if (combination.computing()) { // these threads claim tasks beyond the limit, and must begin the first of them if all wait
-            assertThat(most.get()).isBetween(limit, 2 * limit - 1);
+            assertThat(maxRunning.get()).isBetween(limit, 2 * limit - 1);
         } else {
-            assertThat(most).hasValue(limit);
+            assertThat(maxRunning).hasValue(limit);
         }
     }
 }

@@ -42,12 +42,12 @@ class SourceSpecTest {
             throws Exception {
         var pulled = new AtomicInteger();
         var ended = new AtomicInteger();
-        var mostUnfinished = new AtomicInteger();
+        var maxUnfinished = new AtomicInteger();
         var reading = new AtomicInteger();
-        var mostReading = new AtomicInteger();
+        var maxReading = new AtomicInteger();
         var tasks = new WatchedSource(2_000, i -> {
-            mostReading.accumulateAndGet(reading.incrementAndGet(), Math::max);
-            mostUnfinished.accumulateAndGet(pulled.incrementAndGet() - ended.get(), Math::max);
+            maxReading.accumulateAndGet(reading.incrementAndGet(), Math::max);
+            maxUnfinished.accumulateAndGet(pulled.incrementAndGet() - ended.get(), Math::max);
             Thread.yield();
             reading.decrementAndGet();
         });
@@ -57,8 +57,8 @@ class SourceSpecTest {
             return task;
         });
 
-        assertThat(mostReading).hasValue(1);
-        assertThat(mostUnfinished).hasValueLessThanOrEqualTo(combination.limit());
+        assertThat(maxReading).hasValue(1);
+        assertThat(maxUnfinished).hasValueLessThanOrEqualTo(combination.limit());
         if (combination.form().runsAll()) {
             assertThat(ended).hasValue(2_000);
         }
@@ -80,11 +80,11 @@ class SourceSpecTest {
     void P8_collect_buffers_a_bounded_number_of_elements_of_a_long_stream() throws Exception {
         long n = 1_000_000;
         var live = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxUndelivered = new AtomicInteger();
 
         long sum = FanOut.limit(4).collect(
                 LongStream.range(0, n).mapToObj(i -> {
-                    most.accumulateAndGet(live.incrementAndGet(), Math::max);
+                    maxUndelivered.accumulateAndGet(live.incrementAndGet(), Math::max);
                     return i;
                 }),
                 task -> task,
@@ -94,7 +94,7 @@ class SourceSpecTest {
                 }));
 
         assertThat(sum).isEqualTo(n * (n - 1) / 2);
-        assertThat(most).as("pulled and not yet delivered").hasValueLessThanOrEqualTo(8 + 1);
+        assertThat(maxUndelivered).as("pulled and not yet delivered").hasValueLessThanOrEqualTo(8 + 1);
     }
 
     @ParameterizedTest

@@ -42,17 +42,17 @@ class ClaimAheadTest {
     void P8_less_than_twice_as_many_tasks_run_as_the_limit_says_when_all_wait() {
         Simulation.inManySchedules(_ -> {
             var running = new AtomicInteger();
-            var most = new AtomicInteger();
+            var maxRunning = new AtomicInteger();
 
             FanOut.limit(LIMIT).forComputing().forEach(tasks, task -> {
                 if (task >= SHORT) {
-                    most.accumulateAndGet(running.incrementAndGet(), Math::max);
+                    maxRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
                     Simulation.sleep(1);
                     running.decrementAndGet();
                 }
             });
 
-            assertThat(most).hasValueLessThan(2 * LIMIT);
+            assertThat(maxRunning).hasValueLessThan(2 * LIMIT);
         });
     }
 

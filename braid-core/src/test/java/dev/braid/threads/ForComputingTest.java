@@ -48,20 +48,20 @@ class ForComputingTest {
     @Test
     void other_virtual_threads_run_while_tasks_compute_on_all_processors() throws Exception {
         var arrived = new AtomicInteger();
-        var answered = new AtomicBoolean();
+        var otherThreadRan = new AtomicBoolean();
         int all = Runtime.getRuntime().availableProcessors();
 
         FanOut.perCore().forEach(tasks(all), task -> {
             computeUntilAllArrived(arrived, all);
             if (task == 0) {
-                Thread.ofVirtual().start(() -> answered.set(true)); // another request
+                Thread.ofVirtual().start(() -> otherThreadRan.set(true)); // another request
             }
-            while (!answered.get()) {
+            while (!otherThreadRan.get()) {
                 Thread.onSpinWait();
             }
         });
 
-        assertThat(answered).isTrue();
+        assertThat(otherThreadRan).isTrue();
     }
 
     @Test
@@ -185,18 +185,18 @@ class ForComputingTest {
     @Test
     void checking_for_cancellation_lets_other_virtual_threads_run() throws Exception {
         var arrived = new AtomicInteger();
-        var answered = new AtomicBoolean();
+        var otherThreadRan = new AtomicBoolean();
 
         FanOut.unlimited().forEach(tasks(MANY - 1), task -> {
             computeUntilAllArrived(arrived, MANY - 1);
             if (task == 0) {
-                Thread.ofVirtual().start(() -> answered.set(true));
+                Thread.ofVirtual().start(() -> otherThreadRan.set(true));
             }
-            while (!answered.get()) {
+            while (!otherThreadRan.get()) {
                 Context.current().throwIfCancelled();
             }
         });
 
-        assertThat(answered).isTrue();
+        assertThat(otherThreadRan).isTrue();
     }
 }

@@ -120,7 +120,7 @@ class PoliciesInVirtualTimeTest {
     // Hedge
 
     @VirtualTimeTest(schedules = 50)
-    void P1_a_second_attempt_begins_after_the_delay_and_the_first_answer_wins() throws Exception {
+    void P1_a_second_attempt_begins_after_the_delay_and_the_first_result_wins() throws Exception {
         FanOut hedged = CALLS.withHedge(ofSeconds(3)).withObserver(observer);
         var attempts = new AtomicInteger();
 
@@ -161,20 +161,20 @@ class PoliciesInVirtualTimeTest {
         FanOut lookups = CALLS.withPermits(database);
         FanOut reports = CALLS.withPermits(database.weighing(3));
         var used = new AtomicInteger();
-        var most = new AtomicInteger();
+        var maxUsed = new AtomicInteger();
 
         CALLS.all(
-                () -> lookups.map(IntStream.range(0, 10).boxed().toList(), task -> hold(1, used, most)),
-                () -> reports.map(List.of(1, 2), task -> hold(3, used, most)),
+                () -> lookups.map(IntStream.range(0, 10).boxed().toList(), task -> hold(1, used, maxUsed)),
+                () -> reports.map(List.of(1, 2), task -> hold(3, used, maxUsed)),
                 (looked, reported) -> 0);
 
-        assertThat(most).hasValue(3);
+        assertThat(maxUsed).hasValue(3);
         assertThat(database.available()).isEqualTo(3);
         assertThat(VirtualTime.elapsed()).isBetween(ofMinutes(6), ofMinutes(8)); // 4 for ten lookups in threes, 2 for the reports, and gaps before these
     }
 
-    private static int hold(int weight, AtomicInteger used, AtomicInteger most) throws InterruptedException {
-        most.accumulateAndGet(used.addAndGet(weight), Math::max);
+    private static int hold(int weight, AtomicInteger used, AtomicInteger maxUsed) throws InterruptedException {
+        maxUsed.accumulateAndGet(used.addAndGet(weight), Math::max);
         Context.sleep(ofMinutes(1));
         return used.addAndGet(-weight);
     }

@@ -116,10 +116,10 @@ class ScopesInVirtualTimeTest {
             Context.sleep(ofSeconds(1)); // all end at the same time: any order is right
             order.add(task);
         });
-        return CRAWL.race(() -> answer("a"), () -> answer("b"), () -> answer("c")) + " wins after " + order;
+        return CRAWL.race(() -> respond("a"), () -> respond("b"), () -> respond("c")) + " wins after " + order;
     }
 
-    private static String answer(String name) throws InterruptedException {
+    private static String respond(String name) throws InterruptedException {
         Context.sleep(ofSeconds(1));
         return name;
     }

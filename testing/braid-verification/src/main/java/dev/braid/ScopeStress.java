@@ -158,7 +158,7 @@ public final class ScopeStress {
             }
             work();
             try {
-                context.run(() -> fork = scope.forkRun(() -> late |= isOver()));
+                context.run(() -> fork = scope.forkRun(() -> late |= hasReturned()));
             } catch (IllegalStateException e) {
                 // refused
             } catch (InterruptedException e) {
@@ -239,7 +239,7 @@ public final class ScopeStress {
 
         final ThreadlessHost host = new ThreadlessHost();
         private volatile @Nullable Scope<RuntimeException> scope; // written by the owner when it enters the scope
-        private volatile boolean over; // written by the owner when the scope has ended
+        private volatile boolean returned; // written by the owner when the scope has ended
 
         /** The exception that the scope threw at its end; written by the owner. */
         @Nullable Throwable thrown;
@@ -254,11 +254,11 @@ public final class ScopeStress {
             } catch (Throwable t) {
                 thrown = t;
             }
-            over = true;
+            returned = true;
         }
 
-        final boolean isOver() {
-            return over;
+        final boolean hasReturned() {
+            return returned;
         }
 
         static boolean isJoinCancelled(Scope<RuntimeException> scope) throws InterruptedException {
@@ -290,7 +290,7 @@ public final class ScopeStress {
 
         /** Runs the scope's threads until it has ended. */
         final void runThreads() {
-            for (int spins = 0; !over; spins++) {
+            for (int spins = 0; !returned; spins++) {
                 if (!host.runThread()) {
                     pause(spins + SPINS);
                 }

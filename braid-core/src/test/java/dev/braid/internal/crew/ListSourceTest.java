@@ -79,9 +79,9 @@ class ListSourceTest {
     }
 
     /** Claims for a worker that does not begin the rest of its previous batch. */
-    private Claim claim(ListSource source, int most) {
+    private Claim claim(ListSource source, int maxTasks) {
         worker.end();
         worker.begin();
-        return source.claim(worker, most);
+        return source.claim(worker, maxTasks);
     }
 }

@@ -22,7 +22,7 @@ class CollectorWatchdogTest {
         private final ManualHost host = new ManualHost();
         private final CollectorFanIn<Integer, Integer, int[], int[]> fanIn;
         private int lentSlots;
-        private int mostLentSlots;
+        private int maxLentSlots;
         private int stalls;
 
         SlowCrew() {
@@ -46,7 +46,7 @@ class CollectorWatchdogTest {
 
         @Override
         public void lendSlot() {
-            mostLentSlots = Math.max(mostLentSlots, ++lentSlots);
+            maxLentSlots = Math.max(maxLentSlots, ++lentSlots);
         }
 
         @Override
@@ -109,7 +109,7 @@ class CollectorWatchdogTest {
         crew.fanIn.onSucceeded("task", 0, 0);
 
         assertThat(crew.stalls).as("in the collector, and after the slot was taken back").isGreaterThanOrEqualTo(2);
-        assertThat(crew.mostLentSlots).isEqualTo(1);
+        assertThat(crew.maxLentSlots).isEqualTo(1);
         assertThat(crew.lentSlots).isZero();
     }
 
@@ -121,7 +121,7 @@ class CollectorWatchdogTest {
         crew.fanIn.onSucceeded("task", 0, 0);
 
         assertThat(crew.stalls).as("in the collector, while starting threads, and after the slot was taken back").isGreaterThanOrEqualTo(3);
-        assertThat(crew.mostLentSlots).isEqualTo(1);
+        assertThat(crew.maxLentSlots).isEqualTo(1);
         assertThat(crew.lentSlots).isZero();
     }
 }

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** How a limit follows the capacity of a service, for services whose attempts are alike, vary, or are mostly short. */
 class AdaptiveLimitTest {
 
-    private static final int MOST = 1_000;
+    private static final int MAX_LIMIT = 1_000;
 
-    private final AdaptiveLimit limit = new AdaptiveLimit(1, MOST);
+    private final AdaptiveLimit limit = new AdaptiveLimit(1, MAX_LIMIT);
 
     private static Stream<Arguments> services() {
         return Stream.of(8, 30, 100).flatMap(capacity -> Stream.of(
@@ -86,7 +86,7 @@ class AdaptiveLimitTest {
     }
 
     @Test
-    void the_limit_falls_to_the_least_while_all_attempts_fail() {
+    void the_limit_falls_to_its_minimum_while_all_attempts_fail() {
         var service = new SimulatedService(limit, 100, random -> 1);
         service.run(200);
         assertThat(limit.permits()).isGreaterThan(40);

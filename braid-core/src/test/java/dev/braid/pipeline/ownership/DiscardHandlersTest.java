@@ -199,7 +199,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_propagator_that_fails_sends_no_element_or_answer_to_a_stage_handler() {
+    void a_propagator_that_fails_sends_no_element_or_result_to_a_stage_handler() {
         Propagator failing = () -> () -> () -> {
             throw new IllegalStateException("cannot restore");
         };

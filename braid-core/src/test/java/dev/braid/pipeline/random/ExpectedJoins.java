@@ -101,9 +101,10 @@ final class ExpectedJoins {
         List<Item> all = new ArrayList<>();
         while (!unread.isEmpty() || !heads.isEmpty()) {
             if (unread.isEmpty()) {
-                int least = Collections.min(heads.keySet(), Comparator.comparingInt(which -> Objects.requireNonNull(heads.get(which)).value()));
-                all.add(Objects.requireNonNull(heads.remove(least)));
-                unread.add(least);
+                int minHeadIndex =
+                        Collections.min(heads.keySet(), Comparator.comparingInt(which -> Objects.requireNonNull(heads.get(which)).value()));
+                all.add(Objects.requireNonNull(heads.remove(minHeadIndex)));
+                unread.add(minHeadIndex);
                 continue;
             }
             int which = unread.element();

@@ -36,8 +36,8 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         PREFIX,
         ALL;
 
-        Amount atMost(Amount most) {
-            return this == NONE || compareTo(most) < 0 ? this : most;
+        Amount atMost(Amount maxAmount) {
+            return this == NONE || compareTo(maxAmount) < 0 ? this : maxAmount;
         }
 
         /** Returns the amount of the same items in any order, which have no first ones. */

@@ -89,9 +89,9 @@ final class RunMonitor {
 
     /** Checks that at most {@code limit} calls of a function ran at once. */
     void checkLimit(Fn fn, int limit) {
-        int most = maxRunning.getOrDefault(fn.id(), 0);
-        if (most > limit) {
-            addViolation("P8 " + most + " calls of f" + fn.id() + " at once, of " + limit);
+        int maxCalls = maxRunning.getOrDefault(fn.id(), 0);
+        if (maxCalls > limit) {
+            addViolation("P8 " + maxCalls + " calls of f" + fn.id() + " at once, of " + limit);
         }
     }
 

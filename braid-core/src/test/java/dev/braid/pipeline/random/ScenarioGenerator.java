@@ -44,8 +44,8 @@ final class ScenarioGenerator {
         return random.nextInt(100) < percent;
     }
 
-    private int between(int least, int most) {
-        return least + random.nextInt(most - least + 1);
+    private int between(int minValue, int maxValue) {
+        return minValue + random.nextInt(maxValue - minValue + 1);
     }
 
     private <T> T any(T[] choices) {
@@ -84,9 +84,9 @@ final class ScenarioGenerator {
         return new Source(kind, values, fails ? between(0, length) : -1, fn(0, 0), resourceUse);
     }
 
-    private List<Stage> stages(int depth, int most) {
+    private List<Stage> stages(int depth, int maxStages) {
         List<Stage> stages = new ArrayList<>();
-        int number = between(0, most);
+        int number = between(0, maxStages);
         for (int i = 0; i < number; i++) {
             stages.add(stage(depth));
         }

@@ -63,7 +63,7 @@ final class ScenarioRunner {
         }
         host.uncaught().forEach(escaped -> monitor.addViolation("thrown where nobody can catch it: " + escaped));
         checkLimits(scenario.graph().stages(), 1);
-        checkAnswer();
+        checkResult();
         checkRequests();
     }
 
@@ -133,7 +133,7 @@ final class ScenarioRunner {
         }
     }
 
-    private void checkAnswer() {
+    private void checkResult() {
         String tag = RunMonitor.tag(thrown);
         if (tag != null && isCloseFailure(tag)) {
             return;

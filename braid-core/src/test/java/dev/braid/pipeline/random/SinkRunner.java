@@ -92,8 +92,8 @@ final class SinkRunner {
                     .ifPresent(this::parse);
             case COUNT -> count = pipeline.count();
             case FIRST -> pipeline.first().ifPresent(this::receive);
-            case ANY -> checkAnswer(pipeline.any(element -> !isAccepted(element)), true);
-            case ALL -> checkAnswer(pipeline.all(this::isAccepted), false);
+            case ANY -> checkResult(pipeline.any(element -> !isAccepted(element)), true);
+            case ALL -> checkResult(pipeline.all(this::isAccepted), false);
             case INTO -> into(pipeline);
             case STREAM -> stream(pipeline);
             case PUBLISHER -> subscribe(pipeline);
@@ -116,9 +116,9 @@ final class SinkRunner {
         return false;
     }
 
-    private void checkAnswer(boolean answer, boolean ifRejected) {
-        if (answer != (rejected == ifRejected)) {
-            faults.add("the sink answers " + answer + " of " + received);
+    private void checkResult(boolean result, boolean ifRejected) {
+        if (result != (rejected == ifRejected)) {
+            faults.add("the sink answers " + result + " of " + received);
         }
     }
 

@@ -45,7 +45,7 @@ class AffinityTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void one_task_for_each_group_runs_at_its_owner_also_if_that_answers_late() throws Exception {
+    void one_task_for_each_group_runs_at_its_owner_even_if_the_owner_responds_late() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
         cluster.hang("b");
         BackgroundThread.startAfter(ofSeconds(1), () -> cluster.resume("b"));

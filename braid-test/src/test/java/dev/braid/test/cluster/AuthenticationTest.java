@@ -55,9 +55,9 @@ class AuthenticationTest {
                     old == null ? new TaskServer(profile, loader, null, secret) : old.restart(profile, loader, null, secret));
         }
 
-        void intercept(int count, BiFunction<String, byte[], CompletionStage<byte[]>> answer) {
+        void intercept(int count, BiFunction<String, byte[], CompletionStage<byte[]>> responder) {
             interceptions = count;
-            interceptor = answer;
+            interceptor = responder;
         }
 
         void replayEverywhere() {

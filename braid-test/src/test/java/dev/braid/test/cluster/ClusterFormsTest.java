@@ -65,14 +65,14 @@ class ClusterFormsTest {
     }
 
     /** A task that ends at a time of its own, so that the order of ends is the same on a cluster. */
-    record Step(int number, String answer) implements Serializable {
+    record Step(int number, String result) implements Serializable {
 
         String run() throws IOException, InterruptedException {
             Context.sleep(ofMillis(200L * number));
-            return switch (answer) {
+            return switch (result) {
                 case "null" -> null;
                 case "failure" -> throw new IOException("step " + number + " failed");
-                default -> answer;
+                default -> result;
             };
         }
     }
@@ -96,10 +96,10 @@ class ClusterFormsTest {
         @SuppressWarnings("ImmutableEnumChecker") // never modified after construction
         private final List<Step> steps = new ArrayList<>();
 
-        End(FanOut policy, String... answers) {
+        End(FanOut policy, String... results) {
             this.policy = policy.withName("steps");
-            for (String answer : answers) {
-                steps.add(new Step(steps.size() + 1, answer));
+            for (String result : results) {
+                steps.add(new Step(steps.size() + 1, result));
             }
         }
     }
@@ -112,26 +112,26 @@ class ClusterFormsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void a_form_gives_the_same_answer_as_in_this_JVM(Form form, Source source, End end) throws Exception {
-        List<Object> local = VirtualTime.call(() -> answer(form, source, end, FanOut.class, end.policy));
+    void a_form_gives_the_same_result_as_in_this_JVM(Form form, Source source, End end) throws Exception {
+        List<Object> local = VirtualTime.call(() -> result(form, source, end, FanOut.class, end.policy));
         List<Object> remote = VirtualTime.call(
-                () -> answer(form, source, end, RemoteFanOut.class, end.policy.on(TestCluster.of("a", "b", "c"))));
+                () -> result(form, source, end, RemoteFanOut.class, end.policy.on(TestCluster.of("a", "b", "c"))));
 
         assertThat(remote).isEqualTo(local);
     }
 
     /** Returns what the caller gets, in its order; an exception is the last of it. */
-    private static List<Object> answer(Form form, Source source, End end, Class<?> type, Object policy) throws Exception {
+    private static List<Object> result(Form form, Source source, End end, Class<?> type, Object policy) throws Exception {
         List<Object> received = new ArrayList<>();
         Thread interrupter = interrupter(end);
         try {
-            Object answer = call(form, source, end, type, policy);
-            if (answer instanceof Stream<?> stream) {
+            Object result = call(form, source, end, type, policy);
+            if (result instanceof Stream<?> stream) {
                 try (stream) {
                     stream.forEach(received::add);
                 }
             } else {
-                received.add(comparable(answer));
+                received.add(comparable(result));
             }
         } catch (Throwable thrown) {
             received.add(comparable(thrown));
@@ -182,8 +182,8 @@ class ClusterFormsTest {
     }
 
     /** Returns a value that equals that of another run: exceptions have no equality, and tell of stacks. */
-    private static Object comparable(Object answer) {
-        return switch (answer) {
+    private static Object comparable(Object result) {
+        return switch (result) {
             case null -> "null";
             case DeadlineExceededException e -> List.of(e.getClass(), e.done(), e.waiting(), e.running().size());
             case Throwable thrown -> List.of(thrown.getClass(), String.valueOf(thrown.getMessage()));
@@ -192,7 +192,7 @@ class ClusterFormsTest {
                 List.of("cancelled", comparable(cause), thrown.map(each -> comparable(each)), attempts);
             case List<?> list -> list.stream().map(each -> comparable(each)).toList();
             case Map<?, ?> map -> map.entrySet().stream().map(each -> List.of(each.getKey(), comparable(each.getValue()))).toList();
-            default -> answer;
+            default -> result;
         };
     }
 }

@@ -55,7 +55,7 @@ class ClusterPolicyTest {
 
         CALLS.withLimit(5).on(cluster).map(numbers(20), ClusterPolicyTest::workASecond);
 
-        assertThat(Journal.mostAtOnce()).isEqualTo(5);
+        assertThat(Journal.maxAtOnce()).isEqualTo(5);
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(4_500));
     }
 
@@ -65,7 +65,7 @@ class ClusterPolicyTest {
 
         CALLS.on(cluster).map(numbers(24), ClusterPolicyTest::workASecond);
 
-        assertThat(Journal.mostAtOncePer(Journal.Entry::member)).containsOnly(Map.entry("a", 3L), Map.entry("b", 3L));
+        assertThat(Journal.maxAtOncePer(Journal.Entry::member)).containsOnly(Map.entry("a", 3L), Map.entry("b", 3L));
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(4_500));
     }
 
@@ -75,7 +75,7 @@ class ClusterPolicyTest {
 
         CALLS.withLimitPer((Integer number) -> number % 3, 2).on(cluster).map(numbers(18), ClusterPolicyTest::workASecond);
 
-        assertThat(Journal.mostAtOncePer(entry -> entry.index() % 3).values()).containsOnly(2L);
+        assertThat(Journal.maxAtOncePer(entry -> entry.index() % 3).values()).containsOnly(2L);
     }
 
     @VirtualTimeTest
@@ -84,7 +84,7 @@ class ClusterPolicyTest {
 
         CALLS.withLimit(8).withLimitPer((Integer number) -> number / 20, 2).on(cluster).map(numbers(80), ClusterPolicyTest::workASecond);
 
-        assertThat(Journal.mostAtOncePer(entry -> entry.index() / 20).values()).containsOnly(2L);
+        assertThat(Journal.maxAtOncePer(entry -> entry.index() / 20).values()).containsOnly(2L);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(11));
     }
 
@@ -100,7 +100,7 @@ class ClusterPolicyTest {
                         .map(numbers(9_010), ClusterPolicyTest::workASecond))
                 .isInstanceOf(DeadlineExceededException.class);
 
-        assertThat(Journal.mostAtOnce()).isEqualTo(2);
+        assertThat(Journal.maxAtOnce()).isEqualTo(2);
         assertThat(unstarted).hasValue(9_010 - 2);
     }
 
@@ -128,7 +128,7 @@ class ClusterPolicyTest {
         }));
 
         assertThat(inUse).allMatch(permits -> permits > 0 && permits <= 2);
-        assertThat(Journal.mostAtOnce()).isEqualTo(2);
+        assertThat(Journal.maxAtOnce()).isEqualTo(2);
         assertThat(PERMITS.inUse()).isZero();
     }
 
@@ -200,13 +200,13 @@ class ClusterPolicyTest {
     void a_time_out_can_be_retried() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
-        List<String> answers = CALLS.withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(1).onTimeout()).on(cluster).map(List.of("x"), task ->
+        List<String> results = CALLS.withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(1).onTimeout()).on(cluster).map(List.of("x"), task ->
                 Journal.record(() -> {
                     Context.sleep(ofSeconds(Journal.entries().size() == 1 ? 60 : 0));
                     return task;
                 }));
 
-        assertThat(answers).containsExactly("x");
+        assertThat(results).containsExactly("x");
         assertThat(Journal.entries()).hasSize(2);
     }
 
@@ -214,13 +214,13 @@ class ClusterPolicyTest {
     void a_hedge_runs_at_another_member_and_the_slower_attempt_is_cancelled() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
-        List<String> answers = CALLS.withHedge(ofSeconds(1)).on(cluster).map(List.of("x", "y"), task -> Journal.record(() -> {
+        List<String> results = CALLS.withHedge(ofSeconds(1)).on(cluster).map(List.of("x", "y"), task -> Journal.record(() -> {
             boolean first = Journal.entries().size() <= 2;
             Context.sleep(ofSeconds(first ? 60 : 1));
             return first ? "late" : task;
         }));
 
-        assertThat(answers).containsExactly("x", "y");
+        assertThat(results).containsExactly("x", "y");
         for (int task = 0; task < 2; task++) {
             long index = task;
             assertThat(Journal.entries().stream().filter(entry -> entry.index() == index).map(Journal.Entry::member))
@@ -345,16 +345,16 @@ class ClusterPolicyTest {
     void P8_a_bounded_number_of_quick_tasks_is_taken_ahead_from_a_billion() throws Exception {
         TestCluster cluster = TestCluster.of("a", "b");
         var taken = new AtomicInteger();
-        var mostAhead = new AtomicInteger();
+        var maxAhead = new AtomicInteger();
 
         try (Stream<Integer> results = CALLS.on(cluster).stream(endless(taken), number -> number)) {
             Iterator<Integer> reader = results.iterator();
             for (int read = 1; read <= 10_000; read++) {
                 reader.next();
-                mostAhead.accumulateAndGet(taken.get() - read, Math::max);
+                maxAhead.accumulateAndGet(taken.get() - read, Math::max);
             }
         }
 
-        assertThat(mostAhead).hasValueLessThan(10_000);
+        assertThat(maxAhead).hasValueLessThan(10_000);
     }
 }

@@ -84,21 +84,21 @@ class ClusterRateTest {
         return cluster;
     }
 
-    private static long mostStartsIn(Duration period) {
+    private static long maxStartsIn(Duration period) {
         List<Duration> starts = Journal.entries().stream().map(Journal.Entry::start).toList();
-        int most = 0;
+        int maxStarts = 0;
         for (int first = 0, last = 0; last < starts.size(); last++) {
             while (starts.get(last).minus(starts.get(first)).compareTo(period) >= 0) {
                 first++;
             }
-            most = Math.max(most, last - first + 1);
+            maxStarts = Math.max(maxStarts, last - first + 1);
         }
-        return most;
+        return maxStarts;
     }
 
     /** Allows for the 20 ms that count as network jitter. */
-    private static long mostStartsPerSecond() {
-        return mostStartsIn(ofMillis(980));
+    private static long maxStartsPerSecond() {
+        return maxStartsIn(ofMillis(980));
     }
 
     /** The service does not answer between seconds 2 and 15. */
@@ -118,7 +118,7 @@ class ClusterRateTest {
     void the_rate_holds_after_a_stall(Needs needs, Pace pace) throws Exception {
         needs.of(pace.policy(), cluster()).forEach(numbers(150), ClusterRateTest::callStallingService);
 
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(27));
     }
 
@@ -132,7 +132,7 @@ class ClusterRateTest {
         needs.of(pace.policy(), cluster).forEach(numbers(60), _ -> Journal.work(ofSeconds(3)));
 
         assertThat(Journal.entries()).hasSizeGreaterThan(60);
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class ClusterRateTest {
                 .forEach(numbers(60), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofSeconds(3))));
 
         assertThat(Journal.entries()).hasSizeGreaterThan(60);
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class ClusterRateTest {
 
         needs.of(pace.policy(), cluster).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
 
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(21));
     }
 
@@ -169,7 +169,7 @@ class ClusterRateTest {
         needs.of(pace.policy(), clusterThatHangs()).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
 
         assertThat(Journal.entries()).hasSize(100);
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(15));
     }
 
@@ -181,7 +181,7 @@ class ClusterRateTest {
 
         pace.policy().forEach(numbers(100), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofMillis(20))));
 
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
     }
 
     @VirtualTimeTest(schedules = 5)
@@ -216,7 +216,7 @@ class ClusterRateTest {
 
         needs.of(CALLS.withRate(Rate.slidingWindow(100, ofMinutes(1))), cluster).forEach(numbers(200), _ -> Journal.work(ofMillis(20)));
 
-        assertThat(mostStartsIn(ofMinutes(1))).isEqualTo(100);
+        assertThat(maxStartsIn(ofMinutes(1))).isEqualTo(100);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(71));
     }
 
@@ -310,7 +310,7 @@ class ClusterRateTest {
         Pace.BUCKET.policy()
                 .forEach(numbers(40), number -> needs.of(CALLS, cluster).forEach(List.of(number), _ -> Journal.work(ofMillis(5))));
 
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
     }
 
     @VirtualTimeTest
@@ -321,6 +321,6 @@ class ClusterRateTest {
         CALLS.withRate(Rate.of(1_000_000, ofSeconds(1)), Rate.of(1_000_000, ofSeconds(1)).burst(100_000).weighing(_ -> 100_000))
                 .on(cluster).forEach(numbers(60), _ -> Journal.work(ofSeconds(3)));
 
-        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(maxStartsPerSecond()).isEqualTo(10);
     }
 }

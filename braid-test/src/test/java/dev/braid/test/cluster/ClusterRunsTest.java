@@ -52,7 +52,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest
-    void a_task_can_return_the_answer_of_a_nested_run() throws Exception {
+    void a_task_can_return_the_result_of_a_nested_run() throws Exception {
         clusterOfTasks = TestCluster.of("a");
         RemoteFunction<Integer, Object, Exception> map = number -> INNER.on(clusterOfTasks).map(numbers(number), each -> each);
         RemoteFunction<Integer, Object, Exception> quorum = number -> INNER.quorum(1, List.of(number), each -> each);

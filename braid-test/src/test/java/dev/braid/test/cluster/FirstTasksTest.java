@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FirstTasksTest {
 
     @VirtualTimeTest(schedules = 30)
-    void a_member_that_answers_a_second_later_gets_its_share() throws Exception {
+    void a_member_that_responds_a_second_later_gets_its_share() throws Exception {
         TestCluster cluster = Members.ofSlots(64, "a", "b");
         cluster.hang("b");
         BackgroundThread.startAfter(ofSeconds(1), () -> cluster.resume("b"));
@@ -30,7 +30,7 @@ class FirstTasksTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void the_share_of_a_member_that_never_answers_waits_for_2_seconds() throws Exception {
+    void the_share_of_a_member_that_never_responds_waits_for_2_seconds() throws Exception {
         TestCluster cluster = Members.ofSlots(64, "a", "b");
         cluster.hang("b");
 

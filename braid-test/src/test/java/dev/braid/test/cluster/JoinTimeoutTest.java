@@ -33,7 +33,7 @@ class JoinTimeoutTest {
         HEDGE
     }
 
-    private static String answerUnlessAtA(Integer number) throws Exception {
+    private static String workSlowlyOnMemberA(Integer number) throws Exception {
         return Journal.work(Members.current().equals("a") ? ofMinutes(1) : ofSeconds(1));
     }
 
@@ -42,9 +42,9 @@ class JoinTimeoutTest {
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
         RemoteFanOut calls = option.apply((form == Form.HEDGE ? CALLS.withHedge(Hedge.after(ofMillis(1))) : CALLS).on(cluster));
         return switch (form) {
-            case FIRST_SUCCESS -> calls.firstSuccess(numbers(2), JoinTimeoutTest::answerUnlessAtA);
-            case QUORUM -> calls.quorum(1, numbers(2), JoinTimeoutTest::answerUnlessAtA).getFirst();
-            case HEDGE -> calls.map(numbers(1), JoinTimeoutTest::answerUnlessAtA).getFirst();
+            case FIRST_SUCCESS -> calls.firstSuccess(numbers(2), JoinTimeoutTest::workSlowlyOnMemberA);
+            case QUORUM -> calls.quorum(1, numbers(2), JoinTimeoutTest::workSlowlyOnMemberA).getFirst();
+            case HEDGE -> calls.map(numbers(1), JoinTimeoutTest::workSlowlyOnMemberA).getFirst();
         };
     }
 
@@ -81,7 +81,7 @@ class JoinTimeoutTest {
     void P1_tasks_that_end_in_time_are_joined_and_not_logged() throws Exception {
         RemoteFanOut calls = CALLS.on(Members.ofSlots(2, "a", "b")).withJoinTimeout(ofMillis(100));
 
-        assertThat(LogLines.record(() -> calls.firstSuccess(numbers(4), JoinTimeoutTest::answerUnlessAtA))).isEmpty();
+        assertThat(LogLines.record(() -> calls.firstSuccess(numbers(4), JoinTimeoutTest::workSlowlyOnMemberA))).isEmpty();
         assertThat(Journal.running()).isEmpty();
     }
 

@@ -82,16 +82,17 @@ final class Journal implements BeforeEachCallback {
     }
 
     /** Returns the largest number of tasks that ran at once. */
-    static long mostAtOnce() {
-        return mostAtOnce(entries());
+    static long maxAtOnce() {
+        return maxAtOnce(entries());
     }
 
     /** Returns the largest number of tasks that ran at once among those with the same {@code key}. */
-    static <K> Map<K, Long> mostAtOncePer(Function<Entry, K> key) {
-        return entries().stream().collect(Collectors.groupingBy(key, Collectors.collectingAndThen(Collectors.toList(), Journal::mostAtOnce)));
+    static <K> Map<K, Long> maxAtOncePer(Function<Entry, K> key) {
+        return entries().stream()
+                .collect(Collectors.groupingBy(key, Collectors.collectingAndThen(Collectors.toList(), Journal::maxAtOnce)));
     }
 
-    private static long mostAtOnce(List<Entry> entries) {
+    private static long maxAtOnce(List<Entry> entries) {
         return entries.stream()
                 .mapToLong(at -> entries.stream()
                         .filter(other -> other.start.compareTo(at.start) <= 0 && (other.end == null || other.end.compareTo(at.start) > 0))

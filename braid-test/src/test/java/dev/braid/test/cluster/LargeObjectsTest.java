@@ -158,7 +158,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void the_parts_of_an_object_do_not_nest_calls_of_an_engine_that_answers_at_once() throws Exception {
+    void the_parts_of_an_object_do_not_nest_calls_of_an_engine_that_responds_at_once() throws Exception {
         var server = new TaskServer(1, getClass().getClassLoader(), null);
         var depths = new IntSummaryStatistics();
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {

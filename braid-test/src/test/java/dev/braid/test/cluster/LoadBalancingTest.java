@@ -49,7 +49,7 @@ class LoadBalancingTest {
 
         FanOut.limit(20).forEach(numbers(60), number -> CALLS.on(cluster).map(List.of(1_000 + 37 * number), LoadBalancingTest::work));
 
-        assertThat(Journal.mostAtOncePer(Journal.Entry::member).values()).hasSize(10).containsOnly(2L);
+        assertThat(Journal.maxAtOncePer(Journal.Entry::member).values()).hasSize(10).containsOnly(2L);
     }
 
     @VirtualTimeTest(schedules = 10)

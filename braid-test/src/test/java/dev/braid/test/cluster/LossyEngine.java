@@ -60,9 +60,9 @@ final class LossyEngine extends Engine {
         }
         int copies = isCut ? 0 : isFault() ? random.nextInt(3) : 1;
         for (int i = 0; i < copies; i++) {
-            deliver(() -> servers.get(member).answer(request).thenAccept(answer -> {
+            deliver(() -> servers.get(member).answer(request).thenAccept(reply -> {
                 if (!isFault()) {
-                    deliver(() -> response.complete(answer));
+                    deliver(() -> response.complete(reply));
                 }
             }));
         }

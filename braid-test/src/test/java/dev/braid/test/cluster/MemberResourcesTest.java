@@ -97,7 +97,7 @@ class MemberResourcesTest {
         FanOut.unlimited().forEach(
                 numbers(3), _ -> CALLS.on(cluster.newCaller()).withResource("gpu", 1).map(numbers(10), MemberResourcesTest::workASecond));
 
-        assertThat(Journal.mostAtOncePer(Journal.Entry::member)).isEqualTo(Map.of("a", 2L, "b", 1L));
+        assertThat(Journal.maxAtOncePer(Journal.Entry::member)).isEqualTo(Map.of("a", 2L, "b", 1L));
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(10_500));
     }
 
@@ -129,7 +129,7 @@ class MemberResourcesTest {
 
         CALLS.on(cluster).withResource("gpu", 1).map(numbers(3), MemberResourcesTest::workASecond);
 
-        assertThat(Journal.mostAtOnce()).isEqualTo(3);
+        assertThat(Journal.maxAtOnce()).isEqualTo(3);
     }
 
     @VirtualTimeTest(schedules = 20)
@@ -140,7 +140,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_task_takes_its_resource_at_the_owner_of_its_key_also_if_that_answers_late() throws Exception {
+    void a_task_takes_its_resource_at_the_owner_of_its_key_even_if_the_owner_responds_late() throws Exception {
         TestCluster cluster = cluster();
         List<Integer> keys = cluster.groupByOwner(numbers(10)).get("b");
         cluster.hang("b");

@@ -121,7 +121,7 @@ class RefusingMemberTest {
         assertThat(CALLS.on(cluster).map(elements, RefusingMemberTest::workWithCleanUp))
                 .isEqualTo(elements.stream().map(Object::toString).toList());
 
-        assertThat(Journal.mostAtOncePer(Journal.Entry::index)).allSatisfy((_, atOnce) -> assertThat(atOnce).isEqualTo(1));
+        assertThat(Journal.maxAtOncePer(Journal.Entry::index)).allSatisfy((_, atOnce) -> assertThat(atOnce).isEqualTo(1));
         List<Journal.Entry> cancelled = Journal.entries().stream()
                 .filter(entry -> entry.end().minus(entry.start()).compareTo(ofMillis(1_500)) < 0)
                 .toList();
@@ -130,7 +130,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest
-    void beside_a_member_that_does_not_answer_the_call_fails_within_12_seconds() {
+    void beside_a_member_that_does_not_respond_the_call_fails_within_12_seconds() {
         TestCluster cluster = TestCluster.of("a");
         cluster.hang("a");
         startWithoutClasses(cluster, "b");

@@ -99,7 +99,7 @@ class ReservationsTest {
 
         assertThat(log).singleElement().asString().startsWith("the shared limit api is 20 in one call and 1 in another;");
         assertThat(Journal.entries().get(1).start()).isGreaterThanOrEqualTo(ofSeconds(2));
-        assertThat(Journal.mostAtOnce()).isEqualTo(20);
+        assertThat(Journal.maxAtOnce()).isEqualTo(20);
     }
 
     @VirtualTimeTest(schedules = 5)
@@ -126,7 +126,7 @@ class ReservationsTest {
 
             CALLS.on(cluster).withSharedLimit("api", 1).map(List.of(1_000), ReservationsTest::work);
 
-            assertThat(Journal.mostAtOnce()).isEqualTo(1);
+            assertThat(Journal.maxAtOnce()).isEqualTo(1);
         });
     }
 }

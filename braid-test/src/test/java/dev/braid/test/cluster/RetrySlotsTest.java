@@ -52,7 +52,7 @@ class RetrySlotsTest {
                 .outcomes(numbers(100), RetrySlotsTest::failEveryFifthOnce);
 
         assertThat(beforeFirstRetry()).filteredOn(entry -> entry.index() % 5 == 0).hasSize(inBackoff);
-        assertThat(Journal.mostAtOnce()).isEqualTo(4);
+        assertThat(Journal.maxAtOnce()).isEqualTo(4);
     }
 
     @VirtualTimeTest

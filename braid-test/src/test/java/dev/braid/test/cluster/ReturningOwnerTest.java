@@ -63,7 +63,7 @@ class ReturningOwnerTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void an_owner_that_is_still_drained_delays_a_call_only_until_it_answers() throws Exception {
+    void an_owner_that_is_still_drained_delays_a_call_only_until_it_responds() throws Exception {
         try (var cluster = new TwoMembers()) {
             cluster.owner.drain(Duration.ZERO);
             membersOf(cluster.calls());

@@ -58,17 +58,18 @@ class SentObjectsTest {
     @ParameterizedTest
     @MethodSource("objects")
     void an_object_arrives_there_and_back(Object object) throws InterruptedException {
-        List<Object> answers = FanOut.limit(1).on(TestCluster.of("a")).map(List.of(object), element -> element);
+        List<Object> results = FanOut.limit(1).on(TestCluster.of("a")).map(List.of(object), element -> element);
 
-        assertThat(answers).containsExactly(object);
+        assertThat(results).containsExactly(object);
         boolean isView = object instanceof Collection || object instanceof Map.Entry;
-        assertThat(answers.getFirst()).hasSameClassAs(isView ? answers.getFirst() : object);
+        assertThat(results.getFirst()).hasSameClassAs(isView ? results.getFirst() : object);
     }
 
     @Test
     void the_values_of_a_map_arrive_in_a_list() throws InterruptedException {
-        List<Collection<Integer>> answers = FanOut.limit(1).on(TestCluster.of("a")).map(List.of(new HashMap<>(Map.of("a", 1))), HashMap::values);
+        List<Collection<Integer>> results =
+                FanOut.limit(1).on(TestCluster.of("a")).map(List.of(new HashMap<>(Map.of("a", 1))), HashMap::values);
 
-        assertThat(answers).containsExactly(List.of(1));
+        assertThat(results).containsExactly(List.of(1));
     }
 }

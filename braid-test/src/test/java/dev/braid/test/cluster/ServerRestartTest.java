@@ -31,6 +31,6 @@ class ServerRestartTest {
         CALLS.on(engine).withResource("gpu", 1).forEach(numbers(2), _ -> Context.shielded().call(() -> Journal.work(ofSeconds(5))));
 
         assertThat(Journal.entries()).hasSize(3);
-        assertThat(Journal.mostAtOnce()).isEqualTo(1);
+        assertThat(Journal.maxAtOnce()).isEqualTo(1);
     }
 }

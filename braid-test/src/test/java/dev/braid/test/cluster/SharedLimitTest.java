@@ -38,7 +38,7 @@ class SharedLimitTest {
     void P8_the_tasks_of_all_callers_keep_the_limit_and_use_it() throws Exception {
         callTogether(Members.ofSlots(8, "a", "b", "c"), ofSeconds(1));
 
-        assertThat(Journal.mostAtOnce()).isEqualTo(5);
+        assertThat(Journal.maxAtOnce()).isEqualTo(5);
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(6_500));
     }
 
@@ -54,7 +54,7 @@ class SharedLimitTest {
         Context.sleep(ofSeconds(4));
 
         assertThat(Journal.entries()).hasSize(2);
-        assertThat(Journal.mostAtOnce()).isEqualTo(1);
+        assertThat(Journal.maxAtOnce()).isEqualTo(1);
     }
 
     @VirtualTimeTest(schedules = 10)
@@ -102,7 +102,7 @@ class SharedLimitTest {
         FanOut.unlimited().forEach(
                 List.of("api", "mail"), name -> CALLS.on(cluster).withSharedLimit(name, 2).map(numbers(4), _ -> Journal.work(ofSeconds(1))));
 
-        assertThat(Journal.mostAtOnce()).isEqualTo(4);
+        assertThat(Journal.maxAtOnce()).isEqualTo(4);
     }
 
     @ParameterizedTest
@@ -120,7 +120,7 @@ class SharedLimitTest {
 
             callTogether(cluster, ofSeconds(5));
 
-            assertThat(Journal.mostAtOnce()).isEqualTo(5);
+            assertThat(Journal.maxAtOnce()).isEqualTo(5);
             assertThat(Journal.entries()).hasSize(30);
             changes.join();
         });

@@ -29,9 +29,9 @@ class DeadlockDetectorTest {
             var deadlocks = new DeadlockDetector();
             Segment running = new Segment(deadlocks);
             deadlocks.enable();
-            BooleanSupplier isOver = () -> checks.incrementAndGet() < 0;
+            BooleanSupplier canProceed = () -> checks.incrementAndGet() < 0;
             for (int i = 0; i < SEGMENTS; i++) {
-                deadlocks.enter(new Segment(deadlocks), Wait.forElement(isOver, List.of(running)));
+                deadlocks.enter(new Segment(deadlocks), Wait.forElement(canProceed, List.of(running)));
             }
             assertThat(checks).hasValue(0);
 

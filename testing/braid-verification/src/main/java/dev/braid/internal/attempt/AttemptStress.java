@@ -232,7 +232,7 @@ public final class AttemptStress {
         @Arbiter
         public void arbiter(III_Result r) {
             host.runAllThreads();
-            r.r1 = answer();
+            r.r1 = result();
             r.r2 = runningAtTheEnd;
             r.r3 = leftBehind.get();
         }
@@ -274,7 +274,7 @@ public final class AttemptStress {
         @Arbiter
         public void arbiter(ZI_Result r) {
             host.runAllThreads();
-            r.r2 = answer();
+            r.r2 = result();
         }
     }
 
@@ -307,8 +307,8 @@ public final class AttemptStress {
             return released;
         }
 
-        /** Returns the answer, -1 for a failure, or -2 if the run has neither. */
-        final int answer() {
+        /** Returns the result, -1 for a failure, or -2 if the run has neither. */
+        final int result() {
             if (fanIn.isSatisfied()) {
                 return (Integer) Objects.requireNonNull(fanIn.result());
             }

@@ -39,10 +39,10 @@ final class CrewFixture {
         worker.attach(thread);
     }
 
-    /** Claims up to {@code most} tasks from a source that does not throw. */
-    static Claim claim(Source source, Worker worker, int most) {
+    /** Claims up to {@code maxTasks} tasks from a source that does not throw. */
+    static Claim claim(Source source, Worker worker, int maxTasks) {
         try {
-            return source.claim(worker, most);
+            return source.claim(worker, maxTasks);
         } catch (Throwable t) {
             throw new AssertionError(t);
         }

@@ -3,12 +3,12 @@ package dev.braid.internal.crew;
 /** Counts how often one thread has run each task. */
 final class TaskRunCounts {
 
-    private static final int MOST = 16;
+    private static final int MAX_TASKS = 16;
 
-    private final int[] times = new int[MOST];
+    private final int[] times = new int[MAX_TASKS];
 
     void run(Worker worker) {
-        times[(int) worker.index() & (MOST - 1)]++;
+        times[(int) worker.index() & (MAX_TASKS - 1)]++;
     }
 
     /** Runs the current task of {@code worker}, which has begun, and the rest of its batch. */
@@ -41,7 +41,7 @@ final class TaskRunCounts {
     /** Returns the number of surplus runs: repeated ones, and those of tasks that do not exist. */
     static int surplus(int first, int end, TaskRunCounts... all) {
         int surplus = 0;
-        for (int index = 0; index < MOST; index++) {
+        for (int index = 0; index < MAX_TASKS; index++) {
             int expected = index >= first && index < end ? 1 : 0;
             surplus += Math.max(0, sum(index, all) - expected);
         }

@@ -73,19 +73,19 @@ public final class RateStress {
 
         private final CancellableContext first = context();
         private final CancellableContext next = context();
-        private volatile boolean nextIsOver; // written by the next task when its wait has ended
+        private volatile boolean nextFinishedWaiting; // written by the next task when its wait has ended
 
         @Actor
         public void next(IZ_Result r) {
             first.cancel(new CancellationException());
             r.r2 = acquire(next); // may join the queue before the other has left it
-            nextIsOver = true;
+            nextFinishedWaiting = true;
         }
 
         @Actor
         public void first(IZ_Result r) {
             acquire(first);
-            for (int spins = 0; !nextIsOver; spins++) { // from here on this actor moves the clock
+            for (int spins = 0; !nextFinishedWaiting; spins++) { // from here on this actor moves the clock
                 if (rate.waiting() > 0 && host.pendingTimers() == 0) {
                     r.r1++;
                     next.cancel(new CancellationException()); // or it would wait for ever

@@ -49,7 +49,7 @@ public final class JoinStress {
         public void caller(III_Result r) {
             run.runThreadAndJoin();
             r.r1 = sum();
-            for (Integer result : run.answer()) {
+            for (Integer result : run.result()) {
                 r.r3 += result != null ? 1 : 0;
             }
         }

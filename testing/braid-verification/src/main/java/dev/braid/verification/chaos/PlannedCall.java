@@ -75,11 +75,11 @@ final class PlannedCall {
     }
 
     /** The call has ended as it never may. */
-    private static final class WrongAnswer extends Exception {
+    private static final class WrongResult extends Exception {
 
         private static final long serialVersionUID = 1;
 
-        WrongAnswer(String message) {
+        WrongResult(String message) {
             super(message);
         }
     }
@@ -166,7 +166,7 @@ final class PlannedCall {
         } catch (Exception | Error e) {
             var stack = new StringWriter();
             e.printStackTrace(new PrintWriter(stack));
-            machine.record(Entry.Type.WRONG, name, e instanceof WrongAnswer ? String.valueOf(e.getMessage()) : stack.toString());
+            machine.record(Entry.Type.WRONG, name, e instanceof WrongResult ? String.valueOf(e.getMessage()) : stack.toString());
         }
     }
 
@@ -240,14 +240,14 @@ final class PlannedCall {
         }
     }
 
-    private void requireReplies(List<Job> expected, List<Job.Reply> replies) throws WrongAnswer {
+    private void requireReplies(List<Job> expected, List<Job.Reply> replies) throws WrongResult {
         require(replies.size() == expected.size(), replies.size() + " results for " + expected.size() + " tasks");
         for (int i = 0; i < expected.size(); i++) {
             requireReply(expected.get(i), replies.get(i));
         }
     }
 
-    private void requireReply(Job job, Job.Reply reply) throws WrongAnswer {
+    private void requireReply(Job job, Job.Reply reply) throws WrongResult {
         require(reply.call().equals(name) && reply.index() == job.index(), "P7: " + job.name() + " has the result of " + reply.index());
         require(ends.containsKey((long) job.index()), job.name() + " has a result, and no outcome for observers");
         long remaining = reply.remainingMillis();
@@ -262,7 +262,7 @@ final class PlannedCall {
         }
     }
 
-    private void requireOutcome(Job job, Outcome<Job.Reply> outcome) throws WrongAnswer, Job.DiskFullException {
+    private void requireOutcome(Job job, Outcome<Job.Reply> outcome) throws WrongResult, Job.DiskFullException {
         String planned = switch (job.ending()) {
             case THROW -> Job.PlannedException.class.getName() + ": " + job.name();
             case RETURN_HUGE -> "in a heap of";
@@ -283,9 +283,9 @@ final class PlannedCall {
         }
     }
 
-    private static void require(boolean holds, String otherwise) throws WrongAnswer {
+    private static void require(boolean holds, String otherwise) throws WrongResult {
         if (!holds) {
-            throw new WrongAnswer(otherwise);
+            throw new WrongResult(otherwise);
         }
     }
 }

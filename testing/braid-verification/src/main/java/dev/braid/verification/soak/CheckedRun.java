@@ -99,10 +99,10 @@ final class CheckedRun {
         FanOut policy = shape.observing() == Shape.Observing.NOBODY
                 ? shape.policy()
                 : shape.policy().withObserver(counts);
-        Object answer = null;
+        Object result = null;
         Throwable thrown = null;
         try {
-            answer = context.<@Nullable Object, Exception>call(() -> driver.run(policy, this::perform));
+            result = context.<@Nullable Object, Exception>call(() -> driver.run(policy, this::perform));
         } catch (Throwable t) {
             thrown = t;
             throw t;
@@ -112,7 +112,7 @@ final class CheckedRun {
                 inCall = false;
             }
             require(running.get() == 0, "P1 tasks run after the return: " + running);
-            checkResult(answer, thrown);
+            checkResult(result, thrown);
             if (shape.form() == Form.SCOPE) {
                 checkForks(thrown == null);
             }
@@ -229,7 +229,7 @@ final class CheckedRun {
 
     // The result
 
-    private void checkResult(@Nullable Object answer, @Nullable Throwable thrown) {
+    private void checkResult(@Nullable Object result, @Nullable Throwable thrown) {
         synchronized (this) {
             boolean flag = caller.isInterrupted();
             require(!flag || interrupted || inTask, "P5 the caller is left with an interrupt that was not its own");
@@ -237,7 +237,7 @@ final class CheckedRun {
             require(!isInterrupt(thrown) || interrupted || inTask || isOwn(thrown), "P5 an InterruptedException without an interrupt");
         }
         if (thrown == null) {
-            checkAnswer(answer);
+            checkReturned(result);
         } else {
             require(isOwn(thrown) || isFromCancel(thrown), "P2 an exception that no task threw: " + thrown);
             require(thrown.getSuppressed().length <= 16, "P2 more than 16 suppressed exceptions");
@@ -246,7 +246,7 @@ final class CheckedRun {
         }
     }
 
-    private void checkAnswer(@Nullable Object answer) {
+    private void checkReturned(@Nullable Object result) {
         Form form = shape.form();
         boolean partial = mayBePartial();
         require(shape.cancelAt() >= 0 || partial, "P3 a call in a cancelled context succeeds");
@@ -254,12 +254,12 @@ final class CheckedRun {
         int failed = shape.tasks() - done.size();
         require(!form.isFailFast() || failed <= shape.policies().toleratedFailures(), "P2 a failure was not thrown: " + failures.peek());
         switch (form) {
-            case MAP, COLLECT -> require(done.equals(answer), "P7 results are out of order, or P12 not published");
+            case MAP, COLLECT -> require(done.equals(result), "P7 results are out of order, or P12 not published");
             case FOR_EACH, SCOPE -> {}
-            case STREAM -> require(done.equals(sorted(listed(answer))), "P7 a stream is incomplete");
-            case OUTCOMES -> checkOutcomes(listed(answer), partial);
-            case FIRST_SUCCESS -> require(answer instanceof Integer first && written[first] == first + 1, "P12 not published");
-            case QUORUM -> require(listed(answer).size() == shape.wanted(), "a quorum has the wrong size");
+            case STREAM -> require(done.equals(sorted(listed(result))), "P7 a stream is incomplete");
+            case OUTCOMES -> checkOutcomes(listed(result), partial);
+            case FIRST_SUCCESS -> require(result instanceof Integer first && written[first] == first + 1, "P12 not published");
+            case QUORUM -> require(listed(result).size() == shape.wanted(), "a quorum has the wrong size");
         }
         if (!form.isQuorum() && form != Form.SCOPE && !partial) {
             require(startedTasks.get() == shape.tasks(), "P3 some tasks never started; started: " + startedTasks);
@@ -316,8 +316,8 @@ final class CheckedRun {
         }
     }
 
-    private static List<?> listed(@Nullable Object answer) {
-        return answer instanceof List<?> list ? list : List.of();
+    private static List<?> listed(@Nullable Object result) {
+        return result instanceof List<?> list ? list : List.of();
     }
 
     private static List<?> sorted(List<?> results) {

@@ -60,7 +60,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         actual.join();
     }
 
-    public A answer() {
+    public A result() {
         try {
             return actual.answer();
         } catch (InterruptedException e) {
@@ -68,7 +68,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         }
     }
 
-    /** Returns the exception that the run finally throws; null if it has an answer. */
+    /** Returns the exception that the run finally throws; null if it has a result. */
     public @Nullable Throwable thrown() {
         try {
             actual.answer();

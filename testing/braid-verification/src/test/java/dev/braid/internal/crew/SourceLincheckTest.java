@@ -47,10 +47,10 @@ class SourceLincheckTest {
         private final Source source = new ListSource(Arrays.asList(new Object[TASKS]));
 
         @Operation
-        public String claim(@Param(gen = IntGen.class, conf = "1:3") int most) {
+        public String claim(@Param(gen = IntGen.class, conf = "1:3") int maxTasks) {
             Worker worker = CrewFixture.worker();
             worker.begin();
-            return CrewFixture.claim(source, worker, most) == Claim.TASK ? worker.index() + "+" + worker.claimed() : "none";
+            return CrewFixture.claim(source, worker, maxTasks) == Claim.TASK ? worker.index() + "+" + worker.claimed() : "none";
         }
 
         @Operation
@@ -78,9 +78,9 @@ class SourceLincheckTest {
         private long next;
         private long end = TASKS;
 
-        public String claim(int most) {
+        public String claim(int maxTasks) {
             long first = next;
-            next = Math.max(next, Math.min(end, next + most));
+            next = Math.max(next, Math.min(end, next + maxTasks));
             return next > first ? first + "+" + (next - first) : "none";
         }
 
