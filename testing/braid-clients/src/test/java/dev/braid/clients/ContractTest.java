@@ -11,11 +11,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.ManualHost;
 import dev.braid.Outcome;
 import dev.braid.Retry;
 import dev.braid.clients.server.Exchange;
 import dev.braid.clients.server.Reply;
+import dev.braid.support.ManualHost;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

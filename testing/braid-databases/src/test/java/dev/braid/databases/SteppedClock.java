@@ -1,6 +1,6 @@
 package dev.braid.databases;
 
-import dev.braid.ManualHost;
+import dev.braid.support.ManualHost;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;

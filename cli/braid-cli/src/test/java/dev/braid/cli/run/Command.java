@@ -2,7 +2,6 @@ package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.ManualHost;
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.Signals;
 import dev.braid.cli.console.UsageException;
@@ -11,6 +10,7 @@ import dev.braid.cli.os.ReaderGoneException;
 import dev.braid.cli.replay.ReportCommand;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
+import dev.braid.support.ManualHost;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
