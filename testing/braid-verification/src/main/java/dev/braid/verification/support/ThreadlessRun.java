@@ -62,7 +62,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
 
     public A result() {
         try {
-            return actual.answer();
+            return actual.result();
         } catch (InterruptedException e) {
             throw new AssertionError("nobody interrupts the caller", e);
         }
@@ -71,7 +71,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     /** Returns the exception that the run finally throws; null if it has a result. */
     public @Nullable Throwable thrown() {
         try {
-            actual.answer();
+            actual.result();
             return null;
         } catch (Throwable thrown) {
             return thrown;
