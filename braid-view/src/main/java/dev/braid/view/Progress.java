@@ -36,8 +36,9 @@ import java.util.List;
  * <p>The time remaining is estimated from finished tasks. It is shown as unknown once the estimate has been exceeded, or if no task
  * finishes for three times as long as usual.
  *
- * <p>In the policy of {@link dev.braid.pipeline.Pipeline#under}, it shows how many elements the pipeline has read and delivered, and the
- * counts of each stage that runs tasks or has failures. To see a stage's long-running tasks too, add the same instance to its policy.
+ * <p>If this observer is in the policy passed to {@link dev.braid.pipeline.Pipeline#under}, the line shows how many elements the pipeline
+ * has read and delivered, and the counts of each stage that runs tasks or has failures. To see a stage's long-running tasks too, add the
+ * same instance to its policy.
  *
  * <p>An instance can be shared by any number of policies. If several runs are active, the oldest is shown.
  */

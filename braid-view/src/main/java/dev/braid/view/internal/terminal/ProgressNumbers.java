@@ -60,7 +60,7 @@ record ProgressNumbers(
                 Duration.ofNanos(now - run.start()), run.timeLeft(now), longestOf(List.of(run), now), held);
     }
 
-    /** Returns a copy that counts inputs. Their number is known long before the number of tasks, so it yields an earlier estimate. */
+    /** Returns a copy that counts inputs. The input total is known long before the task total, which allows an earlier estimate. */
     ProgressNumbers ofInputs(long endedInputs, TaskTotal inputs) {
         Optional<Duration> estimate = !total.isFinal() && inputs.isFinal() && endedInputs > 0
                 ? Optional.of(elapsed.multipliedBy(inputs.count() - endedInputs).dividedBy(endedInputs))

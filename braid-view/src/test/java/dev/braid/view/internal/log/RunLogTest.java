@@ -233,7 +233,7 @@ class RunLogTest {
     }
 
     @Test
-    void a_task_logged_as_running_is_also_logged_as_finished_after_merging_starts() {
+    void a_task_logged_as_running_is_also_logged_as_finished_instead_of_being_merged() {
         var now = new AtomicLong();
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.empty()));
