@@ -808,6 +808,11 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                         <replacement>$1</replacement>
                       </replaceRegex>
                       <replaceRegex>
+                        <name>the same compounds after an article in a test name</name>
+                        <searchRegex>_(out|off|up)(?&lt;=[ _](?:a|the|its)_(?:time.out|back.off|clean.up))(?=s?[_(])</searchRegex>
+                        <replacement>$1</replacement>
+                      </replaceRegex>
+                      <replaceRegex>
                         <name>forever</name>
                         <searchRegex>or[ _]ever(?![a-z])(?&lt;=[Ff]or.ever)</searchRegex>
                         <replacement>orever</replacement>

@@ -105,7 +105,8 @@
               <includeScope>runtime</includeScope>
               <excludeGroupIds>dev.braid</excludeGroupIds>
               <includes>META-INF/*LICENSE*,META-INF/*NOTICE*</includes>
-              <outputDirectory>${project.build.directory}/licences</outputDirectory>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
             </configuration>
           </execution>

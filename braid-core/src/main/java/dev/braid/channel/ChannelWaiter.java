@@ -43,7 +43,7 @@ class ChannelWaiter {
 
     ChannelWaiter() {
         if (cancellation != null) {
-            // Registering may take memory, or park for a lock, which would consume the wake-up of a claimer. So it is done before the
+            // Registering may take memory, or park for a lock, which would consume the wakeup of a claimer. So it is done before the
             // waiter can be claimed.
             cancellation.registerWakeUp();
         }

@@ -44,7 +44,7 @@ class ArchitectureTest {
 
     private static final String ENGINE = "dev.braid.engine";
 
-    // Annotations for the compiler, which nothing needs at run time.
+    // Annotations for the compiler, which nothing needs at runtime.
     private static final String NULLNESS = "org.jspecify.annotations..";
     private static final String LOCKS = "com.google.errorprone.annotations.concurrent";
 
@@ -129,7 +129,7 @@ class ArchitectureTest {
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "ResultOwner.track", "Segment.tryRunOnEnd",
                 "ShieldedBlock.run", "UndeliveredResults.add", "WaitQueue.trySelect");
         List<String> reports = List.of(
-                "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
+                "Failures.suppress", "PipelineSubscription.toSignaledFailure", "RunTermination.addThrownByCancelled",
                 "RunTermination.logIfOmittedError", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
 
         assertThat(CORE.stream()

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Queued threads are not passed over for ever. Tested directly, because in tests with real threads no wait is long enough to show it. */
+/** Queued threads are not passed over forever. Tested directly, because in tests with real threads no wait is long enough to show it. */
 class BargingLimitTest {
 
     @Test

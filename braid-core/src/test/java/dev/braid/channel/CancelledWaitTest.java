@@ -89,7 +89,7 @@ class CancelledWaitTest {
         assertThat(second.thrown()).isInstanceOf(CancelledException.class);
     }
 
-    /** Registering for cancellation may park for a lock. That park must not consume the wake-up of a thread that sends an element. */
+    /** Registering for cancellation may park for a lock. That park must not consume the wakeup of a thread that sends an element. */
     @ParameterizedTest
     @EnumSource(ReceiveMethod.class)
     void an_element_sent_while_the_receiver_registers_for_cancellation_is_received(ReceiveMethod method) throws Exception {

@@ -232,7 +232,7 @@ class CloseSpecTest {
         }
     }
 
-    /** Written without synchronisation before the close. */
+    /** Written without synchronization before the close. */
     private static final class PlainField {
         int value;
     }

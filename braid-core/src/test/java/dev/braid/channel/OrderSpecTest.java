@@ -114,7 +114,7 @@ class OrderSpecTest {
         assertThat(all).containsExactlyInAnyOrderElementsOf(IntStream.range(0, 4 * MANY).boxed().toList());
     }
 
-    /** Written without synchronisation before it is sent. */
+    /** Written without synchronization before it is sent. */
     private static final class Parcel {
         int content;
     }

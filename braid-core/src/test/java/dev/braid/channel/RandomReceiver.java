@@ -30,7 +30,7 @@ final class RandomReceiver {
         random = new Random(seed);
     }
 
-    /** Receives until both channels are drained. Returns how many waits ended by an interrupt or a time-out. */
+    /** Receives until both channels are drained. Returns how many waits ended by an interrupt or a timeout. */
     int receiveAll() {
         while (!oneIsDrained || !twoIsDrained) {
             try {

@@ -31,7 +31,7 @@ final class RandomSender {
         random = new Random(seed);
     }
 
-    /** Sends all elements and closes its senders. Returns how many waits ended by an interrupt or a time-out. */
+    /** Sends all elements and closes its senders. Returns how many waits ended by an interrupt or a timeout. */
     int sendAll() {
         try (one; two) {
             for (int element = from; element < to; element++) {

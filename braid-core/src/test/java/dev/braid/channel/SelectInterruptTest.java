@@ -84,7 +84,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_with_only_a_time_out_can_be_interrupted(ThreadKind thread) {
+    void a_select_with_only_a_timeout_can_be_interrupted(ThreadKind thread) {
         TestThread<String> selects =
                 TestThread.call(thread, () -> Select.<String, RuntimeException>select(after(LONG, () -> "late"))).awaitParked();
 
@@ -145,7 +145,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_a_concurrent_time_out_and_element_exactly_one_is_selected(ThreadKind thread) {
+    void of_a_concurrent_timeout_and_element_exactly_one_is_selected(ThreadKind thread) {
         for (int round = 0; round < 200; round++) {
             Channel<String> channel = Channel.rendezvous();
             Duration moment = Duration.ofNanos(round * 500L);

@@ -170,7 +170,7 @@ class SelectTest {
 
     @ParameterizedTest
     @MethodSource("zeroOrNegative")
-    void a_zero_or_negative_time_out_is_selected_at_once_unless_another_case_is_ready(Duration timeout) throws InterruptedException {
+    void a_zero_or_negative_timeout_is_selected_at_once_unless_another_case_is_ready(Duration timeout) throws InterruptedException {
         Channel<Integer> channel = Channel.unlimited();
         var select = Select.<String, RuntimeException>of(after(timeout, () -> "late"), receive(channel, element -> "received " + element));
 
@@ -183,7 +183,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_time_out_is_selected_if_no_other_case_was_possible(ThreadKind thread) {
+    void a_timeout_is_selected_if_no_other_case_was_possible(ThreadKind thread) {
         Channel<String> full = ChannelKind.BUFFERED_1.full();
         Duration timeout = Duration.ofMillis(20);
 
@@ -201,7 +201,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_several_time_outs_the_shortest_takes_effect(ThreadKind thread) {
+    void of_several_timeouts_the_shortest_takes_effect(ThreadKind thread) {
         TestThread<String> selects = TestThread.call(thread, () -> Select.<String, RuntimeException>select(
                 after(HUGE, () -> "never"),
                 after(Duration.ofMillis(5), () -> "soonest"),
@@ -216,7 +216,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_time_out_alone_sleeps_and_the_longest_duration_never_times_out(ThreadKind thread) {
+    void a_timeout_alone_sleeps_and_the_longest_duration_never_times_out(ThreadKind thread) {
         TestThread<String> sleeps = TestThread.call(
                 thread, () -> Select.<String, RuntimeException>select(after(Duration.ofMillis(1), () -> "awake")));
         assertThat(sleeps.result()).isEqualTo("awake");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random sends, receives and selects over two channels, with interrupts and time-outs, neither lose nor duplicate elements. */
+/** Random sends, receives and selects over two channels, with interrupts and timeouts, neither lose nor duplicate elements. */
 @Tag("slow")
 class StressTest {
 
@@ -32,7 +32,7 @@ class StressTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void every_element_is_received_exactly_once_despite_interrupts_and_time_outs(ChannelKind kind, List<ThreadKind> threads) {
+    void every_element_is_received_exactly_once_despite_interrupts_and_timeouts(ChannelKind kind, List<ThreadKind> threads) {
         for (int round = 0; round < ROUNDS; round++) {
             var received = new AtomicIntegerArray(THREADS * ELEMENTS);
             long seed = Seeds.derive(kind + " " + threads + " " + round);
@@ -44,7 +44,7 @@ class StressTest {
         }
     }
 
-    /** Returns how many waits ended by an interrupt or a time-out. */
+    /** Returns how many waits ended by an interrupt or a timeout. */
     private static int run(ChannelKind kind, List<ThreadKind> threads, AtomicIntegerArray received, Random random) {
         Channel<Integer> one = kind.open();
         Channel<Integer> two = kind.open();

@@ -67,7 +67,7 @@ final class TestThread<R> {
         return isWaiting() || thread.getState() == Thread.State.TIMED_WAITING;
     }
 
-    /** Whether the thread is parked without a time-out. */
+    /** Whether the thread is parked without a timeout. */
     boolean isWaiting() {
         return thread.getState() == Thread.State.WAITING;
     }

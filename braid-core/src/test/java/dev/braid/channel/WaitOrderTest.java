@@ -104,7 +104,7 @@ class WaitOrderTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThread")
-    void a_sender_that_waits_is_not_overtaken_for_ever(ChannelKind kind, ThreadKind thread) throws InterruptedException {
+    void a_sender_that_waits_is_not_overtaken_forever(ChannelKind kind, ThreadKind thread) throws InterruptedException {
         for (int busy = 1; busy <= 3; busy++) {
             Channel<String> channel = kind.open();
             var stop = new AtomicBoolean();
@@ -140,7 +140,7 @@ class WaitOrderTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void a_receiver_that_waits_is_not_overtaken_for_ever(ChannelKind kind, ThreadKind thread) throws InterruptedException {
+    void a_receiver_that_waits_is_not_overtaken_forever(ChannelKind kind, ThreadKind thread) throws InterruptedException {
         for (int busy = 1; busy <= 3; busy++) {
             Channel<Integer> channel = kind.open();
             List<TestThread<Boolean>> receivers = new ArrayList<>();

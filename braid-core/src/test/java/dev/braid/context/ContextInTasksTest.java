@@ -46,7 +46,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void P9_a_task_sees_the_sooner_of_its_time_out_and_the_deadline() throws InterruptedException {
+    void P9_a_task_sees_the_sooner_of_its_timeout_and_the_deadline() throws InterruptedException {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(10)).withTaskTimeout(ofSeconds(4));
 
         List<Duration> remaining = host.call(() -> policy.map(List.of(1, 2, 3), task -> {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Detached contexts for work that outlasts its caller, shields with a deadline, and time-outs for clients that know no context. */
+/** Detached contexts for work that outlasts its caller, shields with a deadline, and timeouts for clients that know no context. */
 class DetachedContextTest {
 
     private final ManualHost host = new ManualHost();
@@ -122,7 +122,7 @@ class DetachedContextTest {
     // Shielded, with a deadline
 
     @Test
-    void P5_clean_up_in_a_shield_is_cancelled_by_its_deadline_and_not_interrupted_afterwards() {
+    void P5_cleanup_in_a_shield_is_cancelled_by_its_deadline_and_not_interrupted_afterwards() {
         var started = new CountDownLatch(1);
         List<String> received = Collections.synchronizedList(new ArrayList<>());
         var failure = new IOException("disk on fire");
@@ -170,30 +170,30 @@ class DetachedContextTest {
     }
 
     @Test
-    void a_shield_with_a_time_out_of_zero_is_rejected() {
+    void a_shield_with_a_timeout_of_zero_is_rejected() {
         assertThatThrownBy(() -> Context.shielded(Duration.ZERO))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Context.shielded(PT0S): the timeout must be positive");
     }
 
-    // Time-outs for clients
+    // Timeouts for clients
 
     @Test
-    void P9_remainingAtMost_gives_a_client_its_time_out() throws Exception {
+    void P9_remainingAtMost_gives_a_client_its_timeout() throws Exception {
         host.<String, Exception>call(() -> {
             Context context = Context.current().withTimeout(ofSeconds(3));
             assertThat(timeoutOfSocket(context)).isEqualTo(2000);
             host.advance(ofSeconds(2));
             assertThat(timeoutOfSocket(context)).isEqualTo(1000);
             host.advance(ofSeconds(1).minusNanos(1));
-            assertThat(timeoutOfSocket(context)).as("a socket takes zero for no time-out").isEqualTo(1);
+            assertThat(timeoutOfSocket(context)).as("a socket takes zero for no timeout").isEqualTo(1);
             host.advance(Duration.ofNanos(1));
             assertThatThrownBy(() -> timeoutOfSocket(context)).isInstanceOf(DeadlineExceededException.class);
             return "";
         });
     }
 
-    /** Returns the time-out, in milliseconds, of a socket under {@code context}. */
+    /** Returns the timeout, in milliseconds, of a socket under {@code context}. */
     private static int timeoutOfSocket(Context context) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout((int) context.remainingAtMost(ofSeconds(2)).toMillis());

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The time-out of an attempt, with a cancel of the run before, during or after it. */
+/** The timeout of an attempt, with a cancel of the run before, during or after it. */
 class AttemptTimeoutTest {
 
     private final ManualHost host = new ManualHost();
@@ -50,7 +50,7 @@ class AttemptTimeoutTest {
     }
 
     @Test
-    void P6_a_task_with_a_time_out_is_cancelled_when_its_run_is_cancelled() {
+    void P6_a_task_with_a_timeout_is_cancelled_when_its_run_is_cancelled() {
         var started = new CountDownLatch(1);
 
         assertThatThrownBy(() -> observed(FanOut.limit(2).withTaskTimeout(ofHours(1))).map(List.of(0, 1), task -> {
@@ -119,9 +119,9 @@ class AttemptTimeoutTest {
         assertThat(results).containsExactly(0, 1);
     }
 
-    /** The time-out has already interrupted the task when the run is cancelled. */
+    /** The timeout has already interrupted the task when the run is cancelled. */
     @Test
-    void P5_a_cancel_of_the_run_after_the_time_out_outlasts_the_attempt() throws InterruptedException {
+    void P5_a_cancel_of_the_run_after_the_timeout_outlasts_the_attempt() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
 
         assertThatThrownBy(() -> context.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
@@ -148,7 +148,7 @@ class AttemptTimeoutTest {
 
     /** The collector runs after the attempt, so its duration does not count. */
     @Test
-    void P5_a_time_out_ends_with_its_attempt() throws InterruptedException {
+    void P5_a_timeout_ends_with_its_attempt() throws InterruptedException {
         host.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
                 .collect(
                         List.of(1),
@@ -170,7 +170,7 @@ class AttemptTimeoutTest {
     }
 
     @Test
-    void P6_a_time_out_before_the_cancel_of_the_run_is_a_failure() throws InterruptedException {
+    void P6_a_timeout_before_the_cancel_of_the_run_is_a_failure() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         FanOut policy = observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(3)));
 
@@ -185,7 +185,7 @@ class AttemptTimeoutTest {
     }
 
     @Test
-    void P6_each_attempt_has_its_own_time_out() throws Exception {
+    void P6_each_attempt_has_its_own_timeout() throws Exception {
         List<Duration> remaining = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withRetry(Retry.times(3).on(TaskTimeoutException.class)).withTaskTimeout(ofSeconds(2));
 
@@ -208,7 +208,7 @@ class AttemptTimeoutTest {
 
     /** The timer cancels the context of the first attempt, but reaches its thread only when that runs the second attempt. */
     @Test
-    void P5_a_late_time_out_does_not_reach_the_next_attempt() throws Exception {
+    void P5_a_late_timeout_does_not_reach_the_next_attempt() throws Exception {
         var first = new CompletableFuture<ContextNode>();
         var timerFired = new CountDownLatch(1);
         var second = new CountDownLatch(1);
@@ -283,9 +283,9 @@ class AttemptTimeoutTest {
         }
     }
 
-    /** Tests with a clock of their own advance it to the next timer, which must be that of the back-off. */
+    /** Tests with a clock of their own advance it to the next timer, which must be that of the backoff. */
     @Test
-    void between_two_attempts_only_the_back_off_has_a_timer() throws Exception {
+    void between_two_attempts_only_the_backoff_has_a_timer() throws Exception {
         FanOut policy = FanOut.limit(1).withTaskTimeout(ofSeconds(5)).withRetry(Retry.times(1).backoff(ofSeconds(60)));
         var waiting = new CompletableFuture<Long>();
         Thread.ofVirtual().start(() -> {

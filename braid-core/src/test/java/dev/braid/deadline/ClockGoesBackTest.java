@@ -62,7 +62,7 @@ class ClockGoesBackTest {
     }
 
     @Test
-    void P9_a_task_time_out_expires_on_time_after_the_clock_has_gone_back() {
+    void P9_a_task_timeout_expires_on_time_after_the_clock_has_gone_back() {
         assertThatThrownBy(() -> host.run(() -> FanOut.limit(1).withTaskTimeout(ofSeconds(10)).forEach(List.of(1), task -> {
                     host.skew(ofDays(-300));
                     host.advance(ofSeconds(10));
@@ -85,7 +85,7 @@ class ClockGoesBackTest {
     }
 
     @Test
-    void a_back_off_ends_on_time_after_the_clock_has_gone_back() throws Exception {
+    void a_backoff_ends_on_time_after_the_clock_has_gone_back() throws Exception {
         FanOut policy = FanOut.limit(1).withRetry(Retry.times(1).backoff(ofSeconds(10))).withObserver(new Observer() {
             @Override
             public void taskRetried(Task task, Outcome<?> attempt, Duration backOff) {
@@ -110,7 +110,7 @@ class ClockGoesBackTest {
     }
 
     @Test
-    void a_back_off_that_would_outlast_the_deadline_after_the_clock_was_set_forward_does_not_begin() {
+    void a_backoff_that_would_outlast_the_deadline_after_the_clock_was_set_forward_does_not_begin() {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(60)).withRetry(Retry.times(1).backoff(ofSeconds(10)));
 
         assertThatThrownBy(() -> host.run(() -> policy.forEach(List.of(1), task -> {

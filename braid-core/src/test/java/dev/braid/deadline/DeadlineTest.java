@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines, time-outs and repeated interrupts, to the millisecond, on a clock that the test moves. */
+/** Deadlines, timeouts and repeated interrupts, to the millisecond, on a clock that the test moves. */
 class DeadlineTest {
 
     private final ManualHost host = new ManualHost();
@@ -166,7 +166,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P6_a_task_that_exceeds_its_time_out_has_failed_and_the_others_continue() throws Exception {
+    void P6_a_task_that_exceeds_its_timeout_has_failed_and_the_others_continue() throws Exception {
         var started = new CountDownLatch(1);
         Thread clock = whenStarted(started, () -> host.advance(ofSeconds(2)));
         FanOut policy = FanOut.limit(2).withName("crawl").withTaskTimeout(ofSeconds(2));
@@ -192,7 +192,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P6_a_result_returned_after_the_time_out_is_a_success() throws Exception {
+    void P6_a_result_returned_after_the_timeout_is_a_success() throws Exception {
         var started = new CountDownLatch(1);
         var cause = new AtomicReference<Throwable>();
         Thread clock = whenStarted(started, () -> host.advance(ofSeconds(2)));
@@ -230,7 +230,7 @@ class DeadlineTest {
             swallowed.acquireUninterruptibly();
             for (int times = 1; times <= 6; times++) {
                 host.advance(ofMillis(1_009));
-                assertThat(swallowed.tryAcquire()).as("interrupted during the clean-up time").isFalse();
+                assertThat(swallowed.tryAcquire()).as("interrupted during the cleanup time").isFalse();
                 host.advance(ofMillis(1));
                 swallowed.acquireUninterruptibly();
             }
@@ -323,7 +323,7 @@ class DeadlineTest {
 
     /**
      * The run's deadline passes between the task's read of that deadline and of its own, which is the same instant. Otherwise the task
-     * would fail with a time-out of ten seconds after one second.
+     * would fail with a timeout of ten seconds after one second.
      */
     @Test
     void P9_a_deadline_that_passes_between_two_reads_of_the_clock_is_still_the_runs_deadline() {

@@ -59,7 +59,7 @@ class MarginTest {
     }
 
     @Test
-    void P9_the_exception_names_the_run_s_own_time_out_if_that_is_sooner() {
+    void P9_the_exception_names_the_run_s_own_timeout_if_that_is_sooner() {
         FanOut calls = CALLS.withMargin(ofMillis(350)).withTimeout(ofMillis(100));
 
         assertThatThrownBy(() -> host.run(() -> Context.current().withTimeout(ofMillis(400)).run(() -> calls.map(List.of("a"), task -> {

@@ -172,7 +172,7 @@ class OutcomesTest {
     }
 
     @Test
-    void the_exception_keeps_its_failures_when_it_is_serialised() throws Exception {
+    void the_exception_keeps_its_failures_when_it_is_serialized() throws Exception {
         TasksFailedException thrown = catchThrowableOfType(TasksFailedException.class, () -> Outcomes.getOrThrow(mixed));
         var bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(thrown);

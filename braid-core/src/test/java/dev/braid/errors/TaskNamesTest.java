@@ -164,7 +164,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P9_a_time_out_names_its_task_and_has_the_stack_of_the_task() {
+    void P9_a_timeout_names_its_task_and_has_the_stack_of_the_task() {
         var host = new ManualHost();
 
         assertThatThrownBy(() -> host.call(() -> FETCH.withTaskTimeout(ofMillis(500)).map(List.of("tea"), task -> waitUntil(host, task))))
@@ -175,7 +175,7 @@ class TaskNamesTest {
                         .contains("await", "waitUntil"));
     }
 
-    /** Moves the clock beyond all time-outs, and waits to be interrupted. */
+    /** Moves the clock beyond all timeouts, and waits to be interrupted. */
     private static <T> T waitUntil(ManualHost host, T task) throws InterruptedException {
         host.advance(ofSeconds(1));
         new CountDownLatch(1).await();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How many failures are tolerated, and where they are reported. The behaviour that all forms share is tested in {@code dev.braid.spec}. */
+/** How many failures are tolerated, and where they are reported. The behavior that all forms share is tested in {@code dev.braid.spec}. */
 class ToleratingTest {
 
     private static final List<Integer> TASKS = IntStream.range(0, 10).boxed().toList();

@@ -157,7 +157,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_task_that_exceeds_its_time_out_fails_alone() throws Exception {
+    void a_task_that_exceeds_its_timeout_fails_alone() throws Exception {
         Simulation.inManySchedules(_ -> {
             try (ExecutorService executor = FanOut.unlimited().withTaskTimeout(ofMillis(1)).executor()) {
                 assertThatThrownBy(() -> executor.submit(this::block).get())
@@ -265,7 +265,7 @@ class ExecutorTest {
     // The deadline
 
     @Test
-    void P9_the_time_out_counts_from_the_submission_also_while_a_task_waits() throws Exception {
+    void P9_the_timeout_counts_from_the_submission_also_while_a_task_waits() throws Exception {
         var host = new ManualHost();
         try (ExecutorService executor = host.call(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).executor())) {
             Future<String> running = submitBlocked(executor);
@@ -525,7 +525,7 @@ class ExecutorTest {
         assertThat(returned).containsExactlyElementsOf(Stream.concat(commands.stream(), Stream.of((Runnable) future)).toList());
     }
 
-    /** Their caller would wait for ever if nobody ran the returned tasks. */
+    /** Their caller would wait forever if nobody ran the returned tasks. */
     @Test
     void P4_of_the_tasks_that_never_began_shutdownNow_cancels_those_of_invokeAll_alone() throws Exception {
         ExecutorService executor = FanOut.limit(1).executor();

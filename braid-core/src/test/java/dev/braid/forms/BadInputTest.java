@@ -68,7 +68,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @MethodSource("timeouts")
-    void a_time_out_that_is_not_positive_is_rejected(Function<Duration, Object> timeout) {
+    void a_timeout_that_is_not_positive_is_rejected(Function<Duration, Object> timeout) {
         for (Duration wrong : List.of(Duration.ZERO, Duration.ofNanos(-1), HUGE.negated())) {
             assertThatThrownBy(() -> timeout.apply(wrong))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -78,7 +78,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_huge_time_out_never_expires() throws InterruptedException {
+    void a_huge_timeout_never_expires() throws InterruptedException {
         FanOut policy = FanOut.limit(2)
                 .withTimeout(HUGE)
                 .withTaskTimeout(HUGE)

@@ -56,7 +56,7 @@ class SingleCallTest {
     }
 
     @Test
-    void P4_a_time_out_interrupts_the_block_and_the_retry_tries_again() throws Exception {
+    void P4_a_timeout_interrupts_the_block_and_the_retry_tries_again() throws Exception {
         Simulation.inManySchedules(_ -> {
             attempts.set(0);
             FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());

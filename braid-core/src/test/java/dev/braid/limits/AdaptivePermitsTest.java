@@ -49,7 +49,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void attempts_that_exceed_their_time_out_reduce_the_permits() {
+    void attempts_that_exceed_their_timeout_reduce_the_permits() {
         Simulation.inOrder(1, simulation -> {
             calls.forEach(IntStream.range(0, 2_000).boxed(), this::request);
             int before = permits.total();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Limits per key. The behaviour that all forms share is tested in {@code dev.braid.spec}. */
+/** Limits per key. The behavior that all forms share is tested in {@code dev.braid.spec}. */
 class LimitPerTest {
 
     @Test

@@ -48,7 +48,7 @@ final class Traffic {
         return traffic;
     }
 
-    /** Returns the goodput between the warm-up and the last arrival. This includes the onset of a mild overload. */
+    /** Returns the goodput between the warmup and the last arrival. This includes the onset of a mild overload. */
     double servedPerSecond() {
         return (double) servedWhileMeasuring / seconds;
     }

@@ -18,11 +18,11 @@ final class AllocationSweep {
     private static final AllocationLoader LOADER = new AllocationLoader();
 
     /**
-     * Enough calls that all classes are initialised and linked before allocations fail: a class whose initialisation fails stays unusable.
+     * Enough calls that all classes are initialized and linked before allocations fail: a class whose initialization fails stays unusable.
      */
     private static final int WARM_UP = 10;
 
-    /** Used only by tasks that take longer than a time slice, as they may at any time on a busy machine, and so not by each warm-up. */
+    /** Used only by tasks that take longer than a time slice, as they may at any time on a busy machine, and so not by each warmup. */
     private static final String ONLY_IF_SLOW = "dev.braid.internal.host.CarrierTurns";
 
     /**
@@ -92,7 +92,7 @@ final class AllocationSweep {
     }
 
     /**
-     * Waits until nothing is left behind, and returns a description of what still is after the time-out. A run that never started, or whose
+     * Waits until nothing is left behind, and returns a description of what still is after the timeout. A run that never started, or whose
      * stream was closed, may leave the list of runs shortly after the call.
      */
     private String awaitNoLeftovers() throws Exception {

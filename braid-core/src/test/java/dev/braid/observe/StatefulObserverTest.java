@@ -202,7 +202,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void an_attempt_that_exceeds_its_time_out_has_failed() throws Exception {
+    void an_attempt_that_exceeds_its_timeout_has_failed() throws Exception {
         var tries = new AtomicInteger();
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")

@@ -293,7 +293,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void the_task_time_out_of_the_policy_applies_to_each_element(Kind kind) {
+    void the_task_timeout_of_the_policy_applies_to_each_element(Kind kind) {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = FanOut.limit(2).withTaskTimeout(ofSeconds(3));
 

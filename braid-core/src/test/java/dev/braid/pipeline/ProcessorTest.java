@@ -26,7 +26,7 @@ class ProcessorTest {
     }
 
     @Test
-    void a_failure_of_the_pipeline_is_signalled_and_cancels_upstream() throws InterruptedException {
+    void a_failure_of_the_pipeline_is_signaled_and_cancels_upstream() throws InterruptedException {
         var cancelled = new CountDownLatch(1);
         Flow.Processor<Integer, Integer> processor = Pipeline.processor(in -> in.map(_ -> {
             throw new IOException("disk on fire");

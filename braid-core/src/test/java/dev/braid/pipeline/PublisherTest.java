@@ -71,12 +71,12 @@ class PublisherTest {
         assertThat(made).hasValue(0);
         subscriber.subscription().request(3);
 
-        assertThat(subscriber.end.join()).as("signalled without a request for it").isEqualTo("complete");
+        assertThat(subscriber.end.join()).as("signaled without a request for it").isEqualTo("complete");
         assertThat(subscriber.elements()).containsExactly(0L, 1L, 2L);
     }
 
     @Test
-    void a_failure_is_signalled_as_it_is_after_the_elements_before_it() {
+    void a_failure_is_signaled_as_it_is_after_the_elements_before_it() {
         var failure = new IOException("disk on fire");
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.of(1, 2, 3)
@@ -297,7 +297,7 @@ class PublisherTest {
     }
 
     @Test
-    void P3_in_a_cancelled_context_nothing_runs_and_the_cancel_is_signalled() throws InterruptedException {
+    void P3_in_a_cancelled_context_nothing_runs_and_the_cancel_is_signaled() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         context.cancel();
         var made = new AtomicInteger();
@@ -329,7 +329,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_failure_to_close_is_signalled_instead_of_the_end() {
+    void a_failure_to_close_is_signaled_instead_of_the_end() {
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.<Integer, Integer>using(() -> 1, i -> Pipeline.of(i), _ -> {
                             throw new IOException("cannot close");

@@ -190,7 +190,7 @@ class ShortTasksTest {
         assertThat(started).hasValue(2 * MANY - 1);
     }
 
-    /** The sink waits for many results of such tasks at once, but not for ever. */
+    /** The sink waits for many results of such tasks at once, but not forever. */
     @Test
     void P7_results_of_short_tasks_arrive_while_the_source_waits_for_them() throws Exception {
         int every = 1_000;

@@ -47,7 +47,7 @@ final class AttemptNestingChecks {
 
     // The deadline around
 
-    static void no_back_off_outlasts_the_deadline(Simulation simulation) {
+    static void no_backoff_outlasts_the_deadline(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(1)).withRetry(Retry.times(1).backoff(ofMinutes(1)));
 
         assertThatThrownBy(() -> policy.map(List.of(1), task -> {
@@ -94,7 +94,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("next at 5");
     }
 
-    static void the_sooner_of_deadline_and_time_out_ends_the_attempt(Simulation simulation) {
+    static void the_sooner_of_deadline_and_timeout_ends_the_attempt(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(2));
 
         assertThatThrownBy(() -> policy.withTaskTimeout(ofSeconds(1)).forEach(List.of(20), Simulation::sleep))
@@ -125,7 +125,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 1", "begun at 4", "begun at 5");
     }
 
-    static void a_back_off_holds_no_permit(Simulation simulation) {
+    static void a_backoff_holds_no_permit(Simulation simulation) {
         Permits permits = Permits.of(2);
         FanOut policy = ANY.withRetry(Retry.times(1).backoff(ofSeconds(10)))
                 .withPermits(permits)
@@ -166,7 +166,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 5", "begun at 10");
     }
 
-    static void each_attempt_has_the_whole_time_out(Simulation simulation) throws Exception {
+    static void each_attempt_has_the_whole_timeout(Simulation simulation) throws Exception {
         FanOut policy = ANY.withRetry(Retry.times(1)).withTaskTimeout(ofSeconds(2));
 
         List<String> results = policy.map(List.of(1), task -> {
@@ -207,7 +207,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "1 at 3", "begun at 5");
     }
 
-    static void the_second_attempt_has_its_own_time_out(Simulation simulation) {
+    static void the_second_attempt_has_its_own_timeout(Simulation simulation) {
         FanOut policy = ANY.withHedge(ofSeconds(1)).withTaskTimeout(ofSeconds(3));
 
         assertThatThrownBy(() -> policy.forEach(List.of(1), task -> {
@@ -235,7 +235,7 @@ final class AttemptNestingChecks {
         assertFree(permits, 2);
     }
 
-    static void permits_are_outside_of_the_time_out(Simulation simulation) throws Exception {
+    static void permits_are_outside_of_the_timeout(Simulation simulation) throws Exception {
         Permits permits = heldPermits(simulation);
         FanOut policy = ANY.withPermits(permits).withTaskTimeout(ofSeconds(1));
 
@@ -250,7 +250,7 @@ final class AttemptNestingChecks {
         assertFree(permits, 1);
     }
 
-    static void waiting_for_a_turn_does_not_count_towards_the_time_out(Simulation simulation) throws Exception {
+    static void waiting_for_a_turn_does_not_count_towards_the_timeout(Simulation simulation) throws Exception {
         Rate rate = usedRate();
 
         ANY.withRate(rate).withTaskTimeout(ofSeconds(1)).forEach(List.of(1), task -> simulation.note(remaining()));

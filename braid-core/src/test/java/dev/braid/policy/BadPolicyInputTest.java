@@ -114,7 +114,7 @@ class BadPolicyInputTest {
 
     /** The task fails and waits for its retries; on this host every timer is due at once. */
     @Test
-    void P4_the_longest_back_offs_do_not_overflow() {
+    void P4_the_longest_backoffs_do_not_overflow() {
         for (Duration huge : HUGE) {
             var host = new LeapingHost();
             FanOut policy = ONE.withRetry(Retry.times(3).backoff(huge, 10).jitter(1)).withPermits(Permits.of(1));

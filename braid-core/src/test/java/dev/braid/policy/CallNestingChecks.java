@@ -129,7 +129,7 @@ final class CallNestingChecks {
         assertCancelled(taken.getLast(), 1);
     }
 
-    static void the_deadline_cancels_an_attempt_but_a_task_in_its_back_off_has_failed(Simulation simulation) throws Exception {
+    static void the_deadline_cancels_an_attempt_but_a_task_in_its_backoff_has_failed(Simulation simulation) throws Exception {
         FanOut policy = PARTIAL.withRetry(Retry.times(9).backoff(ofSeconds(4)));
 
         List<Outcome<String>> outcomes = policy.outcomes(List.of("sleeps", "fails"), task -> {
@@ -190,8 +190,8 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("next at 20");
     }
 
-    /** With a limit of 1, the first task exceeds its time-out after 5 seconds; the deadline cancels the second after 10. */
-    static void a_time_out_before_the_deadline_is_a_failure(Simulation simulation) throws Exception {
+    /** With a limit of 1, the first task exceeds its timeout after 5 seconds; the deadline cancels the second after 10. */
+    static void a_timeout_before_the_deadline_is_a_failure(Simulation simulation) throws Exception {
         FanOut policy = PARTIAL.withLimit(1).withTaskTimeout(ofSeconds(5));
 
         List<Outcome<Integer>> outcomes = policy.outcomes(List.of(20, 20), sleeping(simulation));
@@ -291,7 +291,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 5");
     }
 
-    static void a_task_that_exceeds_its_time_out_counts_as_a_failure(Simulation simulation) throws Exception {
+    static void a_task_that_exceeds_its_timeout_counts_as_a_failure(Simulation simulation) throws Exception {
         FanOut policy = ANY.withTaskTimeout(ofSeconds(5));
 
         assertThat(policy.tolerating(1).map(List.of(20, 1), sleeping(simulation))).containsExactly(1);

@@ -45,7 +45,7 @@ final class SlotNestingChecks {
         assertThat(simulation.notes()).hasSize(4).last().isEqualTo("c1 at 10");
     }
 
-    static void the_slot_is_kept_during_the_back_off(Simulation simulation) throws Exception {
+    static void the_slot_is_kept_during_the_backoff(Simulation simulation) throws Exception {
         ONE.withRetry(Retry.times(1).backoff(ofSeconds(10))).forEach(List.of("a1", "a2"), task -> failInFirstTenSeconds(simulation, task));
 
         assertThat(simulation.notes()).containsExactly("a1 at 0", "a1 at 10", "a2 at 10");
@@ -85,7 +85,7 @@ final class SlotNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "1 at 5", "begun at 10", "begun at 20");
     }
 
-    static void the_slot_outlasts_the_time_out_and_waiting_for_a_slot_does_not_count(Simulation simulation) throws Exception {
+    static void the_slot_outlasts_the_timeout_and_waiting_for_a_slot_does_not_count(Simulation simulation) throws Exception {
         assertSlotOutlastsTimeout(simulation, ONE);
     }
 
@@ -105,7 +105,7 @@ final class SlotNestingChecks {
 
     // The limit per key around
 
-    static void the_keys_slot_is_kept_during_the_back_off(Simulation simulation) throws Exception {
+    static void the_keys_slot_is_kept_during_the_backoff(Simulation simulation) throws Exception {
         ONE_PER_KEY.withRetry(Retry.times(1).backoff(ofSeconds(10))).forEach(TASKS, task -> failInFirstTenSeconds(simulation, task));
 
         assertThat(simulation.notes()).containsExactly("a1 at 0", "b1 at 0", "a1 at 10", "a2 at 10", "b1 at 10");
@@ -138,7 +138,7 @@ final class SlotNestingChecks {
                 .containsExactly("first at 0", "2 at 5", "begun at 10", "begun at 20", "begun at 30");
     }
 
-    static void the_keys_slot_outlasts_the_time_out_and_being_set_aside_does_not_count(Simulation simulation)
+    static void the_keys_slot_outlasts_the_timeout_and_being_set_aside_does_not_count(Simulation simulation)
             throws Exception {
         assertSlotOutlastsTimeout(simulation, ONE_PER_KEY);
     }

@@ -108,7 +108,7 @@ final class Attempt {
 
     // Time
 
-    /** Returns when the attempt is cancelled by its time-out or by the deadline of its call, whichever is sooner. */
+    /** Returns when the attempt is cancelled by its timeout or by the deadline of its call, whichever is sooner. */
     long due() {
         return Math.min(ownDue(), call.deadline());
     }

@@ -22,7 +22,7 @@ class BlockingIteratorTest {
      */
     @Test
     void P4_a_blocked_iterator_does_not_cause_endless_thread_starts() {
-        var waiting = new Source(Source.Kind.ITERATOR, Source.Behaviour.SLEEPS, 1);
+        var waiting = new Source(Source.Kind.ITERATOR, Source.Behavior.SLEEPS, 1);
 
         Trace trace = Player.play(tree(map(UNLIMITED.withBatchSize(2), waiting, task()), 0));
 

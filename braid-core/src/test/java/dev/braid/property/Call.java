@@ -409,7 +409,7 @@ final class Call {
         return children.stream().filter(child -> !child.shielded && !child.returned).toList();
     }
 
-    /** Returns whether the only attempt of a task ended because it saw that its run was cancelled, and not by its time-out. */
+    /** Returns whether the only attempt of a task ended because it saw that its run was cancelled, and not by its timeout. */
     boolean sawCancel(int task) {
         return tasks.get(task).sawCancel;
     }
@@ -419,7 +419,7 @@ final class Call {
         return decided || possiblyCancelledFrom != NEVER || hasExpired() || completions.mayBeDecided();
     }
 
-    /** Returns whether the attempt may have been cancelled though its run was not: by its time-out, or by a parallel attempt. */
+    /** Returns whether the attempt may have been cancelled though its run was not: by its timeout, or by a parallel attempt. */
     boolean mayBeCancelledAlone(Attempt attempt) {
         return attempt.mayBeCancelledAlone(host.time());
     }

@@ -82,7 +82,7 @@ class CancellationRaceTest {
     void P3_a_hedged_task_is_not_retried_after_its_run_is_cancelled() {
         var once = new AttemptPolicy.RetryPolicy(1, AttemptPolicy.Backoff.NONE, 0, AttemptPolicy.RetryCondition.ALL, false, false);
         var policy = UNLIMITED.withAttemptPolicy(new AttemptPolicy(once, 1, 0, false));
-        var iterator = new Source(Source.Kind.ITERATOR, Source.Behaviour.PLAIN, 0);
+        var iterator = new Source(Source.Kind.ITERATOR, Source.Behavior.PLAIN, 0);
         var fails = new Tree.Body(List.of(), Tree.End.THROWS_CHECKED);
         var run = new Run(Form.FIRST_SUCCESS, 0, policy, iterator, false, List.of(fails, task(), task(), task()));
 

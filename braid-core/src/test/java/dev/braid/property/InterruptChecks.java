@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InterruptChecks {
 
-    /** The timer of time-outs may pause for 8 µs for each worker, of which a call in a tree has few. */
+    /** The timer of timeouts may pause for 8 µs for each worker, of which a call in a tree has few. */
     private static final long MAX_TIMER_PAUSE_NANOS = 500_000;
 
     private final VirtualTimeHost host;

@@ -207,11 +207,11 @@ final class ResultChecks {
     }
 
     /**
-     * Returns whether {@code failure} reports {@code thrown}: it is the same exception, or wraps it, or is the time-out that it followed.
+     * Returns whether {@code failure} reports {@code thrown}: it is the same exception, or wraps it, or is the timeout that it followed.
      */
     static boolean matches(Throwable thrown, Throwable failure) {
         boolean wrapped = failure instanceof FanOutException wrapper && wrapper.getCause() == thrown;
-        // An exception that a task throws after its time-out is suppressed in the TaskTimeoutException, unless it already refers to that.
+        // An exception that a task throws after its timeout is suppressed in the TaskTimeoutException, unless it already refers to that.
         boolean timedOut = failure instanceof TaskTimeoutException
                 && (Arrays.asList(failure.getSuppressed()).contains(thrown) || refersTo(thrown, failure));
         return failure == thrown || wrapped || timedOut;

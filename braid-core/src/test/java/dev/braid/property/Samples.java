@@ -14,7 +14,7 @@ import java.util.List;
 final class Samples {
 
     static final Policy UNLIMITED = new Policy(0, false, true, 0, 0, 0, 0, ObserverKind.NONE, 1);
-    static final Source COLLECTION = new Source(Source.Kind.COLLECTION, Source.Behaviour.PLAIN, 0);
+    static final Source COLLECTION = new Source(Source.Kind.COLLECTION, Source.Behavior.PLAIN, 0);
 
     private Samples() {}
 

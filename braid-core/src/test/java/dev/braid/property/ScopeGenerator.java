@@ -30,7 +30,7 @@ final class ScopeGenerator {
                 Arbitraries.frequencyOf(Tuple.of(10, forks), Tuple.of(3, TreeGenerator.steps(depth, mayWait)), Tuple.of(5, scopeSteps));
         int maxSteps = depth == 0 ? MAX_STEPS / 2 : MAX_STEPS;
         Arbitrary<Body> blocks = Combinators.combine(steps.list().ofMaxSize(maxSteps), TreeGenerator.ends()).as(Body::new);
-        Source none = new Source(Source.Kind.COLLECTION, Source.Behaviour.PLAIN, 0);
+        Source none = new Source(Source.Kind.COLLECTION, Source.Behavior.PLAIN, 0);
         return Combinators.combine(TreeGenerator.policies(), blocks)
                 .as((policy, block) -> new Run(Form.SCOPE, 0, policy, none, false, List.of(block)));
     }

@@ -11,7 +11,7 @@ import java.util.List;
 /** The permits, rate and retry budget that all runs of a tree share, with checks that the runs together keep to them. */
 final class SharedLimits {
 
-    /** The longest wait before a retry with decorrelated back-off, as a multiple of the first. */
+    /** The longest wait before a retry with decorrelated backoff, as a multiple of the first. */
     static final int MAX_PAUSE_FACTOR = 4;
 
     private static final Duration RATE_PERIOD = Duration.ofMillis(10);

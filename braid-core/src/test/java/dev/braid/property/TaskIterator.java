@@ -47,7 +47,7 @@ final class TaskIterator implements Iterator<Integer> {
     }
 
     private void behave() {
-        if (run.source().behaviour() == Tree.Source.Behaviour.YIELDS) {
+        if (run.source().behavior() == Tree.Source.Behavior.YIELDS) {
             host.mayYield();
         }
         if (hasBehaved || next < run.source().at()) {
@@ -55,7 +55,7 @@ final class TaskIterator implements Iterator<Integer> {
         }
         hasBehaved = true;
         try {
-            switch (run.source().behaviour()) {
+            switch (run.source().behavior()) {
                 case PLAIN, YIELDS -> {}
                 case SLEEPS -> host.sleep(Duration.ofMillis(5));
                 case THROWS -> throw new IllegalStateException("source, at " + next);

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 class TaskTimeoutRaceTest {
 
     /**
-     * A task with a time-out, whose run was over, cancelled itself after its function had returned. Meanwhile the result of a task that had
+     * A task with a timeout, whose run was over, cancelled itself after its function had returned. Meanwhile the result of a task that had
      * returned later came first.
      */
     @Test
     void P7_results_of_tasks_with_a_timeout_arrive_in_completion_order() {
         var timed = new Policy(0, false, true, 0, 1, 0, 0, ObserverKind.NONE, 1);
-        var throwing = new Source(Source.Kind.ITERATOR, Source.Behaviour.THROWS, 3);
+        var throwing = new Source(Source.Kind.ITERATOR, Source.Behavior.THROWS, 3);
         var slow = task(new Step.IgnoreInterrupts(1));
         var stream =
                 new Run(Form.STREAM, 1, timed, throwing, false, List.of(slow, slow, task()));
@@ -38,8 +38,8 @@ class TaskTimeoutRaceTest {
     }
 
     /**
-     * The watchdog of time-outs was held up while it looked at the attempts, as by the garbage collector. It took that time for its own
-     * cost and paused for eight times as long, so the last task ran past its time-out and succeeded.
+     * The watchdog of timeouts was held up while it looked at the attempts, as by the garbage collector. It took that time for its own
+     * cost and paused for eight times as long, so the last task ran past its timeout and succeeded.
      */
     @Test
     void P9_a_pause_of_the_watchdog_does_not_delay_later_timeouts() {

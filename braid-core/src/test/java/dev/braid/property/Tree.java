@@ -92,7 +92,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     /**
      * How to run. 0 means that a value is not set, or for {@code limit}, unlimited.
      *
-     * @param contextTimeoutMillis the time-out of the context in which the run is called
+     * @param contextTimeoutMillis the timeout of the context in which the run is called
      * @param batchSize how many tasks a worker claims at once, if the run allows it
      */
     record Policy(
@@ -222,14 +222,14 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     /**
      * The source of tasks, and the index of the task before which it sleeps, throws or blocks; one that yields does so before each task.
      */
-    record Source(Kind kind, Behaviour behaviour, int at) {
+    record Source(Kind kind, Behavior behavior, int at) {
         enum Kind {
             COLLECTION,
             ITERATOR,
             STREAM
         }
 
-        enum Behaviour {
+        enum Behavior {
             PLAIN,
             YIELDS,
             SLEEPS,
@@ -239,7 +239,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
 
         @Override
         public String toString() {
-            return behaviour == Behaviour.PLAIN ? "" + kind : kind + " that " + behaviour + " at " + at;
+            return behavior == Behavior.PLAIN ? "" + kind : kind + " that " + behavior + " at " + at;
         }
     }
 
@@ -281,7 +281,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         /** Waits for the interrupt of a cancel or, in a policy without interrupts, for the cancel of its context. */
         record UntilCancelled() implements Step {}
 
-        /** Takes steps in a shield, as clean-up does. */
+        /** Takes steps in a shield, as cleanup does. */
         record Shield(List<Step> steps) implements Step {}
 
         /** Registers an action for the cancel of the task's context, and removes it at the end of the task if {@code deregistered}. */

@@ -10,7 +10,7 @@ import dev.braid.property.Tree.ObserverKind;
 import dev.braid.property.Tree.Policy;
 import dev.braid.property.Tree.Run;
 import dev.braid.property.Tree.Source;
-import dev.braid.property.Tree.Source.Behaviour;
+import dev.braid.property.Tree.Source.Behavior;
 import dev.braid.property.Tree.Source.Kind;
 import dev.braid.property.Tree.Step;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class TreeGenerator {
                         form,
                         resultsWanted,
                         new Policy(maxValue, false, !without, 0, 0, 0, 0, ObserverKind.NONE, batchSize),
-                        new Source(Kind.COLLECTION, Behaviour.PLAIN, 0),
+                        new Source(Kind.COLLECTION, Behavior.PLAIN, 0),
                         false,
                         bodies));
     }
@@ -96,7 +96,7 @@ final class TreeGenerator {
     /** Creates a run from random parts, changed where the run could not end or would be rejected. */
     private static Run run(Form form, int resultsWanted, Policy policy, Source source, boolean barrier, List<Body> tasks) {
         if (form == Form.CALL && !tasks.isEmpty()) {
-            return new Run(form, resultsWanted, policy, new Source(Kind.COLLECTION, Behaviour.PLAIN, 0), false, tasks.subList(0, 1));
+            return new Run(form, resultsWanted, policy, new Source(Kind.COLLECTION, Behavior.PLAIN, 0), false, tasks.subList(0, 1));
         }
         int n = tasks.size();
         // A quorum of 0, or of more than the number of tasks, is rejected as the caller's mistake, which is not tested here.
@@ -108,12 +108,12 @@ final class TreeGenerator {
                 && (form == Form.CALL || ((form == Form.QUORUM || form == Form.FIRST_SUCCESS) && source.kind() != Kind.ITERATOR));
         Form possibleForm = isRejected ? Form.MAP : form;
         // Only an interrupt ends the wait of a source that blocks.
-        boolean plain = source.kind() == Kind.COLLECTION || (source.behaviour() == Behaviour.BLOCKS && !policy.interrupts());
-        Source possibleSource = plain ? new Source(source.kind(), Behaviour.PLAIN, 0) : source;
+        boolean plain = source.kind() == Kind.COLLECTION || (source.behavior() == Behavior.BLOCKS && !policy.interrupts());
+        Source possibleSource = plain ? new Source(source.kind(), Behavior.PLAIN, 0) : source;
         // Tasks may wait for one another only if all can run at once.
         int window = policy.window() == 0 ? 2 * policy.limit() : policy.window();
         boolean allFitLimit = policy.limit() == 0 || (policy.limit() >= n && (!possibleForm.hasWindow() || window >= n));
-        boolean sourceGivesAll = possibleSource.behaviour() != Behaviour.THROWS && possibleSource.behaviour() != Behaviour.BLOCKS;
+        boolean sourceGivesAll = possibleSource.behavior() != Behavior.THROWS && possibleSource.behavior() != Behavior.BLOCKS;
         boolean allStartAtOnce = policy.bounds().keys() == 0 && !policy.attemptPolicy().isSet();
         boolean possibleBarrier = barrier && allFitLimit && sourceGivesAll && allStartAtOnce;
         return new Run(possibleForm, possibleResultsWanted, policy, possibleSource, possibleBarrier, tasks);
@@ -163,13 +163,13 @@ final class TreeGenerator {
     }
 
     private static Arbitrary<Source> sources(boolean mayBlock) {
-        Arbitrary<Behaviour> behaviours = Arbitraries.frequency(
-                Tuple.of(3, Behaviour.PLAIN),
-                Tuple.of(3, Behaviour.YIELDS),
-                Tuple.of(2, Behaviour.SLEEPS),
-                Tuple.of(1, Behaviour.THROWS),
-                Tuple.of(1, mayBlock ? Behaviour.BLOCKS : Behaviour.YIELDS));
-        return Combinators.combine(Arbitraries.of(Kind.class), behaviours, Arbitraries.integers().between(0, MAX_TASKS))
+        Arbitrary<Behavior> behaviors = Arbitraries.frequency(
+                Tuple.of(3, Behavior.PLAIN),
+                Tuple.of(3, Behavior.YIELDS),
+                Tuple.of(2, Behavior.SLEEPS),
+                Tuple.of(1, Behavior.THROWS),
+                Tuple.of(1, mayBlock ? Behavior.BLOCKS : Behavior.YIELDS));
+        return Combinators.combine(Arbitraries.of(Kind.class), behaviors, Arbitraries.integers().between(0, MAX_TASKS))
                 .as(Source::new);
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The thread that finds lost streams kept the class loader and the thread-locals of the first caller for ever. */
+/** The thread that finds lost streams kept the class loader and the thread-locals of the first caller forever. */
 @Tag("slow")
 class RedeploymentTest {
 

@@ -97,14 +97,14 @@ class RetryTest {
     }
 
     @Test
-    void exponential_back_off_grows_by_its_factor_up_to_its_maximum() throws Exception {
+    void exponential_backoff_grows_by_its_factor_up_to_its_maximum() throws Exception {
         host.call(() -> with(Retry.times(5).backoff(ofMillis(50), 2.0, ofMillis(300))).map(List.of(1), failing(5)));
 
         assertThat(host.waits()).containsExactly(ofMillis(50), ofMillis(100), ofMillis(200), ofMillis(300), ofMillis(300));
     }
 
     @Test
-    void fixed_back_off_is_constant() throws Exception {
+    void fixed_backoff_is_constant() throws Exception {
         host.call(() -> with(Retry.times(3).backoff(ofMillis(50))).map(List.of(1), failing(3)));
 
         assertThat(host.waits()).containsExactly(ofMillis(50), ofMillis(50), ofMillis(50));
@@ -120,7 +120,7 @@ class RetryTest {
     }
 
     @Test
-    void decorrelated_back_off_is_at_most_three_times_the_previous_one() throws Exception {
+    void decorrelated_backoff_is_at_most_three_times_the_previous_one() throws Exception {
         Duration first = ofMillis(50);
         Duration longest = ofSeconds(2);
         host.call(() -> with(Retry.times(200).decorrelated(first, longest)).map(List.of(1), failing(200)));
@@ -191,7 +191,7 @@ class RetryTest {
     }
 
     @Test
-    void a_delay_from_the_exception_or_the_result_replaces_that_of_the_back_off() throws Exception {
+    void a_delay_from_the_exception_or_the_result_replaces_that_of_the_backoff() throws Exception {
         Retry retry = Retry.times(9)
                 .backoff(ofMillis(100), 2)
                 .onResult(Duration.class::isInstance)
@@ -282,7 +282,7 @@ class RetryTest {
     // What is retried
 
     @Test
-    void onTimeout_retries_time_outs_alone_or_beside_other_exceptions() throws Exception {
+    void onTimeout_retries_timeouts_alone_or_beside_other_exceptions() throws Exception {
         Throwable timeout = Exceptions.taskTimeout("too slow", ofSeconds(1));
 
         assertThat(attemptsOf(Retry.times(3).onTimeout(), timeout)).isEqualTo(4);
@@ -444,7 +444,7 @@ class RetryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void P4_a_back_off_ends_when_the_run_is_cancelled(boolean interrupts) {
+    void P4_a_backoff_ends_when_the_run_is_cancelled(boolean interrupts) {
         var waiting = new CountDownLatch(1);
         List<Outcome<?>> outcomes = Collections.synchronizedList(new ArrayList<>());
         FanOut policy = FanOut.limit(2)
@@ -495,7 +495,7 @@ class RetryTest {
     }
 
     @Test
-    void P3_a_cancel_at_the_end_of_a_back_off_prevents_the_next_attempt() throws InterruptedException {
+    void P3_a_cancel_at_the_end_of_a_backoff_prevents_the_next_attempt() throws InterruptedException {
         var cancelled = new CompletableFuture<CancellableContext>();
         var cancelling = new ManualHost() {
             private boolean waited;
@@ -519,7 +519,7 @@ class RetryTest {
     }
 
     @Test
-    void P9_a_back_off_that_would_outlast_the_deadline_does_not_begin() {
+    void P9_a_backoff_that_would_outlast_the_deadline_does_not_begin() {
         var manualHost = new ManualHost();
         FanOut policy = with(Retry.times(9).backoff(ofSeconds(2), 2)).withTimeout(ofSeconds(5));
 

@@ -232,7 +232,7 @@ class InterruptingBlockTest {
             try {
                 waitForever();
             } finally {
-                caller.interrupt(); // during its clean-up
+                caller.interrupt(); // during its cleanup
             }
         }));
 

@@ -129,10 +129,10 @@ class ScopeAttemptsTest {
         });
     }
 
-    // A task's time-out
+    // A task's timeout
 
     @Test
-    void P6_the_time_out_of_a_fork_begins_with_the_fork_and_is_a_failure() {
+    void P6_the_timeout_of_a_fork_begins_with_the_fork_and_is_a_failure() {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = ANY.withTaskTimeout(ofSeconds(5)).toleratingAll();
 

@@ -56,12 +56,12 @@ class ScopeBlockWaitTest {
         return Stream.of(
                 wait("receive", channel::receive),
                 wait("receiveOrEmpty", channel::receiveOrEmpty),
-                wait("receive with a time-out", () -> channel.tryReceive(ofDays(1))),
+                wait("receive with a timeout", () -> channel.tryReceive(ofDays(1))),
                 wait("an iterator", () -> channel.iterator().next()),
                 wait("receiveEach", () -> channel.receiveEach(element -> {})),
                 wait("send", () -> full.send("two")),
                 wait("a rendezvous", () -> Channel.rendezvous().send("two")),
-                wait("send with a time-out", () -> full.trySend("two", ofDays(1))),
+                wait("send with a timeout", () -> full.trySend("two", ofDays(1))),
                 wait("select", () -> select(receive(channel, text -> text), send(full, "two", () -> "sent"))),
                 wait("closed for the cancel", () -> {
                     Channel<String> results = Channel.rendezvous();
@@ -102,7 +102,7 @@ class ScopeBlockWaitTest {
                 wait("a pipeline", () -> Pipeline.from(channel).forEach(element -> {})),
                 wait("a pipeline into a channel", () -> Pipeline.of("one").into(Channel.rendezvous())),
                 wait("within permits", () -> Permits.of(1).run(channel::receive)),
-                wait("with a time-out of its own", () -> Context.current().withTimeout(ofDays(1)).run(channel::receive)));
+                wait("with a timeout of its own", () -> Context.current().withTimeout(ofDays(1)).run(channel::receive)));
     }
 
     private static void untilWaiting(Thread thread) {

@@ -80,9 +80,9 @@ class BoundSpecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 64})
-    void P8_tasks_that_wait_for_their_neighbours_end_at_any_limit_that_lets_both_run(int limit)
+    void P8_tasks_that_wait_for_their_neighbors_end_at_any_limit_that_lets_both_run(int limit)
             throws InterruptedException {
-        // Batches of claimed tasks must not use up the limit: nobody could start the neighbours for which the running tasks wait.
+        // Batches of claimed tasks must not use up the limit: nobody could start the neighbors for which the running tasks wait.
         int n = 20_000;
         var ended = new AtomicIntegerArray(n);
         for (int round = 0; round < 5; round++) {

@@ -110,7 +110,7 @@ class CancelSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
-    void P5_clean_up_in_a_shield_and_after_it_is_not_interrupted(Combination combination)
+    void P5_cleanup_in_a_shield_and_after_it_is_not_interrupted(Combination combination)
             throws Exception {
         var started = new CountDownLatch(4);
         var inShield = new AtomicInteger();

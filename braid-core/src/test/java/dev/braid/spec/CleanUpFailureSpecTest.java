@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a cancelled task throws in its clean-up is not lost: the exception of the call shows it, or the log (P2). */
+/** What a cancelled task throws in its cleanup is not lost: the exception of the call shows it, or the log (P2). */
 class CleanUpFailureSpecTest {
 
     private static final String LOGGED = "a cancelled task threw an error";
@@ -71,7 +71,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void P2_what_a_clean_up_throws_is_suppressed_in_the_first_failure(Combination combination, Throwable cleanUp) {
+    void P2_what_a_cleanup_throws_is_suppressed_in_the_first_failure(Combination combination, Throwable cleanUp) {
         var waiting = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> combination.run(2, task -> {
@@ -151,7 +151,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("policiesWithNestedRuns")
-    void P2_an_exception_of_the_clean_up_reaches_the_outermost_call(FanOut policy) {
+    void P2_an_exception_of_the_cleanup_reaches_the_outermost_call(FanOut policy) {
         var waiting = new CountDownLatch(1);
         var cleanUp = new IOException("cannot delete the copy");
 
@@ -167,7 +167,7 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_the_failure_that_cancelled_the_run_does_not_count_as_an_error_of_the_clean_up() {
+    void P2_the_failure_that_cancelled_the_run_does_not_count_as_an_error_of_the_cleanup() {
         var waiting = new CountDownLatch(1);
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().withoutInterrupts().forEach(List.of(1, 2), task -> {
             if (task == 1) {
@@ -231,7 +231,7 @@ class CleanUpFailureSpecTest {
                     FanOut.unlimited().withHedge(ofNanos(1)).call(
                             () -> (attempts.getAndIncrement() == 0 ? returningAfter(waiting) : failingAfter(waiting)).call());
                 }),
-                new Call("retry after a time-out", () -> {
+                new Call("retry after a timeout", () -> {
                     var attempts = new AtomicInteger();
                     FanOut.unlimited().withTaskTimeout(ofMillis(10)).withRetry(Retry.times(1).onTimeout()).call(
                             () -> attempts.getAndIncrement() == 0 ? failingAfter(new CountDownLatch(1)).call() : 1);

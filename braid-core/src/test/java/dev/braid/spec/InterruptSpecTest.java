@@ -70,7 +70,7 @@ class InterruptSpecTest {
                 Thread.onSpinWait();
             }
             timedOut.incrementAndGet();
-            return task; // while the time-out interrupts it, or just before
+            return task; // while the timeout interrupts it, or just before
         });
 
         assertThat(timedOut).hasValue(TASKS);

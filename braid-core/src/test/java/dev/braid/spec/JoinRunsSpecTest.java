@@ -28,7 +28,7 @@ class JoinRunsSpecTest {
     }
 
     @Test
-    void it_returns_the_runs_that_are_left_at_the_time_out() throws Exception {
+    void it_returns_the_runs_that_are_left_at_the_timeout() throws Exception {
         Thread caller = start(application, "orders");
         assertThat(FanOut.joinRuns(application, Duration.ZERO)).extracting(RunInfo::name).containsExactly("orders");
         assertThat(FanOut.joinRuns(application, Duration.ofMillis(1))).hasSize(1);
@@ -37,7 +37,7 @@ class JoinRunsSpecTest {
     }
 
     @Test
-    void P1_a_cancelled_run_is_waited_for_until_its_clean_up_is_done() throws Exception {
+    void P1_a_cancelled_run_is_waited_for_until_its_cleanup_is_done() throws Exception {
         Thread caller = start(application, "orders");
         application.cancel();
         Thread.ofVirtual().start(ending::countDown);

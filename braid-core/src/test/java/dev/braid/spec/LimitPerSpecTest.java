@@ -56,7 +56,7 @@ class LimitPerSpecTest {
     /** A window of one holds either a result that is held back, or the task that was set aside and for which that result waits. */
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P4_P7_nothing_waits_for_ever_in_the_narrowest_window(Combination combination) throws Exception {
+    void P4_P7_nothing_waits_forever_in_the_narrowest_window(Combination combination) throws Exception {
         FanOut policy = combination.policy().withWindow(1).withLimitPer((Integer task) -> task % 3 == 0 ? 0 : task, 1);
 
         List<Integer> results = combination.run(policy, TASKS, task -> {

@@ -33,7 +33,7 @@ class OrderSpecTest {
 
         List<Integer> results = combination.run(TASKS, task -> {
             if (combination.limit() > 1 && task % 2 == 0) {
-                ended[task + 1].await(); // each even task ends after its neighbour
+                ended[task + 1].await(); // each even task ends after its neighbor
             }
             ended[task].countDown();
             return 10 * task;

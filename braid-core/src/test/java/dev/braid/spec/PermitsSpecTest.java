@@ -68,7 +68,7 @@ class PermitsSpecTest {
                 Arguments.of("a retry", FanOut.unlimited().withRetry(Retry.times(1)), 2),
                 Arguments.of("an observed retry", FanOut.unlimited().withRetry(Retry.times(1)).withObserver(new Observer() {}), 2),
                 Arguments.of("an observed hedge", FanOut.unlimited().withHedge(ofMinutes(1)).withObserver(new Observer() {}), 1),
-                Arguments.of("a time-out", FanOut.unlimited().withTaskTimeout(ofMinutes(1)), 1),
+                Arguments.of("a timeout", FanOut.unlimited().withTaskTimeout(ofMinutes(1)), 1),
                 Arguments.of("a hedge", FanOut.unlimited().withHedge(ofMinutes(1)), 1));
     }
 

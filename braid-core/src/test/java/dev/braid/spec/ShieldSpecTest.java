@@ -93,7 +93,7 @@ class ShieldSpecTest {
                     }
                 }),
                 Wait.of("a channel", () -> assertThat(channelWith(1).receive()).isEqualTo(1)),
-                Wait.of("a channel, with a time-out", () -> assertThat(channelWith(1).tryReceive(ofMinutes(1))).hasValue(1)),
+                Wait.of("a channel, with a timeout", () -> assertThat(channelWith(1).tryReceive(ofMinutes(1))).hasValue(1)),
                 Wait.of("a select", () -> {
                     int received = select(receive(channelWith(1), i -> i));
                     assertThat(received).isEqualTo(1);

@@ -94,7 +94,7 @@ public final class Simulation {
         Context.sleep(ofSeconds(seconds));
     }
 
-    /** Does clean-up that takes a second; returns whether it ended without an interrupt. */
+    /** Does cleanup that takes a second; returns whether it ended without an interrupt. */
     public boolean cleanUp() {
         var done = new CountDownLatch(1);
         runConcurrently(() -> {

@@ -24,7 +24,7 @@ public final class SmallJvm {
         command.addAll(List.of(program.getName(), argument));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
-            process.waitFor(); // limited by the time-out of the test
+            process.waitFor(); // limited by the timeout of the test
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } finally {
             process.destroyForcibly();

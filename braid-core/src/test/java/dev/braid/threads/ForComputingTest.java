@@ -84,7 +84,7 @@ class ForComputingTest {
 
     /** The check parks the thread to let others run, which must not consume an earlier unpark. */
     @Test
-    void P4_checking_for_cancellation_does_not_consume_a_wake_up() throws Exception {
+    void P4_checking_for_cancellation_does_not_consume_a_wakeup() throws Exception {
         var woken = new AtomicInteger();
 
         FanOut.limit(1).forEach(tasks(20), task -> {

@@ -66,7 +66,7 @@ final class ClientConnection {
         var config = new ClientConfig();
         config.setClusterName(cluster);
         config.getNetworkConfig().setAddresses(addresses).getAutoDetectionConfig().setEnabled(false);
-        // Hazelcast's own time-out for the first connection would also end a client that has lost the cluster for that long.
+        // Hazelcast's own timeout for the first connection would also end a client that has lost the cluster for that long.
         config.getConnectionStrategyConfig().setAsyncStart(true).setReconnectMode(ReconnectMode.ASYNC);
         config.addListenerConfig(new ListenerConfig((LifecycleListener) event -> {
             if (event.getState() == LifecycleState.CLIENT_CONNECTED) {

@@ -6,7 +6,7 @@ import com.hazelcast.core.HazelcastInstance;
 import java.io.ObjectInputFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts the classes that a member's configuration lets Hazelcast deserialise, by the same rules. */
+/** Accepts the classes that a member's configuration lets Hazelcast deserialize, by the same rules. */
 record TaskClassFilter(JavaSerializationFilterConfig config) implements ObjectInputFilter {
 
     private static final ClassFilter DEFAULTS = new ClassFilter().addPrefixes("com.hazelcast.", "java", "[");

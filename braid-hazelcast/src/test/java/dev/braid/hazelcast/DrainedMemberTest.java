@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The return of a member after a drain. It used to keep its closed server for ever. */
+/** The return of a member after a drain. It used to keep its closed server forever. */
 class DrainedMemberTest {
 
     private static HazelcastInstance member;

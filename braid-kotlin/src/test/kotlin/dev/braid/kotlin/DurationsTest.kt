@@ -20,7 +20,7 @@ class DurationsTest {
     private val any: FanOut = FanOut.unlimited()
 
     @VirtualTimeTest
-    fun a_call_has_a_time_out() {
+    fun a_call_has_a_timeout() {
         assertThatThrownBy { call(any.withTimeout(800.milliseconds)) { Context.sleep(ofHours(1)) } }
             .isInstanceOf(DeadlineExceededException::class.java)
 
@@ -28,7 +28,7 @@ class DurationsTest {
     }
 
     @VirtualTimeTest
-    fun an_attempt_has_a_time_out() {
+    fun an_attempt_has_a_timeout() {
         assertThatThrownBy { call(any.withTaskTimeout(800.milliseconds)) { Context.sleep(ofHours(1)) } }
             .isInstanceOf(TaskTimeoutException::class.java)
 

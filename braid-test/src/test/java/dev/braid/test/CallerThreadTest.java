@@ -192,7 +192,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void a_time_out_ends_an_attempt_and_the_next_one_begins() throws InterruptedException {
+    void a_timeout_ends_an_attempt_and_the_next_one_begins() throws InterruptedException {
         FanOut policy = ALL.withTaskTimeout(ofMillis(20)).withRetry(Retry.times(1).on(TaskTimeoutException.class));
         runOnClock(() -> policy.forEach(List.of(1, 2), task -> {
             inThisThread(task);

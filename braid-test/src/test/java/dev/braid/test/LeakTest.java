@@ -161,7 +161,7 @@ class LeakTest {
                 .hasMessage("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
     }
 
-    /** A stream whose threads wait for ever. Keeps the iterator reachable: Braid cancels the run of a stream whose iterator is garbage. */
+    /** A stream whose threads wait forever. Keeps the iterator reachable: Braid cancels the run of a stream whose iterator is garbage. */
     private record OpenStream(Stream<Integer> stream, Iterator<Integer> reader) {}
 
     private static OpenStream openStream() {

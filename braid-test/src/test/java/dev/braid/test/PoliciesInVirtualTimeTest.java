@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Back-off, rates, hedges and permits take no real time, and keep their order. */
+/** Backoff, rates, hedges and permits take no real time, and keep their order. */
 class PoliciesInVirtualTimeTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("calls");
@@ -37,7 +37,7 @@ class PoliciesInVirtualTimeTest {
     // Retry
 
     @VirtualTimeTest(schedules = 50)
-    void back_off_of_hours_passes_at_once_and_to_the_second() throws Exception {
+    void backoff_of_hours_passes_at_once_and_to_the_second() throws Exception {
         FanOut patient = CALLS.withRetry(Retry.times(5).backoff(ofHours(1), 2)).withObserver(observer);
         var attempts = new AtomicInteger();
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Time-outs, clocks, exceptions and interrupts in virtual time. */
+/** Timeouts, clocks, exceptions and interrupts in virtual time. */
 @Tag("slow")
 class VirtualTimeRunTest {
 
@@ -43,7 +43,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void P9_a_tasks_time_out_passes_at_once() throws InterruptedException {
+    void P9_a_task_timeout_passes_at_once() throws InterruptedException {
         VirtualTime.run(() -> {
             List<Outcome<String>> outcomes = UNLIMITED
                     .withTaskTimeout(Duration.ofMinutes(10))

@@ -128,7 +128,7 @@ public final class ScopeStress {
         }
     }
 
-    /** P1: a fork by a thread of the user's as the scope ends has run by then, is cancelled, or is refused; it never waits for ever. */
+    /** P1: a fork by a thread of the user's as the scope ends has run by then, is cancelled, or is refused; it never waits forever. */
     @JCStressTest
     @Outcome(id = {"SUCCEEDED, false", "CANCELLED, false", "refused, false"}, expect = ACCEPTABLE, desc = "it has ended or was refused")
     @Outcome(expect = FORBIDDEN, desc = "the fork still waits, or ran after the scope's end")

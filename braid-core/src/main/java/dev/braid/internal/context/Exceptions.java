@@ -67,7 +67,7 @@ public final class Exceptions {
         return access.deadlineOf(one) == access.deadlineOf(other);
     }
 
-    /** Creates the failure of a task that has exceeded its own time-out. */
+    /** Creates the failure of a task that has exceeded its own timeout. */
     public static TaskTimeoutException taskTimeout(DeferredMessage message, Duration timeout) {
         return ExceptionAccess.TASK_TIMEOUT.get().create(message, timeout);
     }

@@ -4,12 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Gives Braid's packages a member that a public class hides from users. The class provides it in its static initialiser. */
+/** Gives Braid's packages a member that a public class hides from users. The class provides it in its static initializer. */
 public final class InternalAccess<V> {
 
     private final Class<?> provider;
 
-    /** Written once, by the provider's static initialiser; null before. */
+    /** Written once, by the provider's static initializer; null before. */
     private volatile @Nullable V value;
 
     public InternalAccess(Class<?> provider) {
@@ -22,10 +22,10 @@ public final class InternalAccess<V> {
 
     public V get() {
         V known = value;
-        return known == null ? initialise() : known;
+        return known == null ? initialize() : known;
     }
 
-    private V initialise() {
+    private V initialize() {
         try {
             MethodHandles.lookup().ensureInitialized(provider);
         } catch (IllegalAccessException e) {

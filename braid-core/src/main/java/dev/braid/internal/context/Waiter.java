@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One wait of the calling thread. It ends when it is signalled, when the context in which it was made is cancelled, or when the thread is
+ * One wait of the calling thread. It ends when it is signaled, when the context in which it was made is cancelled, or when the thread is
  * interrupted, whichever comes first. All of Braid's own waits inside a task are waiters, so that none outlasts a cancel, with interrupts
  * or without.
  */
@@ -23,10 +23,10 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     /** Says where the work is that the thread waits for, if that is not its own stack; written before the wait. */
     private @Nullable Supplier<String> place;
 
-    /** Whether the wait is over; written by the signalling thread before it unparks the waiting one. */
-    private volatile boolean signalled;
+    /** Whether the wait is over; written by the signaling thread before it unparks the waiting one. */
+    private volatile boolean signaled;
 
-    /** What {@link #await()} throws, if the wait has failed; written before {@link #signalled}. */
+    /** What {@link #await()} throws, if the wait has failed; written before {@link #signaled}. */
     private @Nullable Throwable failure;
 
     public Waiter() {
@@ -50,7 +50,7 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
 
     /** Ends the wait, even if it has not begun. Does not block. */
     public void signal() {
-        signalled = true;
+        signaled = true;
         LockSupport.unpark(thread);
     }
 
@@ -86,7 +86,7 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
 
     private void await(Consumer<Object> park) throws InterruptedException {
         try (Context.Registration _ = context.onCancelled(() -> LockSupport.unpark(thread))) {
-            while (!signalled) {
+            while (!signaled) {
                 throwIfCancelled(context);
                 park.accept(this);
             }

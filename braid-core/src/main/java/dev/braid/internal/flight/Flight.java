@@ -37,7 +37,7 @@ public final class Flight {
     }
 
     // Checked before any event is created: the first event of a JVM takes some 80 ms, because the recorder then registers all events of the
-    // JDK. Until some recording has initialised the recorder, none of Braid's events can be enabled.
+    // JDK. Until some recording has initialized the recorder, none of Braid's events can be enabled.
     private static boolean isOn() {
         return PRESENT && FlightRecorder.isInitialized();
     }

@@ -19,7 +19,7 @@ package dev.braid.internal.limit;
  *
  * <p><b>Noise.</b> A latency is the mean of logarithms, so that a few slow attempts do not hide the others. Two latencies differ only by
  * what exceeds their standard errors. A fixed tolerance is not enough: for tasks of similar length it allows a needless queue, and where
- * lengths vary, the lowest of many noisy latencies would be taken for the one without a queue, and the limit would fall for ever.
+ * lengths vary, the lowest of many noisy latencies would be taken for the one without a queue, and the limit would fall forever.
  *
  * <p><b>The latency without a queue</b> changes when the service does. So it is measured again in a round under half of the limit, which
  * drains the queue: after {@value #ROUNDS_TO_PROBE} rounds, and when the limit has halved. The latter tells a service whose attempts take

@@ -117,7 +117,7 @@ public final class PermitLoans {
             this.holder = holder;
         }
 
-        /** Returns true if a loan is granted at once. Otherwise {@code waiter} is signalled if one is granted later. */
+        /** Returns true if a loan is granted at once. Otherwise {@code waiter} is signaled if one is granted later. */
         boolean requestLoan(Waiter waiter) {
             synchronized (PermitLoans.this) {
                 loanWaiter = waiter;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * queue is empty again; all others then use the lock, which keeps the order.
  *
  * <p>Its size may change. One that has become smaller takes no permits away, so more may be held than there are. A request that is larger
- * than the whole pool has become is served when nothing else is held; otherwise it would wait for ever, and all later ones with it.
+ * than the whole pool has become is served when nothing else is held; otherwise it would wait forever, and all later ones with it.
  */
 public final class PermitPool extends PermitSource {
 

@@ -8,7 +8,7 @@ abstract class PermitSource {
     /** Takes {@code weight} permits if they are free and nobody is waiting for them. */
     abstract boolean tryTake(int weight, List<Object> laneKeys);
 
-    /** Queues {@code entry}, whose waiter is signalled once it has its permits. Returns false if too many requests would be waiting. */
+    /** Queues {@code entry}, whose waiter is signaled once it has its permits. Returns false if too many requests would be waiting. */
     abstract boolean tryEnqueue(QueueEntry entry, int maxWaiting);
 
     /** Removes {@code entry} from the queue, or takes its permits back if it has been served. */

@@ -178,7 +178,7 @@ public final class RateLimiter {
 
     // Waiting
 
-    /** Queues {@code entry}, whose waiter is signalled once it has a reservation. */
+    /** Queues {@code entry}, whose waiter is signaled once it has a reservation. */
     synchronized void enqueue(QueueEntry entry, long ticket) {
         waiting.add(entry, ticket);
         if (waiting.main().first() == entry) {

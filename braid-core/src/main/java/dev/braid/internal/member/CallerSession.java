@@ -272,7 +272,7 @@ final class CallerSession {
         hasClosedRun = true;
     }
 
-    /** Returns the tasks whose ends were not reported for lack of memory; their caller would wait for ever. */
+    /** Returns the tasks whose ends were not reported for lack of memory; their caller would wait forever. */
     private void returnUnreported() {
         List<MemberTask> unreported;
         synchronized (this) {

@@ -60,7 +60,7 @@ public final class MemberNode {
      *
      * @param slots how many tasks of one run it runs at once
      * @param loader finds the classes of tasks
-     * @param filter decides which classes are deserialised; null for the filter of the JVM, if it has one
+     * @param filter decides which classes are deserialized; null for the filter of the JVM, if it has one
      */
     public MemberNode(int slots, Event.Offer offer, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
         this(slots, offer, loader, filter, new ResourcePool());

@@ -197,7 +197,7 @@ public final class RunObservation extends ObserverCaller {
      * Reports the start of a task.
      *
      * @param element what the task works on
-     * @param text returns the text by which people recognise it
+     * @param text returns the text by which people recognize it
      */
     public void begin(TaskObservation task, Object element, Supplier<String> text) {
         task.begin(listeners(), element, text);

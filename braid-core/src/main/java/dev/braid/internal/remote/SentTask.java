@@ -37,10 +37,10 @@ final class SentTask implements SentReservation.Claimant {
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
 
-    /** Signalled when the task has its result or needs new tokens; replaced by the task's thread in the second case. */
+    /** Signaled when the task has its result or needs new tokens; replaced by the task's thread in the second case. */
     private volatile Waiter waiter = newWaiter();
 
-    /** Written once, before {@link #waiter} is signalled. */
+    /** Written once, before {@link #waiter} is signaled. */
     private volatile @Nullable Result result;
 
     // All guarded by the cluster; the volatile one is also read by reports.
@@ -142,7 +142,7 @@ final class SentTask implements SentReservation.Claimant {
 
     /**
      * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called, and the wait goes on until the member has
-     * confirmed that the task has ended, or the join time-out has passed.
+     * confirmed that the task has ended, or the join timeout has passed.
      *
      * @throws InterruptedException if the task was cancelled by an interrupt before it began
      * @throws dev.braid.CancelledException if the task was cancelled otherwise before it began

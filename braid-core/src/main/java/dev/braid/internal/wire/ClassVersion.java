@@ -44,7 +44,7 @@ public record ClassVersion(String name, long hash) {
         String file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
         try (InputStream in = type.getResourceAsStream(file)) {
             if (in == null) {
-                return 1; // a class that was made at run time
+                return 1; // a class that was made at runtime
             }
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(in.readAllBytes())).getLong() | 1; // not 0
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes bytes of users' objects and back: by Java's serialisation, and directly for a few common types, which is many times faster. */
+/** Makes bytes of users' objects and back: by Java's serialization, and directly for a few common types, which is many times faster. */
 public final class ObjectCodec {
 
     private static final byte NULL = 0;
@@ -77,7 +77,7 @@ public final class ObjectCodec {
         return new Payload(bytes.toByteArray());
     }
 
-    /** Makes bytes of the result of {@code task}, and says in the exception which part of it cannot be serialised. */
+    /** Makes bytes of the result of {@code task}, and says in the exception which part of it cannot be serialized. */
     public static Payload writeResult(Supplier<String> task, @Nullable Object result) {
         try {
             return write(result);
@@ -93,7 +93,7 @@ public final class ObjectCodec {
         }
     }
 
-    /** Makes bytes of a task, and says in the exception which part of it cannot be serialised. */
+    /** Makes bytes of a task, and says in the exception which part of it cannot be serialized. */
     public static Payload writeTask(Supplier<String> task, Object element) {
         try {
             return write(element);

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serialises objects. Some common ones are not {@link Serializable}, though all that they contain may be: these are replaced by others that
+ * Serializes objects. Some common ones are not {@link Serializable}, though all that they contain may be: these are replaced by others that
  * become equal objects when they are read.
  */
 class ObjectWriter extends ObjectOutputStream {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param label the name of the run
  * @param holder says which run holds resources or a shared limit while these tasks run, this one or one around it; empty if none does
  * @param classes the classes whose lambdas the function needs
- * @param taskTimeoutNanos the time-out of each attempt; 0 for none
+ * @param taskTimeoutNanos the timeout of each attempt; 0 for none
  */
 public record RunSettings(
         String label,

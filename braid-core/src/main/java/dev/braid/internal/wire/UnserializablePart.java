@@ -13,19 +13,19 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out why an object cannot be serialised. The JDK's exception names only the class; this also finds the field that holds the object,
+ * Finds out why an object cannot be serialized. The JDK's exception names only the class; this also finds the field that holds the object,
  * or the lambda that has captured it.
  */
 final class UnserializablePart extends ObjectWriter {
 
-    /** The objects up to the one that cannot be serialised, in the order in which they were reached: each after the one that holds it. */
+    /** The objects up to the one that cannot be serialized, in the order in which they were reached: each after the one that holds it. */
     private final List<Object> reached = new ArrayList<>();
 
     private UnserializablePart(UnaryOperator<Object> substitute) throws IOException {
         super(OutputStream.nullOutputStream(), substitute);
     }
 
-    /** Describes the part of {@code root} that cannot be serialised; returns the text of {@code thrown} if there is none. */
+    /** Describes the part of {@code root} that cannot be serialized; returns the text of {@code thrown} if there is none. */
     static String describe(Object root, Throwable thrown) {
         return describe(root, thrown, UnaryOperator.identity());
     }

@@ -56,7 +56,7 @@ class ContextEndTest {
     }
 
     @Test
-    void a_completed_task_is_not_cancelled_by_its_time_out_or_its_run() {
+    void a_completed_task_is_not_cancelled_by_its_timeout_or_its_run() {
         Throwable thrown = catchThrowable(() -> FanOut.limit(1).withTaskTimeout(SECOND).map(List.of(1, 2), task -> {
             if (task == 2) {
                 assertThat(kept().isEnded()).isTrue();

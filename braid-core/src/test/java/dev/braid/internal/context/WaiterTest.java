@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 class WaiterTest {
 
     private final AtomicReference<@Nullable Waiter> waiting = new AtomicReference<>();
-    private final AtomicBoolean signalled = new AtomicBoolean();
+    private final AtomicBoolean signaled = new AtomicBoolean();
 
     private void signalOnce() {
         Waiter waiter = waiting.get();
-        if (waiter != null && signalled.compareAndSet(false, true)) {
+        if (waiter != null && signaled.compareAndSet(false, true)) {
             waiter.signal();
         }
     }
@@ -60,6 +60,6 @@ class WaiterTest {
         }));
 
         signaller.join();
-        assertThat(signalled).isTrue();
+        assertThat(signaled).isTrue();
     }
 }

@@ -46,7 +46,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_the_first_interrupt_comes_at_the_deadline_and_the_next_after_the_clean_up_time() {
+    void P5_the_first_interrupt_comes_at_the_deadline_and_the_next_after_the_cleanup_time() {
         List<Long> interruptedAt = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -110,7 +110,7 @@ class CancellationEnforcerTest {
 
     /** A second interrupt soon after the first would cut off what programs do in a {@code finally}. */
     @Test
-    void P5_clean_up_is_not_interrupted_before_the_clean_up_time_ends() {
+    void P5_cleanup_is_not_interrupted_before_the_cleanup_time_ends() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -129,9 +129,9 @@ class CancellationEnforcerTest {
         assertThat(interrupts).containsExactly("not interrupted", "interrupted");
     }
 
-    /** The clean-up time begins when the task notices its interrupt, which may be long after the cancel. */
+    /** The cleanup time begins when the task notices its interrupt, which may be long after the cancel. */
     @Test
-    void P5_the_clean_up_time_of_a_busy_task_begins_when_it_notices_its_interrupt() {
+    void P5_the_cleanup_time_of_a_busy_task_begins_when_it_notices_its_interrupt() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withCleanUpTime(ofSeconds(30));
 
@@ -148,7 +148,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_the_clean_up_time_begins_again_after_a_shield() {
+    void P5_the_cleanup_time_begins_again_after_a_shield() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -168,7 +168,7 @@ class CancellationEnforcerTest {
 
     /** The outer task cannot clean up before the tasks of its nested run have. */
     @Test
-    void P5_the_clean_up_time_begins_again_after_a_nested_run() {
+    void P5_the_cleanup_time_begins_again_after_a_nested_run() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -244,7 +244,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_each_task_that_ignores_its_time_out_is_reported_once() throws InterruptedException {
+    void P5_each_task_that_ignores_its_timeout_is_reported_once() throws InterruptedException {
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")
                 .withTaskTimeout(ofSeconds(1))
@@ -258,7 +258,7 @@ class CancellationEnforcerTest {
             return task;
         }));
 
-        assertThat(results).as("results returned after the time-out").containsExactly(1, 2, 3);
+        assertThat(results).as("results returned after the timeout").containsExactly(1, 2, 3);
         assertThat(reports).containsExactly("crawl/0 PT3S", "crawl/2 PT3S");
     }
 
@@ -343,7 +343,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P9_if_both_pass_together_the_runs_deadline_goes_before_the_tasks_time_out() {
+    void P9_if_both_pass_together_the_runs_deadline_goes_before_the_tasks_timeout() {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(2)).withTaskTimeout(ofSeconds(2));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.outcomes(List.of(1, 2), task -> {
@@ -356,7 +356,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P2_a_fail_fast_form_throws_the_time_out_of_a_task() {
+    void P2_a_fail_fast_form_throws_the_timeout_of_a_task() {
         FanOut policy = FanOut.limit(1).withName("crawl").withTaskTimeout(ofSeconds(2));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(1, 2), task -> {

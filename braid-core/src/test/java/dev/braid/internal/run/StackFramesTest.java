@@ -18,7 +18,7 @@ class StackFramesTest {
 
     private static final StackTraceElement SLEEP = frame("java.lang.Thread", "sleep");
     private static final StackTraceElement PERFORM = frame("dev.braid.internal.run.TaskRunner", "perform");
-    private static final StackTraceElement INITIALISER = frame("com.acme.Prices", "<clinit>");
+    private static final StackTraceElement INITIALIZER = frame("com.acme.Prices", "<clinit>");
 
     private static StackTraceElement frame(String type, String method) {
         return new StackTraceElement(null, type.startsWith("java.") ? "java.base" : null, null, type, method, null, 0);
@@ -58,11 +58,11 @@ class StackFramesTest {
         assertThat(StackFrames.placeOutsideBraid(idle, List.of())).isEmpty();
     }
 
-    /** The function is a lambda of a class whose initialiser calls the run, so all tasks wait forever. */
+    /** The function is a lambda of a class whose initializer calls the run, so all tasks wait forever. */
     @Test
-    void P5_a_task_that_waits_for_the_static_initialiser_that_called_its_run_names_that_initialiser() {
+    void P5_a_task_that_waits_for_the_static_initializer_that_called_its_run_names_that_initializer() {
         StackTraceElement[] caller =
-                stack(frame("java.util.concurrent.locks.LockSupport", "park"), frame("dev.braid.TaskForms", "map"), INITIALISER);
+                stack(frame("java.util.concurrent.locks.LockSupport", "park"), frame("dev.braid.TaskForms", "map"), INITIALIZER);
 
         assertThat(StackFrames.place(stack(PERFORM), Stream.<StackTraceElement[]>of(caller)))
                 .isEqualTo(", waiting for com.acme.Prices.<clinit>");
@@ -70,14 +70,14 @@ class StackFramesTest {
                 .isEqualTo(", in java.lang.Thread.sleep");
     }
 
-    private static final CountDownLatch INITIALISING = new CountDownLatch(1);
+    private static final CountDownLatch INITIALIZING = new CountDownLatch(1);
     private static final CountDownLatch MAY_END = new CountDownLatch(1);
 
-    /** A class whose initialiser ends when the test allows it. */
+    /** A class whose initializer ends when the test allows it. */
     private static final class SlowClass {
 
         static {
-            INITIALISING.countDown();
+            INITIALIZING.countDown();
             await(MAY_END);
         }
 
@@ -95,12 +95,12 @@ class StackFramesTest {
     }
 
     @Test
-    void P9_a_task_that_waits_for_a_class_that_another_task_initialises_names_the_initialiser() throws Exception {
+    void P9_a_task_that_waits_for_a_class_that_another_task_initializes_names_the_initializer() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "the initializer pins one carrier, and the other task needs a second");
         var host = new ManualHost();
         FanOut policy = FanOut.limit(2).withName("load").withTimeout(ofSeconds(1)).withoutInterrupts();
         Thread clock = Thread.ofPlatform().start(() -> { // a platform thread, because the tasks hold their carriers meanwhile
-            await(INITIALISING);
+            await(INITIALIZING);
             while (!isOneWaitingForTheOther()) {
                 Thread.onSpinWait();
             }

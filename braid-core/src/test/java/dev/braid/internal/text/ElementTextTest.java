@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts by which people recognise a task's element. */
+/** Texts by which people recognize a task's element. */
 class ElementTextTest {
 
     private record Card(String number) {}

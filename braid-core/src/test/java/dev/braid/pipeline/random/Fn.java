@@ -1,7 +1,7 @@
 package dev.braid.pipeline.random;
 
 /**
- * A function of a random pipeline. Its behaviour for an element depends only on its id and on the element's value.
+ * A function of a random pipeline. Its behavior for an element depends only on its id and on the element's value.
  *
  * @param failing the percentage of elements for which it fails
  * @param sleeping the percentage of elements for which it sleeps
@@ -41,7 +41,7 @@ record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt)
         return roll(value, 2) % 100 < flaky ? 1 + roll(value, 3) % 3 : 0;
     }
 
-    /** Returns how long the function sleeps. The number is even, and time-outs are odd, so that the two never coincide. */
+    /** Returns how long the function sleeps. The number is even, and timeouts are odd, so that the two never coincide. */
     int millis(int value) {
         return roll(value, 4) % 100 < sleeping ? 2 + 2 * (roll(value, 5) % 10) : 0;
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the functions and resources of one scenario, and collects violations of the promises. Needs no synchronisation, because the threads
+ * Runs the functions and resources of one scenario, and collects violations of the promises. Needs no synchronization, because the threads
  * of a {@link VirtualTimeHost} take turns.
  */
 final class RunMonitor {

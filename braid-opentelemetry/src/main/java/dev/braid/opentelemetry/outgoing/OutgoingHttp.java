@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public final class OutgoingHttp {
 
     /**
-     * Added to the time-out, because the client's timer may fire early: if it fired before the deadline, the request would count as failed.
+     * Added to the timeout, because the client's timer may fire early: if it fired before the deadline, the request would count as failed.
      */
     private static final Duration TIMER_TOLERANCE = Duration.ofMillis(1);
 
@@ -91,7 +91,7 @@ public final class OutgoingHttp {
         }
     }
 
-    /** Returns the request's own time-out. Only a built request tells it, and the builder may not have an address yet. */
+    /** Returns the request's own timeout. Only a built request tells it, and the builder may not have an address yet. */
     private static Optional<Duration> timeout(HttpRequest.Builder request) {
         return request.copy().uri(PLACEHOLDER).build().timeout();
     }

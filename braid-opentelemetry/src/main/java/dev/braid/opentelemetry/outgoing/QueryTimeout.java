@@ -7,11 +7,11 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Restores the query time-out of a statement when closed. */
+/** Restores the query timeout of a statement when closed. */
 @FunctionalInterface
 interface QueryTimeout extends AutoCloseable {
 
-    /** Sets the query time-out to the time that remains in the context, unless the statement's own is shorter. */
+    /** Sets the query timeout to the time that remains in the context, unless the statement's own is shorter. */
     static QueryTimeout set(Context context, Statement statement) throws SQLException {
         Optional<Duration> left = context.remaining();
         if (left.isEmpty()) {
@@ -34,7 +34,7 @@ interface QueryTimeout extends AutoCloseable {
         }
     }
 
-    /** Rounds up, so that the context's deadline passes first; never returns zero, which would mean no time-out. */
+    /** Rounds up, so that the context's deadline passes first; never returns zero, which would mean no timeout. */
     static int seconds(Duration left) {
         long rounded = left.getSeconds() + (left.getNano() > 0 ? 1 : 0);
         return Math.clamp(rounded, 1, Integer.MAX_VALUE);

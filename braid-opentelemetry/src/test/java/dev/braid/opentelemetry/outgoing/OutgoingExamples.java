@@ -49,7 +49,7 @@ final class OutgoingExamples {
 
     static final class Names {
 
-        private static final FanOut LOOK_UP = FanOut.limit(8).withName("look-up").withTimeout(Duration.ofSeconds(5));
+        private static final FanOut LOOK_UP = FanOut.limit(8).withName("lookup").withTimeout(Duration.ofSeconds(5));
 
         private final DataSource database;
 

@@ -207,7 +207,7 @@ class OutgoingHttpTest {
     // The deadline
 
     @Test
-    void P9_the_time_out_of_a_request_is_the_remaining_time() throws Exception {
+    void P9_the_timeout_of_a_request_is_the_remaining_time() throws Exception {
         HttpRequest request = Context.current()
                 .withTimeout(ofHours(1))
                 .call(() -> FanOut.limit(1).map(List.of(ANY_URI), uri -> PLAIN.prepare(HttpRequest.newBuilder(uri)).build()))
@@ -217,7 +217,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void P9_a_shorter_time_out_is_kept() throws Exception {
+    void P9_a_shorter_timeout_is_kept() throws Exception {
         Context.current().withTimeout(ofHours(1)).run(() -> {
             HttpRequest.Builder soon = HttpRequest.newBuilder(ANY_URI).timeout(ofSeconds(3));
             HttpRequest.Builder late = HttpRequest.newBuilder(ANY_URI).timeout(ofHours(2));
@@ -229,7 +229,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void without_a_deadline_the_time_out_does_not_change() {
+    void without_a_deadline_the_timeout_does_not_change() {
         assertThat(PLAIN.prepare(HttpRequest.newBuilder(ANY_URI)).build().timeout()).isEmpty();
         assertThat(PLAIN.prepare(HttpRequest.newBuilder(ANY_URI).timeout(ofSeconds(3))).build().timeout())
                 .hasValue(ofSeconds(3));
@@ -264,7 +264,7 @@ class OutgoingHttpTest {
                 .isThrownBy(() -> http.prepare(HttpRequest.newBuilder(ANY_URI))));
     }
 
-    /** The request's time-out and the run's deadline pass together; whichever timer fires first, the run reports its deadline. */
+    /** The request's timeout and the run's deadline pass together; whichever timer fires first, the run reports its deadline. */
     @RepeatedTest(20)
     void P9_a_run_with_an_unanswered_call_fails_with_its_deadline() {
         FanOut quick = FanOut.limit(2).withTimeout(ofMillis(50));

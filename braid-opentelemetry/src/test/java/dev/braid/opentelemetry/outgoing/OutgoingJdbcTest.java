@@ -134,7 +134,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void P9_the_query_time_out_is_the_remaining_time_during_the_call() throws Exception {
+    void P9_the_query_timeout_is_the_remaining_time_during_the_call() throws Exception {
         try (Statement statement = connection.createStatement()) {
             assertThat(timeoutWithin(ofSeconds(1000), statement)).isBetween(1, 1000);
             assertThat(statement.getQueryTimeout()).isZero();
@@ -144,7 +144,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void P9_a_shorter_time_out_is_kept() throws Exception {
+    void P9_a_shorter_timeout_is_kept() throws Exception {
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(3);
             assertThat(timeoutWithin(ofHours(1), statement)).isEqualTo(3);
@@ -232,7 +232,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         }
     }
 
-    /** Creates a statement that supports only {@code cancel}, and has no query time-out. */
+    /** Creates a statement that supports only {@code cancel}, and has no query timeout. */
     private static Statement statement(SqlRunnable onCancel) {
         return (Statement) Proxy.newProxyInstance(
                 OutgoingJdbcTest.class.getClassLoader(), new Class<?>[] {Statement.class}, (_, method, _) -> switch (method.getName()) {
@@ -240,7 +240,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
                         onCancel.run();
                         yield null;
                     }
-                    case "getQueryTimeout", "setQueryTimeout" -> throw new SQLFeatureNotSupportedException("no time-out");
+                    case "getQueryTimeout", "setQueryTimeout" -> throw new SQLFeatureNotSupportedException("no timeout");
                     default -> throw new AssertionError(method);
                 });
     }
@@ -305,7 +305,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void a_driver_may_lack_query_time_outs() throws Exception {
+    void a_driver_may_lack_query_timeouts() throws Exception {
         Statement statement = statement(() -> {});
 
         String result = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, _ -> "done"));

@@ -165,7 +165,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void a_failed_task_is_retried_after_the_back_off() throws Exception {
+    void a_failed_task_is_retried_after_the_backoff() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         List<Outcome<String>> outcomes = CALLS.withRetry(Retry.times(3).backoff(ofSeconds(10)))
@@ -182,7 +182,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void only_the_task_that_exceeds_its_time_out_fails() throws Exception {
+    void only_the_task_that_exceeds_its_timeout_fails() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         List<Outcome<Integer>> outcomes = CALLS.withTaskTimeout(ofMillis(2_500)).on(cluster).outcomes(List.of(1, 2, 3), seconds -> {
@@ -197,7 +197,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void a_time_out_can_be_retried() throws Exception {
+    void a_timeout_can_be_retried() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         List<String> results = CALLS.withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(1).onTimeout()).on(cluster).map(List.of("x"), task ->

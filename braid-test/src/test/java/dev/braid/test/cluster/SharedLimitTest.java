@@ -43,7 +43,7 @@ class SharedLimitTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void P8_a_task_that_outlasts_the_join_time_out_keeps_its_permit() throws Exception {
+    void P8_a_task_that_outlasts_the_join_timeout_keeps_its_permit() throws Exception {
         RemoteFanOut calls =
                 CALLS.withTimeout(ofMillis(500)).on(Members.ofSlots(8, "a", "b")).withSharedLimit("api", 1).withJoinTimeout(Duration.ZERO);
 

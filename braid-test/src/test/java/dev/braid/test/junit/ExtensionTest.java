@@ -124,7 +124,7 @@ class ExtensionTest {
 
         @Test
         @InVirtualTime
-        void waits_for_ever() throws InterruptedException {
+        void waits_forever() throws InterruptedException {
             new CountDownLatch(1).await();
         }
 
@@ -230,11 +230,11 @@ class ExtensionTest {
     @Test
     void leaks_and_deadlocks_fail_the_test() {
         assertThat(failure("leaves_a_thread")).isInstanceOf(AssertionError.class).hasMessageContaining("1 thread leaked");
-        assertThat(failure("waits_for_ever")).isInstanceOf(AssertionError.class).hasMessageContaining("deadlock: no thread can run");
+        assertThat(failure("waits_forever")).isInstanceOf(AssertionError.class).hasMessageContaining("deadlock: no thread can run");
     }
 
     @Test
-    void a_time_out_of_junit_reaches_the_test() {
+    void a_timeout_of_junit_reaches_the_test() {
         Throwable failure = failure("takes_too_long_in_real_time");
 
         assertThat(failure).isInstanceOf(TimeoutException.class);

@@ -67,7 +67,7 @@ final class RowProcess {
         }
     }
 
-    /** The main method of the process. Arguments: size, row, warm-up rounds, number of the first round, rounds. */
+    /** The main method of the process. Arguments: size, row, warmup rounds, number of the first round, rounds. */
     public static void main(String[] args) throws Exception {
         Locale.setDefault(Locale.ROOT); // candidate names must match those in SideBySide
         PrintStream out = System.out;

@@ -316,7 +316,7 @@ public final class CloseStress {
      */
     @JCStressTest
     @Outcome(id = {"true, true", "false, false"}, expect = ACCEPTABLE, desc = "new sender and open, or refused and closed")
-    @Outcome(expect = FORBIDDEN, desc = "new sender, but closed; or refused, and open for ever")
+    @Outcome(expect = FORBIDDEN, desc = "new sender, but closed; or refused, and open forever")
     @State
     public static class LastSenderAgainstNext extends ClosingChannel {
         private final Channel<Integer> channel = Channel.rendezvous();

@@ -162,7 +162,7 @@ public final class HandOverStress {
         }
     }
 
-    /** An element with a plain field, written without synchronisation before it is sent. */
+    /** An element with a plain field, written without synchronization before it is sent. */
     static final class Element {
         int number;
     }

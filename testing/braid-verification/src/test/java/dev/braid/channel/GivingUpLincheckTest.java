@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Threads that give up waiting, against a sequential specification. A blocking call is split into three that do not block: send or receive,
- * or else queue; look at the outcome; and give up, as a thread does after an interrupt or a time-out.
+ * or else queue; look at the outcome; and give up, as a thread does after an interrupt or a timeout.
  *
  * <p>The model is a queue of tickets, in which a thread that gives up has transferred nothing and leaves the queue. Spinning and parking
  * are not covered.

@@ -17,7 +17,7 @@ import org.jetbrains.lincheck.datastructures.RandomProvider;
 
 /**
  * Random programs that also call suspendable methods: public ones whose last parameter is a continuation. Lincheck's own generators
- * recognise only those written in Kotlin. Each element is sent once.
+ * recognize only those written in Kotlin. Each element is sent once.
  */
 public final class SuspendablePrograms extends ExecutionGenerator {
 

@@ -39,7 +39,7 @@ public abstract class TwoChannels extends OneChannel {
         return selectSending("b", b, element, List.of(receiving("a", a)));
     }
 
-    /** Like {@code otherwise}, but by a time-out of zero. */
+    /** Like {@code otherwise}, but by a timeout of zero. */
     @Operation
     public String selectReceiveAtOnce() throws InterruptedException {
         return Select.<String, RuntimeException>select(receiving("a", a), receiving("b", b), Case.after(ZERO, () -> "-a>b>"));

@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 
 /**
- * The description of a stage with one input that runs in the thread that pulls from it, so that it forms one loop with its neighbours.
+ * The description of a stage with one input that runs in the thread that pulls from it, so that it forms one loop with its neighbors.
  *
  * @param label the name in diagrams and messages
  * @param input the stage upstream

@@ -5,7 +5,7 @@ import dev.braid.TaskCallable;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a block of clean-up code in a shield, so that no cancellation interrupts it. */
+/** Runs a block of cleanup code in a shield, so that no cancellation interrupts it. */
 public final class ShieldedBlock implements TaskCallable<@Nullable Object, Exception> {
 
     private final Callable<?> block;

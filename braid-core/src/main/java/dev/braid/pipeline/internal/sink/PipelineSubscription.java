@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription to a pipeline, and the run that serves it. The run's single task sends all signals serially.
  *
- * <p>The task moves the phase between {@code SIGNALLING} (it is in the subscriber's code) and {@code PULLING} (it is in the pipeline, or
+ * <p>The task moves the phase between {@code SIGNALING} (it is in the subscriber's code) and {@code PULLING} (it is in the pipeline, or
  * waits for demand), and finally to {@code OVER} (it sends the terminal signal). Before that, a thread that cancels can move it to
  * {@code CANCELLED}, or to a phase that records a protocol violation; then no more elements are sent. That thread then cancels the
  * pipeline's context, which is a child of the run's context, so that upstream work stops at once. It cancels the run itself, which
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PipelineSubscription implements Flow.Subscription {
 
-    private static final Phase SIGNALLING = new Phase(false, null);
+    private static final Phase SIGNALING = new Phase(false, null);
 
     private static final Phase PULLING = new Phase(false, null);
 
@@ -58,7 +58,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     /** Where the task waits for demand. */
     private final Gate gate = new Gate();
 
-    private final AtomicReference<Phase> phase = new AtomicReference<>(SIGNALLING);
+    private final AtomicReference<Phase> phase = new AtomicReference<>(SIGNALING);
 
     /** The context of the pipeline. Written by the task when it starts; from then on the task sends the terminal signal. */
     private volatile @Nullable CancellableContext pipelineContext;
@@ -176,7 +176,7 @@ public final class PipelineSubscription implements Flow.Subscription {
                 break;
             }
             awaitDemand();
-            if (!phase.compareAndSet(PULLING, SIGNALLING)) {
+            if (!phase.compareAndSet(PULLING, SIGNALING)) {
                 break;
             }
             demand.getAndUpdate(now -> now == Long.MAX_VALUE ? now : now - 1);
@@ -195,7 +195,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     }
 
     /**
-     * Calls the subscriber in the {@code SIGNALLING} phase. A subscriber that throws, which it must not, is treated as if it had cancelled.
+     * Calls the subscriber in the {@code SIGNALING} phase. A subscriber that throws, which it must not, is treated as if it had cancelled.
      */
     private void signal(SwitchableBinding binding, Runnable call) {
         binding.setSwitched(true);
@@ -207,7 +207,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         } finally {
             binding.setSwitched(false);
         }
-        phase.compareAndSet(SIGNALLING, PULLING);
+        phase.compareAndSet(SIGNALING, PULLING);
     }
 
     private void awaitDemand() throws InterruptedException {
@@ -226,14 +226,14 @@ public final class PipelineSubscription implements Flow.Subscription {
         } else if (before.ended) {
             logUndelivered(thrown);
         } else {
-            lastSignal.send(toSignalledFailure(thrown));
+            lastSignal.send(toSignaledFailure(thrown));
         }
         if (thrown != null) {
             throw StageFailures.sneakyThrow(thrown); // observers see the failure of the run
         }
     }
 
-    private static @Nullable Throwable toSignalledFailure(@Nullable Throwable thrown) {
+    private static @Nullable Throwable toSignaledFailure(@Nullable Throwable thrown) {
         if (!(thrown instanceof InterruptedException)) {
             return thrown;
         }

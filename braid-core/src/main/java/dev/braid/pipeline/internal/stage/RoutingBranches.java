@@ -69,7 +69,7 @@ final class RoutingBranches implements Branches {
         this.task = new StageTask(opening, inputSegment, label, this::feed, this::endLanes);
     }
 
-    /** Ends all lanes. Allocates nothing: if memory ran out here, the branches would wait for ever. */
+    /** Ends all lanes. Allocates nothing: if memory ran out here, the branches would wait forever. */
     private void endLanes() {
         for (int i = 0; i < lanes.size(); i++) {
             lanes.get(i).end();

@@ -19,7 +19,7 @@ class DeadlockDetectorTest {
 
     @BeforeAll
     static void loadBraid() {
-        assertThat(FanOut.unlimited()).isNotNull(); // its initialisation installs what the detector's timers need
+        assertThat(FanOut.unlimited()).isNotNull(); // its initialization installs what the detector's timers need
     }
 
     @Test

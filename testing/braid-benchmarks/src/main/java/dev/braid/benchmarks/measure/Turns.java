@@ -5,7 +5,7 @@ package dev.braid.benchmarks.measure;
  *
  * @param uncounted runs that are not measured; they collect the previous candidate's garbage
  * @param counted measured runs; their median is the value of the turn
- * @param maxRounds the most rounds in one process, including warm-up rounds, which are dropped first
+ * @param maxRounds the most rounds in one process, including warmup rounds, which are dropped first
  */
 public record Turns(int uncounted, int counted, int maxRounds) {
 

@@ -59,7 +59,7 @@ final class Lateness {
     }
 
     /**
-     * Returns how late each timer was, sorted. Timers are due at fixed times. A wake-up so late that it misses the next timers counts for
+     * Returns how late each timer was, sorted. Timers are due at fixed times. A wakeup so late that it misses the next timers counts for
      * them, too; else one long delay would be a single value among many short ones.
      */
     private static List<Double> latenesses(Future<?> call) throws InterruptedException {

@@ -109,7 +109,7 @@ final class ShopProcess {
         return Long.parseLong(text("/spans"));
     }
 
-    /** Returns the processor time that the shop has used up to now. */
+    /** Returns the CPU time that the shop has used up to now. */
     long cpuNanos() {
         return process.info().totalCpuDuration().orElseThrow().toNanos();
     }

@@ -22,7 +22,7 @@ final class Sleepers {
 
     /**
      * The JIT compiles the JDK's {@code sleep} before any thread has woken up. For up to four runs, the first candidate then pays for a
-     * deoptimization in each thread that wakes, so one warm-up run is not enough.
+     * deoptimization in each thread that wakes, so one warmup run is not enough.
      */
     private static final Turns TURNS = new Turns(2, 1);
 

@@ -23,7 +23,7 @@ class RowRunnerTest {
     }
 
     @Test
-    void warm_ups_do_not_count_and_rounds_are_numbered_from_the_first() throws Exception {
+    void warmups_do_not_count_and_rounds_are_numbered_from_the_first() throws Exception {
         Iterator<Double> values = List.of(100.0, 100.0, 1.0, 2.0).iterator();
         List<Sample> samples = new ArrayList<>();
 
@@ -43,7 +43,7 @@ class RowRunnerTest {
     }
 
     @Test
-    void a_single_round_row_runs_once_without_a_warm_up() throws Exception {
+    void a_single_round_row_runs_once_without_a_warmup() throws Exception {
         List<Sample> samples = new ArrayList<>();
 
         RowRunner.run(Rows.row(List.of(candidate("a", () -> 1.0)), Turns.SINGLE_ROUND), 1, 0, 3, samples::add);

@@ -76,7 +76,7 @@ public final class PermitStress {
             acquire(pool, 2, heavy); // in vain: only one is free
             r.r1 = pool.waiting(); // later tasks need not wait
             if (r.r1 > 0) {
-                light.cancel(new CancellationException()); // or it would wait for ever
+                light.cancel(new CancellationException()); // or it would wait forever
             }
         }
 

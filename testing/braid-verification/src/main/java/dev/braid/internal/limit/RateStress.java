@@ -88,7 +88,7 @@ public final class RateStress {
             for (int spins = 0; !nextFinishedWaiting; spins++) { // from here on this actor moves the clock
                 if (rate.waiting() > 0 && host.pendingTimers() == 0) {
                     r.r1++;
-                    next.cancel(new CancellationException()); // or it would wait for ever
+                    next.cancel(new CancellationException()); // or it would wait forever
                 }
                 host.advance(PERIOD.toNanos());
                 if (spins > SPINS) {

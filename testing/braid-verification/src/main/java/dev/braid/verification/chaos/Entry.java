@@ -23,7 +23,7 @@ record Entry(long time, Type type, String node, String subject, String text) {
         /** The calls of a node have ended, and it reaches all members. */
         SETTLED,
 
-        /** The text has the kind of the call, its limit, its time-out in milliseconds, and the members that can run its tasks. */
+        /** The text has the kind of the call, its limit, its timeout in milliseconds, and the members that can run its tasks. */
         CALL,
 
         /** A call has ended as it must. */

@@ -65,7 +65,7 @@ abstract class Machine extends ClassLoader {
     /** Kills the node. May return. */
     abstract void crash();
 
-    /** Returns a result that the heap has no room for once it is serialised. */
+    /** Returns a result that the heap has no room for once it is serialized. */
     abstract Serializable hugeResult();
 
     /** Throws if the heap is full, where it cannot really be. */

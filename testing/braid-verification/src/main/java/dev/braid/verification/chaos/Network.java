@@ -51,10 +51,10 @@ final class Network {
 
     void set(Set<Fault.Route> nowBroken, Set<String> nowSlow) throws InterruptedException {
         for (Fault.Route route : without(nowBroken, broken)) {
-            run("ip -n " + route.from() + " neighbour replace " + addressOf(route.to()) + " lladdr " + NOWHERE + " dev eth0 nud permanent");
+            run("ip -n " + route.from() + " neighbor replace " + addressOf(route.to()) + " lladdr " + NOWHERE + " dev eth0 nud permanent");
         }
         for (Fault.Route route : without(broken, nowBroken)) {
-            run("ip -n " + route.from() + " neighbour delete " + addressOf(route.to()) + " dev eth0");
+            run("ip -n " + route.from() + " neighbor delete " + addressOf(route.to()) + " dev eth0");
         }
         for (String node : without(nowSlow, slow)) {
             run("tc qdisc add dev to-" + node + " " + SLOW);

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 /**
  * All parameters of one run, drawn from a seed. Times are in milliseconds, 0 for none; chances are per task, in percent.
  *
- * @param seed the seed of this shape and of its tasks' behaviour
+ * @param seed the seed of this shape and of its tasks' behavior
  * @param limit how many tasks run at once; 0 for unlimited
  * @param allMeet whether all tasks wait for one another
  * @param groupGap the number of tasks between two groups of tasks that wait for one another, each as large as the limit; 0 for no groups

@@ -12,7 +12,7 @@ import org.openjdk.jcstress.infra.results.I_Result;
 
 /**
  * Stress test of {@link Lane}: each element arrives once and in order, with all that was written before it was put, and neither side waits
- * for ever.
+ * forever.
  */
 public final class LaneStress {
 
@@ -106,7 +106,7 @@ public final class LaneStress {
     abstract static class Traffic {
 
         static {
-            FanOut.unlimited(); // its initialisation installs what gates need
+            FanOut.unlimited(); // its initialization installs what gates need
         }
 
         private final Gate gate = new Gate();

@@ -21,10 +21,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** A slow task holds back no other. */
-class ClusterNeighboursTest {
+class ClusterNeighborsTest {
 
     @VirtualTimeTest(schedules = 20)
-    void P7_a_result_arrives_within_100_ms_while_a_neighbour_still_runs() throws Exception {
+    void P7_a_result_arrives_within_100_ms_while_a_neighbor_still_runs() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(4, "a");
         List<Duration> delays = new ArrayList<>();
 
@@ -95,7 +95,7 @@ class ClusterNeighboursTest {
     /** One member with 8 slots. */
     private static final class CountingEngine extends Engine {
 
-        private final TaskServer server = new TaskServer(8, ClusterNeighboursTest.class.getClassLoader(), null);
+        private final TaskServer server = new TaskServer(8, ClusterNeighborsTest.class.getClassLoader(), null);
         private int requests;
 
         @Override
