@@ -4,10 +4,10 @@ import kotlinx.coroutines.*
 import kotlinx.coroutines.selects.*
 
 suspend fun main() = coroutineScope {
-    val answers = listOf("slow", "fast")
+    val results = listOf("slow", "fast")
         .map { async { ask(it) } }
     val first = select {
-        answers.forEach { it.onAwait { text -> text } }
+        results.forEach { it.onAwait { text -> text } }
     }
     println(first)
     coroutineContext.cancelChildren()

@@ -145,11 +145,11 @@ public abstract class ContextTreeNode extends ContextState {
     final @Nullable ContextLink register(CancelListener listener) {
         ContextLink opening = null;
         boolean late;
-        boolean over;
+        boolean endedNormally;
         synchronized (this) {
             late = listenersTaken;
-            over = end() == ContextEnd.NOT_CANCELLED;
-            if (!late && !over) {
+            endedNormally = end() == ContextEnd.NOT_CANCELLED;
+            if (!late && !endedNormally) {
                 opening = link == null && needsLink() ? new ContextLink(this) : null;
                 if (listeners == null) {
                     listeners = new IntrusiveList<>();
@@ -164,7 +164,7 @@ public abstract class ContextTreeNode extends ContextState {
         }
         if (late) {
             CancelPropagation.start(this, SystemHost.OFF_TIMER).run(listener, Objects.requireNonNull(ownCause()));
-        } else if (over) {
+        } else if (endedNormally) {
             listener.orphaned();
         }
         return opening;

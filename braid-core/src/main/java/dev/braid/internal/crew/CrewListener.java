@@ -3,8 +3,6 @@ package dev.braid.internal.crew;
 /** Receives the changes in a crew's activity. All methods must be fast and must not throw. */
 public interface CrewListener {
 
-    CrewListener NONE = new CrewListener() {};
-
     /** Called each time the concurrency limit prevents another thread from starting. */
     default void onLimitReached() {}
 

@@ -6,7 +6,7 @@ import dev.braid.internal.crew.CrewListener;
 import dev.braid.internal.host.PartialResult;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,8 +137,6 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         throw new UnsupportedOperationException();
     }
 
-    /** Returns the task values, or their outcomes, that the caller receives with {@code result}. They must not be discarded. */
-    public Stream<?> valuesIn(A result) {
-        return Stream.empty();
-    }
+    /** Visits the task values, or their outcomes, that the caller receives with {@code result}. They must not be discarded. */
+    public void forEachValueIn(A result, Consumer<@Nullable Object> action) {}
 }

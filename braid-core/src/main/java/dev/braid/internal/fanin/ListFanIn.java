@@ -2,7 +2,7 @@ package dev.braid.internal.fanin;
 
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The fail-fast fan-in for {@code map}: collects all results in task order. */
@@ -54,7 +54,7 @@ public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Obj
     }
 
     @Override
-    public Stream<?> valuesIn(List<R> result) {
-        return result.stream().map(mapper::toValue);
+    public void forEachValueIn(List<R> result, Consumer<@Nullable Object> action) {
+        result.forEach(element -> action.accept(mapper.toValue(element)));
     }
 }

@@ -5,7 +5,7 @@ import dev.braid.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The fan-in for {@code outcomes}: lets tasks settle, and collects one outcome per task, in task order. */
@@ -79,7 +79,7 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
     }
 
     @Override
-    public Stream<?> valuesIn(List<Outcome<R>> result) {
-        return result.stream();
+    public void forEachValueIn(List<Outcome<R>> result, Consumer<@Nullable Object> action) {
+        result.forEach(action);
     }
 }

@@ -5,7 +5,7 @@ import dev.braid.internal.context.Failures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
     }
 
     @Override
-    public Stream<?> valuesIn(List<R> result) {
-        return result.stream().map(mapper::toValue);
+    public void forEachValueIn(List<R> result, Consumer<@Nullable Object> action) {
+        result.forEach(element -> action.accept(mapper.toValue(element)));
     }
 }

@@ -56,7 +56,7 @@ final class CallHistory {
 
     void add(CallState call) {
         calls.putLast(call, arrivals);
-        longestInVain = Math.max(longestInVain, call.isAnswered() ? 0 : call.nanos());
+        longestInVain = Math.max(longestInVain, call.hasFullResult() ? 0 : call.nanos());
         if (calls.size() > SIZE) {
             calls.pollFirstEntry();
         }

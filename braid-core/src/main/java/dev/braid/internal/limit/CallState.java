@@ -88,7 +88,7 @@ final class CallState {
         return nanosToLastResult >= 0;
     }
 
-    boolean isAnswered() {
+    boolean hasFullResult() {
         return hasResult() && !missed;
     }
 
@@ -96,9 +96,9 @@ final class CallState {
         return nanosToLastResult;
     }
 
-    /** Returns the time that the call needed if it was answered, and otherwise the time that was not enough. */
+    /** Returns the time that the call needed if it has its full result, and otherwise the time that was not enough. */
     long nanos() {
-        return isAnswered() ? nanosToLastResult : Math.max(nanosToLastResult, nanosToLastFailure);
+        return hasFullResult() ? nanosToLastResult : Math.max(nanosToLastResult, nanosToLastFailure);
     }
 
     long nanosLeftAtStart() {

@@ -109,11 +109,11 @@ final class DurationEstimate {
 
     /** If no call was answered in full, as when each has one task that hangs, a partial result counts as a success. */
     private static List<Sample> sortedSamples(Collection<CallState> calls) {
-        boolean partial = calls.stream().noneMatch(CallState::isAnswered);
+        boolean partial = calls.stream().noneMatch(CallState::hasFullResult);
         return calls.stream()
                 .map(call -> partial && call.hasResult()
                         ? new Sample(call.nanosToLastResult(), true)
-                        : new Sample(call.nanos(), call.isAnswered()))
+                        : new Sample(call.nanos(), call.hasFullResult()))
                 .sorted(Comparator.comparingLong(Sample::nanos).thenComparing(Sample::answered))
                 .toList();
     }

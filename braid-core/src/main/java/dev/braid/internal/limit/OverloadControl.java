@@ -164,7 +164,7 @@ final class OverloadControl {
 
     /** Notices a call that misses its deadline outside its attempts, where nothing else would report it. */
     private synchronized void onExpired(CallState call) {
-        if (call.isIdle() && call.isAnswered()) {
+        if (call.isIdle() && call.hasFullResult()) {
             missing.countHit();
             updateHistories(call, history -> history.onFailedLate(call.nanosLeftAtStart()));
         }

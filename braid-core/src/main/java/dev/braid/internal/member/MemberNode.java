@@ -142,7 +142,7 @@ public final class MemberNode {
 
     /** Returns the session; null if this member does not know it, because it was restarted, has forgotten it, or there is a newer one. */
     private @Nullable CallerSession session(Request request) {
-        List<CallerSession> over = new ArrayList<>();
+        List<CallerSession> obsolete = new ArrayList<>();
         CallerSession known;
         synchronized (this) {
             long now = host.nanoTime();
@@ -150,19 +150,19 @@ public final class MemberNode {
             CallerSession own = sessions.get(request.caller());
             if (now - lastSweep >= SWEEP_INTERVAL_NANOS || (own != null && own.canBeForgottenAt(idle))) {
                 lastSweep = now;
-                sessions.values().stream().filter(session -> session.canBeForgottenAt(idle)).forEach(over::add);
-                over.forEach(session -> sessions.remove(session.caller()));
+                sessions.values().stream().filter(session -> session.canBeForgottenAt(idle)).forEach(obsolete::add);
+                obsolete.forEach(session -> sessions.remove(session.caller()));
             }
             known = sessions.get(request.caller());
             if (request.token() == 0 && (known == null || known.number() < request.session())) {
                 if (known != null) {
-                    over.add(known);
+                    obsolete.add(known);
                 }
                 known = new CallerSession(this, request);
                 sessions.put(request.caller(), known);
             }
         }
-        over.forEach(session -> session.close("the session with its caller was closed"));
+        obsolete.forEach(session -> session.close("the session with its caller was closed"));
         return known != null && known.owns(request) ? known : null;
     }
 

@@ -291,8 +291,8 @@ public final class Cluster {
     void cancelWithRun(SentTask task) {
         change(changes -> {
             dispatcher.cancel(task, changes);
-            if (!task.run.over) {
-                task.run.over = true;
+            if (!task.run.cancelled) {
+                task.run.cancelled = true;
                 end(task.run, changes);
             }
         });

@@ -61,7 +61,7 @@ final class Dispatcher {
 
     /** Gives the task to a member, or has it wait for one. */
     void place(SentTask task, Changes changes) {
-        if (task.cancelled || task.run.over) {
+        if (task.cancelled || task.run.cancelled) {
             complete(task, new Result.NotRun(null), changes);
             return;
         }
@@ -198,7 +198,7 @@ final class Dispatcher {
         MemberLink target = backlog.constraints.target();
         while (!backlog.tasks.isEmpty()) {
             SentTask task = backlog.tasks.getFirst();
-            if (task.run.over || task.remainingNanos() == 0 || !updateConstraints(task).equals(backlog.constraints)) {
+            if (task.run.cancelled || task.remainingNanos() == 0 || !updateConstraints(task).equals(backlog.constraints)) {
                 dequeue(task, changes);
                 place(task, changes);
                 continue;
@@ -410,7 +410,7 @@ final class Dispatcher {
         RemoteRun run = task.run;
         boolean isAtOwner = link.member.equals(task.owner); // then a failure may be due to the member's data
         long memberCount = run.memberCount() + members.newcomers().size();
-        if (!task.cancelled && !run.over && !isAtOwner) {
+        if (!task.cancelled && !run.cancelled && !isAtOwner) {
             isReviewDue |= run.outliers.onEnded(link, task, event, memberCount, changes);
         }
         // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance.

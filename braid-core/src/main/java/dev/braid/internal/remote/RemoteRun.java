@@ -74,7 +74,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     @Nullable MemberLink lastLink; // the member that got its latest task
     int tasksAtMembers;
     long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
-    boolean over; // whether it was cancelled, so that no more tasks start
+    boolean cancelled; // if set, no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
     final Map<MemberLink, Long> probes = new HashMap<>(); // by member, the request that tells whether it can take tasks again

@@ -7,11 +7,11 @@ import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collector;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +122,17 @@ public final class UndeliveredResults {
             return;
         }
         synchronized (this) {
-            fanIn.valuesIn(result).forEach(this::deliver);
+            if (undelivered.isEmpty()) {
+                return; // without allocating, because a collector's results may have filled the heap
+            }
+            fanIn.forEachValueIn(result, this::deliver);
             if (!undelivered.isEmpty()) {
-                Set<?> ids = fanIn.valuesIn(result).filter(ResultIds::isComparedByValue).collect(Collectors.toSet());
+                Set<@Nullable Object> ids = new HashSet<>();
+                fanIn.forEachValueIn(result, value -> {
+                    if (ResultIds.isComparedByValue(value)) {
+                        ids.add(value);
+                    }
+                });
                 undelivered.keySet().removeIf(other -> ResultIds.isComparedByValue(other) && ids.contains(other));
             }
         }

@@ -108,19 +108,19 @@ class OutgoingGrpcTest {
             .executor(threads)
             .intercept(new Recorder())
             .addService(ServerServiceDefinition.builder("test")
-                    .addMethod(ECHO, ServerCalls.asyncUnaryCall((String question, StreamObserver<String> answers) -> {
-                        answers.onNext(question);
-                        answers.onCompleted();
+                    .addMethod(ECHO, ServerCalls.asyncUnaryCall((String question, StreamObserver<String> responses) -> {
+                        responses.onNext(question);
+                        responses.onCompleted();
                     }))
                     .addMethod(SILENT, ServerCalls.asyncBidiStreamingCall(this::silent))
-                    .addMethod(SILENT_ONCE, ServerCalls.asyncUnaryCall((String _, StreamObserver<String> answers) -> silent(answers)))
+                    .addMethod(SILENT_ONCE, ServerCalls.asyncUnaryCall((String _, StreamObserver<String> responses) -> silent(responses)))
                     .build())
             .build();
 
     private final ManagedChannel target = InProcessChannelBuilder.forName("outgoing").executor(threads).build();
 
-    private StreamObserver<String> silent(StreamObserver<String> answers) {
-        ((ServerCallStreamObserver<String>) answers).setOnCancelHandler(cancelledCalls::countDown);
+    private StreamObserver<String> silent(StreamObserver<String> responses) {
+        ((ServerCallStreamObserver<String>) responses).setOnCancelHandler(cancelledCalls::countDown);
         silentCalls.countDown();
         return new Answers(new CompletableFuture<>());
     }

@@ -22,14 +22,14 @@ public final class GoProcess {
 
     private final Process process;
     private final Writer requests;
-    private final BufferedReader answers;
+    private final BufferedReader responses;
 
     private GoProcess(String program) throws IOException {
         process = new ProcessBuilder(program)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         requests = process.outputWriter();
-        answers = process.inputReader();
+        responses = process.inputReader();
     }
 
     /** Returns the Go program as a candidate, or an empty stream if the program is missing. */
@@ -71,11 +71,11 @@ public final class GoProcess {
     private double ask(String request) throws IOException {
         requests.write(request);
         requests.flush();
-        String answer = answers.readLine();
-        if (answer == null) {
+        String response = responses.readLine();
+        if (response == null) {
             throw new IOException("the Go program ended at the request " + request.strip());
         }
-        return Double.parseDouble(answer);
+        return Double.parseDouble(response);
     }
 
     /** Ends the program, if it runs. */
