@@ -52,8 +52,8 @@ public record Job(
 
     /**
      * Returns whether this is a row of only tabs, or a job made of such rows. These rows are not skipped until jobs have been formed,
-     * because they count toward the job numbers and input ranges in stored job logs. This method also returns true for a block, so the
-     * caller must rule out blocks.
+     * because they count toward the job numbers and input ranges in stored job logs. This method also returns true for a block, which has
+     * no arguments either, so the caller must rule out blocks.
      */
     public boolean isEmptyRow() {
         return arguments.isEmpty();

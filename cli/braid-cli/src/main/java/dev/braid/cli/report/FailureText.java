@@ -28,7 +28,8 @@ final class FailureText {
             return "braid run: " + result.job() + ": " + result.problem();
         }
         String details = result.problem().isEmpty() ? truncate(result.commandLine()) : result.problem();
-        var text = new StringBuilder(style.failure("braid run: " + result.job() + ": " + describe(result))).append(style.faint(": " + details));
+        var text = new StringBuilder(style.failure("braid run: " + result.job() + ": " + describe(result)))
+                .append(style.faint(": " + details));
         lastLines.forEach(line -> text.append('\n').append(style.faint("  | ")).append(line));
         return text.toString();
     }

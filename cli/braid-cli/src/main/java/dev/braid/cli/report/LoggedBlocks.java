@@ -11,7 +11,7 @@ public final class LoggedBlocks {
 
     /**
      * The expected value for each block number. A negative value is a fingerprint, a positive value is a size, and 0 means that the block
-     * is not verified.
+     * cannot or need not be verified.
      */
     private final SparseArray expected = new SparseArray();
 

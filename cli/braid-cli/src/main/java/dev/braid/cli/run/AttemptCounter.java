@@ -38,7 +38,10 @@ final class AttemptCounter {
         return 1 + failures.getOrDefault(job.number(), 0);
     }
 
-    /** Returns whether a job is due for a retry, because it was cancelled or because it failed and has attempts left. */
+    /**
+     * Returns whether a job will be retried unless the run stops. That is the case if it was cancelled, or if it failed and has attempts
+     * left.
+     */
     boolean isToRetry(JobResult result) {
         return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.job().number()));
     }

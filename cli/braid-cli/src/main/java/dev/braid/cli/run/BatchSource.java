@@ -146,8 +146,9 @@ final class BatchSource extends DerivedSource {
     }
 
     /**
-     * Returns a job of at most {@code wanted} inputs that fits the limit. Measures the expanded command, because placeholders can repeat an
-     * input and add any amount of text to it. Starts with a small sample to avoid building a command that is far too large.
+     * Returns a job of at most {@code wanted} inputs that fits the limit, or a job of one input if even that is too large. Measures the
+     * expanded command, because placeholders can repeat an input and add any amount of text to it. Starts with a small sample to avoid
+     * building a command that is far too large.
      */
     private Job shrinkToFit(int wanted, ArgumentLimit perJob) {
         int count = wanted;

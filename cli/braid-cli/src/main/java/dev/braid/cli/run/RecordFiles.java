@@ -230,8 +230,8 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /**
-     * Logs a finished job that cannot be printed yet, and moves its output into files. Returns a result that refers to those files. If
-     * there is no log or the output cannot be stored, returns the original result without logging it.
+     * Moves the output of a finished job that cannot be printed yet into files, and then logs the job. Returns a result that refers to
+     * those files. If there is no log or the output cannot be stored, returns the original result without logging it.
      */
     JobResult logWaiting(JobResult result) {
         Optional<JobResult> stored = waiting.flatMap(outputs -> outputs.store(result));

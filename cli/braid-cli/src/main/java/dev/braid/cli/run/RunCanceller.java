@@ -48,7 +48,7 @@ final class RunCanceller {
         this.scratch = scratch;
     }
 
-    /** Returns the run's context, which is cancelled by a signal or a broken output pipe. */
+    /** Returns the run's context, which is cancelled by a signal, or by a closed output pipe if the run has produced output. */
     Context context() {
         return context;
     }
@@ -79,7 +79,10 @@ final class RunCanceller {
         return cleanupContext;
     }
 
-    /** Returns the command's exit status. A signal during cleanup determines the status, unless a signal already stopped the run. */
+    /**
+     * Returns the command's exit status. A signal during cleanup determines the status, unless a signal or a closed output pipe already
+     * stopped the run.
+     */
     int exitStatus(int exitStatus) {
         return exitStatus < ExitStatus.SIGNAL_BASE && cleanupContext.cause().orElse(null) instanceof RunStoppedException stop
                 ? ExitStatus.SIGNAL_BASE + stop.signal()

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param exitStatus the exit status of the command
  * @param end the outcome of the run, which is {@code COMPLETED} even if jobs failed, as long as the run was not stopped
- * @param reason why the run was stopped, or empty if it was not. It also appears in traces, so it should not quote the input
+ * @param reason why the run was stopped, or empty if it was not. It also appears in traces, so it must not quote the input
  * @param detail additional text that is printed after the reason
  * @param decisiveFailure the failure that stopped the run, if one did
  */

@@ -36,10 +36,10 @@ public interface ProcessRunner extends AutoCloseable {
     }
 
     /**
-     * Describes how a process and its children terminated.
+     * Describes how a process and the rest of its process group terminated.
      *
-     * @param wasStopped whether the process was stopped by a timeout or by cancellation of the current context
-     * @param leftBackgroundProcesses whether any of its children outlived it by more than the grace period
+     * @param wasStopped whether the process was still running when it timed out or the current context was cancelled
+     * @param leftBackgroundProcesses whether other processes in its group outlived it by more than the grace period
      */
     record ProcessEnd(TerminationStatus termination, boolean wasStopped, boolean leftBackgroundProcesses) {}
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the library's task events into job events for a recorder. A job is named after its input, and counts as failed if its process
- * failed. If no process was started, the job counts as not run.
+ * failed or could not be started. A job that was never attempted counts as not run.
  */
 final class JobObserver implements Observer {
 
@@ -62,7 +62,10 @@ final class JobObserver implements Observer {
         }
     }
 
-    /** Records that the current job's process has exited. If the job is retried, the last attempt determines its outcome. */
+    /**
+     * Records that the current job's process has exited or could not be started. If the job is retried, the last attempt determines its
+     * outcome.
+     */
     void processEnded(EndedProcess process) {
         ObservedJob job = CURRENT.get();
         if (job != null) {
@@ -110,10 +113,10 @@ final class JobObserver implements Observer {
         private final RecordedTask recorded;
         private final String text;
 
-        /** Null until a process has exited. Accessed only by the task's thread. */
+        /** Null until a process has exited or failed to start. Accessed only by the task's thread. */
         private @Nullable EndedProcess process;
 
-        /** The current attempt, or null if retries are disabled. Accessed only by the task's thread. */
+        /** The current attempt, or null if the run has no retry policy. Accessed only by the task's thread. */
         private @Nullable RecordedAttempt attempt;
 
         ObservedJob(RecordedTask recorded, String text) {
@@ -157,7 +160,7 @@ final class JobObserver implements Observer {
 
                 @Override
                 public void ended(Outcome<?> outcome) {
-                    if (process != null) { // null means that the run stopped before a process was started
+                    if (process != null) { // null means that this run did not try to start a process for the job
                         recordedAttempt.ended(toReportedOutcome(process, outcome));
                     }
                 }

@@ -35,7 +35,7 @@ record StoredJob(long number, String text, String outcome, long queued, Optional
     /**
      * The process that ran a job.
      *
-     * @param member the cluster member that ran the process, or empty if it ran locally
+     * @param member the cluster member that ran the process, or empty if it did not run on a cluster
      * @param result the outcome of the process
      * @param command supplies the command line lazily, because it is rarely needed
      */
