@@ -13,7 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 
-/** Starts and shuts down a client to train the startup cache. The client connects to a local port that never responds. */
+/** Starts and shuts down a client to train the startup cache. The client connects to an unresponsive port of this process. */
 final class ClientTraining {
 
     private static final int TIMEOUT_MILLIS = 30_000;

@@ -114,7 +114,8 @@ final class RunObserver implements Observer {
                 case COMPLETED -> Optional.of(String.valueOf(endedRun.status()))
                         .filter(_ -> endedRun.status() != 0)
                         .map(status -> CommandFailure.ofRun(status, "exit status " + status));
-                case FAILED -> endedRun.decisiveFailure().flatMap(process -> process.failure().map(failure -> CommandFailure.ofJob(process.lineNumber(), failure)));
+                case FAILED -> endedRun.decisiveFailure()
+                        .flatMap(process -> process.failure().map(failure -> CommandFailure.ofJob(process.lineNumber(), failure)));
                 default -> Optional.empty();
             };
         }
@@ -191,7 +192,8 @@ final class RunObserver implements Observer {
             return switch (endedProcess.result()) {
                 case SUCCESS -> new Outcome.Success<>(endedProcess, attempts);
                 case CANCELLED -> cancelled(outcome instanceof Outcome.Cancelled<?>(var cause, _, _) ? cause : null, attempts);
-                case FAILURE -> new Outcome.Failure<>(CommandFailure.ofJob(endedProcess.lineNumber(), endedProcess.failure().orElseThrow()), attempts);
+                case FAILURE -> new Outcome.Failure<>(
+                        CommandFailure.ofJob(endedProcess.lineNumber(), endedProcess.failure().orElseThrow()), attempts);
             };
         }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param timeout how long the process may run once it has a slot
  * @param failures how the caller wants to receive the reply for a failed job
  * @param slotWait how long the process waits for a slot before its caller looks for another member
- * @param fallback the command to run instead if the member lacks the program; may be empty
+ * @param fallback the command to run instead if the member lacks the program; empty if there is no fallback
  * @param reservation the ID of the slot reservation to use, or to create if the command is empty; older members ignore it
  */
 record ProcessRequest(

@@ -56,7 +56,8 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     }
 
     /**
-     * Reads the secret. The result is absent only if {@code --no-secret} was given or the default file does not exist.
+     * Reads the secret. The result is absent only if {@code --no-secret} was given, or if no file was specified and the
+     * default file does not exist or the user has no home directory.
      *
      * @throws UsageException if the secret cannot be used
      */

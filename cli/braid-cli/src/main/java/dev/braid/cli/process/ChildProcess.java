@@ -120,7 +120,7 @@ public final class ChildProcess implements AutoCloseable {
      *
      * @param onLeaderEnd receives the leader's status as soon as it exits, even if other processes in the group are still running; not
      *     called if the process was stopped or a sink threw an exception
-     * @throws IOException if a sink failed or the input could not be read; the process is done by then
+     * @throws IOException if a sink failed, which also stops the process, or if the input could not be read; the process is done by then
      */
     public TerminationStatus await(Consumer<? super TerminationStatus> onLeaderEnd) throws IOException {
         try {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Describes a process to start.
  *
  * @param command the program and its arguments; the program is looked up as in a shell
- * @param fallback the command to run instead if the program is not found; may be empty
+ * @param fallback the command to run instead if the program is not found; empty if there is no fallback
  * @param variables changes to the environment; an empty value removes the variable
  * @param folder the working directory, or empty to inherit it from this process
  */

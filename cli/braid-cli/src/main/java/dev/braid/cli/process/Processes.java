@@ -53,7 +53,7 @@ public final class Processes implements AutoCloseable {
         NOTHING
     }
 
-    /** @param grace how long processes may keep running after {@code SIGTERM}, or after their group leader has exited */
+    /** @param grace how long processes get to exit after {@code SIGTERM}, or after their group leader exits, before they are killed */
     public Processes(ProgramFinder programs, Duration grace) {
         this(programs, grace, Inheritance.USER_FILES);
     }

@@ -86,8 +86,9 @@ final class WatchdogScript {
               fi
             }
 
-            # Signals all live processes in $sessions, and sets $found to the sessions that are not yet empty. The session leader's group is
-            # signaled first, because otherwise a shell would start its next command when the current one is killed.
+            # Signals all live processes in $sessions, and sets $found to the sessions that are not yet empty. Whole process groups are
+            # signaled, and the session leader's group gets TERM first. Otherwise, a shell would start its next command when the current
+            # one is terminated.
             end_sessions() {
               found=none
               for file in $(grep -lsE "[)] [^XZ] [0-9]+ [0-9]+ ($sessions)( -?[0-9]+){20,}"'$' [0-9]*/stat); do

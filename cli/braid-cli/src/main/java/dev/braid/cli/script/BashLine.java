@@ -76,8 +76,8 @@ public final class BashLine {
     }
 
     /**
-     * Classifies brace lists as literal (in patterns and URLs) or expanded (in file names). Ambiguous lists stay unclassified, so that the
-     * rest of the line determines the shell.
+     * Classifies unquoted brace lists. A list in a URL argument is literal. A list that could be a regex quantifier is literal in a pattern
+     * and expanded in a file name; anywhere else, it is left to whichever shell the rest of the line needs.
      */
     private void classify(ProgramCall call, IntPredicate isUnquoted) {
         for (int i = 1; i < call.words().size(); i++) {

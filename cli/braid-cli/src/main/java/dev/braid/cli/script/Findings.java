@@ -46,7 +46,7 @@ final class Findings {
     /** Whether the script has an unmatched quote or bracket. */
     boolean isUnbalanced;
 
-    /** Whether a placeholder is in a here-document or a parameter expansion, where a literal value cannot be quoted portably. */
+    /** Whether a placeholder is in a here-document or a parameter expansion, where no way of quoting a value is safe in all shells. */
     boolean needsVariables;
 
     private int depth;

@@ -70,7 +70,9 @@ class TemplateTest {
 
     @Test
     void a_missing_column_adds_no_argument() {
-        assertThat(Template.of(bytes("{3}", "x{4}"), Integer.MAX_VALUE).fill(job("a", "b"), 1)).extracting(Bytes::latin1).containsExactly("x");
+        assertThat(Template.of(bytes("{3}", "x{4}"), Integer.MAX_VALUE).fill(job("a", "b"), 1))
+                .extracting(Bytes::latin1)
+                .containsExactly("x");
     }
 
     @ParameterizedTest
