@@ -12,7 +12,7 @@ import reactor.core.scheduler.Schedulers;
 /**
  * Aborts a {@code WebClient} exchange when the caller's context is cancelled, provided that the caller blocks for the result, as in
  * {@code Mono.block()}. If the caller only subscribes, the exchange may outlive the context. Shared exchanges, such as those behind
- * {@code cache()}, are not aborted either, because cancelling the first subscriber would make all the others fail.
+ * {@code cache()}, are not aborted either, because cancelling the first subscriber's context would make all the others fail.
  */
 final class ContextExchangeFilter implements ExchangeFilterFunction {
 

@@ -32,9 +32,9 @@ public final class ApplicationRuns {
     private final AtomicInteger reactiveRequests = new AtomicInteger();
 
     /**
-     * Returns the parent context for a request on the calling thread. Shutdown cancels this context when it stops waiting for requests. If
-     * the thread already has a context, that context is returned instead. This matters with MockMvc, where the test thread handles the
-     * request and may be using virtual time or {@code @InCallerThread}.
+     * Returns the parent context for a request on the calling thread. Shutdown cancels this context once the time allowed for requests to
+     * finish has elapsed. If the thread already has a context, that context is returned instead. This matters with MockMvc, where the test
+     * thread handles the request and may be using virtual time or {@code @InCallerThread}.
      */
     public Context aroundRequests() {
         return Context.currentOr(stripes.get((int) (Thread.currentThread().threadId() % STRIPES)));

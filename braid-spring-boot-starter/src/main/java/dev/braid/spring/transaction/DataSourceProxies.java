@@ -51,7 +51,7 @@ final class DataSourceProxies {
 
     /**
      * Makes {@code unwrap(DataSource.class)} return the original data source. In Spring Boot 4.0, {@code DataSourceBuilder.derivedFrom}
-     * relies on this to find the class to instantiate. Ordinary advice would not work, because Spring substitutes the proxy whenever advice
+     * relies on this to find the class to instantiate. Ordinary advice would not work, because a class proxy returns itself whenever advice
      * returns the target.
      */
     private static void exposeThroughUnwrap(Factory proxy, DataSource source) {

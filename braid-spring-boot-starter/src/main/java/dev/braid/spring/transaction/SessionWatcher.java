@@ -18,7 +18,7 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 
 /**
  * Detects lazy loading in Hibernate sessions. Listeners are added to a session factory the first time a policy is called with an open
- * session. Adding them at startup would block until a background JPA bootstrap had finished.
+ * session from that factory. Adding them at startup would block until a background JPA bootstrap had finished.
  */
 final class SessionWatcher implements SessionFinder, InitializeCollectionEventListener, LoadEventListener {
 

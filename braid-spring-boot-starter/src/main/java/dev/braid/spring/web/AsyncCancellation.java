@@ -4,7 +4,10 @@ import dev.braid.CancelledException;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 
-/** Cancels the context of an asynchronous request when the request times out or its client disconnects. */
+/**
+ * Cancels the context of an asynchronous request if the request times out or its client disconnects while no container thread is handling
+ * the request.
+ */
 record AsyncCancellation(RequestContexts contexts) implements AsyncListener {
 
     @Override

@@ -25,7 +25,7 @@ public final class PrivateFile implements OutputFile {
     /**
      * Creates the file, or truncates it if it exists.
      *
-     * @throws IOException if the file cannot be created or truncated
+     * @throws IOException if the file cannot be created or truncated; the message explains why
      */
     public static PrivateFile replace(Path name) throws IOException {
         boolean hasPermissions = name.getFileSystem().supportedFileAttributeViews().contains("posix");

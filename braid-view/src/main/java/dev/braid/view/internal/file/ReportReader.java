@@ -18,7 +18,7 @@ public final class ReportReader {
     /**
      * Creates a reader and skips to the start of the log.
      *
-     * @throws IOException if the input cannot be read or is not a report of a single run
+     * @throws IOException if the input cannot be read or is not a report of a single run; the message explains why
      */
     public ReportReader(InputStream text) throws IOException {
         this.lines = new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8));

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * Buffers log lines for browsers, which read at their own pace and may connect late. Thread-safe.
  *
- * <p>When the store is full, it evicts the oldest finished runs. However, if the task lines of active runs occupy more than half of the
+ * <p>When the store is full, it evicts the runs that finished first. However, if the task lines of active runs occupy more than half of the
  * store, those lines are replaced with a summary instead, so that an endless run neither fills the heap nor displaces all other runs.
  */
 public final class LineStore implements LineSink {

@@ -39,7 +39,7 @@ public final class PageServer implements AutoCloseable {
      * @param port the local port, or 0 for any free port
      * @param canceller cancels the run with the given ID and returns whether the run was active
      * @param onSocket called after a socket has been opened
-     * @throws IOException if the port cannot be bound
+     * @throws IOException if the port cannot be bound; the message explains why
      */
     public PageServer(int port, LineStore lines, LongPredicate canceller, Runnable onSocket) throws IOException {
         this.lines = lines;

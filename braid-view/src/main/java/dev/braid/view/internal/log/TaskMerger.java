@@ -12,8 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the log of a long run small. Only the first tasks, the slowest tasks, the first failures and the first retried tasks are listed
- * individually. All other tasks are merged into per-lane blocks, which get larger as the run continues.
+ * Keeps the log of a long run small. The first tasks, the slowest tasks, the first failures and the first retried tasks are listed
+ * individually. So are the first failure with each cause and any task that the log already lists as running. All other tasks are merged
+ * into per-lane blocks, which get larger as the run continues.
  */
 final class TaskMerger {
 

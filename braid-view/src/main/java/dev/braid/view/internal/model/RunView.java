@@ -28,6 +28,6 @@ public interface RunView {
     /** Called instead of {@link #end} if the recording of a run stops before the run has finished. */
     default void breakOff(RecordedRun run) {}
 
-    /** Called after each batch of events, even if the batch was empty. */
+    /** Called periodically, after the pending events have been passed to this view, even if there were no new events. */
     default void flush() {}
 }

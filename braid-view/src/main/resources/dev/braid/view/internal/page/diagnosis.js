@@ -71,7 +71,10 @@ function describeEarlyEnd({ log, scope }) {
   return [`The pipeline stopped before stage ${stage.label} finished: it failed elsewhere, timed out, or had enough results`];
 }
 
-/** Describes runs that were stopped without a hung task. Cancelled nested runs are ignored, as they were often just no longer needed. */
+/**
+ * Describes runs that were stopped without a hung task. Cancellation is reported only for the selected run or the sole top-level run,
+ * because other runs are often cancelled when they are no longer needed.
+ */
 function describeStop({ scope, counted, run, log }) {
   const words = { deadline: 'The deadline passed', interrupted: 'The run was interrupted', cancelled: 'The run was cancelled' };
   const single = run ?? (log.outermost.length === 1 ? log.first : undefined);

@@ -8,7 +8,7 @@ import dev.braid.TaskFunction;
 import java.io.IOException;
 import java.util.List;
 
-/** Fetches prices, and retries long enough to survive a service outage. In contrast, {@link Prices} fails fast. */
+/** Fetches prices, and retries with backoff to wait out a service outage. In contrast, {@link Prices} fails fast. */
 public final class PriceBatch {
 
     private static final FanOut ROWS = FanOut.limit(16)

@@ -36,7 +36,7 @@ public final class WaitGroups {
         GO.forEach(plants, water::accept);
     }
 
-    /** Prints a line as each plant is watered, and a final line when all tasks have finished. */
+    /** Prints a line for each watered plant, in no particular order, and a final line when all tasks have finished. */
     public static void main(String[] args) throws InterruptedException {
         byLatch(List.of("fern", "ivy", "moss"), plant -> System.out.println(plant + " watered"));
         System.out.println("all watered, by a latch");

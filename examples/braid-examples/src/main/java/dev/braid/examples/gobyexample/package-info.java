@@ -1,5 +1,5 @@
 /**
- * Java versions of the <a href="https://gobyexample.com">Go by Example</a> programs about goroutines and channels. Where Java offers a
+ * One program for each <a href="https://gobyexample.com">Go by Example</a> topic that uses goroutines and channels. Where Java offers a
  * better approach than a direct translation, the program shows both.
  */
 @NullMarked

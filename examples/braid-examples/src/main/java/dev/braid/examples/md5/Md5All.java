@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Prints the MD5 sum of every file under a directory, in the format of {@code md5sum}. */
+/** Prints the MD5 sum of every regular file under a directory, in the format of {@code md5sum}. */
 public final class Md5All {
 
     private Md5All() {}

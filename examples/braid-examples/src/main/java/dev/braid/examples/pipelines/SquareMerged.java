@@ -4,7 +4,10 @@ import static dev.braid.examples.pipelines.Square.gen;
 
 import dev.braid.pipeline.Pipeline;
 
-/** Go's fan-out/fan-in pattern. Two branches take numbers from a shared source and square them, and the results are merged. */
+/**
+ * Go's fan-out/fan-in pattern. Each of two branches takes a number from a shared source whenever the branch is idle, and squares it. The
+ * results are merged.
+ */
 public final class SquareMerged {
 
     private SquareMerged() {}
