@@ -172,7 +172,7 @@
                 <param>dev.braid.architecture.*</param>
                 <param>dev.braid.flight.FlightToolsTest</param>
                 <param>dev.braid.flight.WithoutFlightRecorderTest</param>
-                <param>dev.braid.regression.LongSourceTest</param>
+                <param>dev.braid.forms.LongSourceTest</param>
                 <param>dev.braid.pipeline.*TckTest</param>
                 <param>dev.braid.spec.BoundSpecTest</param>
                 <param>dev.braid.spec.CancelSpecTest</param>

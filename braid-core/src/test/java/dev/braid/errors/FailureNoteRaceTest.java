@@ -1,0 +1,92 @@
+package dev.braid.errors;
+
+import static dev.braid.internal.context.Failures.MAX_SUPPRESSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.FailureNote;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Several tasks throw one exception instance. Notes used to be added after a check for room that no lock kept true. */
+class FailureNoteRaceTest {
+
+    private static final ContextNode CALL = CurrentContext.root();
+
+    private final IOException shared = new IOException("constant");
+
+    static Stream<Named<Consumer<Throwable>>> notes() {
+        return Stream.of(
+                Named.of("the task", thrown -> FailureNote.addTo(thrown, CALL, () -> text("run: task 1"))),
+                Named.of("the call", thrown -> FailureNote.addCallSite(thrown, CALL, "run", "called here", new StackTraceElement[0])));
+    }
+
+    @ParameterizedTest
+    @MethodSource("notes")
+    void P2_threads_that_compete_for_the_last_place_add_one_note(Consumer<Throwable> addNote) throws InterruptedException {
+        for (int round = 0; round < 20; round++) {
+            IOException thrown = withRoomForOne(new IOException("constant"));
+            List<Thread> threads = new ArrayList<>();
+            synchronized (thrown) { // lines the threads up at their check for room
+                for (int i = 0; i < 4; i++) {
+                    Thread thread = Thread.ofPlatform().start(() -> addNote.accept(thrown));
+                    threads.add(thread);
+                    while (thread.getState() != Thread.State.BLOCKED) {
+                        Thread.yield();
+                    }
+                }
+            }
+            for (Thread thread : threads) {
+                thread.join();
+            }
+
+            assertThat(thrown.getSuppressed()).hasSize(MAX_SUPPRESSED);
+        }
+    }
+
+    @Test
+    void P2_a_note_is_left_out_if_the_last_place_is_taken_while_its_text_is_computed() {
+        FailureNote.addTo(withRoomForOne(shared), CALL, () -> {
+            shared.addSuppressed(new IOException("of another task"));
+            return text("run: task 1");
+        });
+
+        assertThat(shared.getSuppressed()).hasSize(MAX_SUPPRESSED);
+    }
+
+    @Test
+    void P2_a_note_is_left_out_if_the_same_one_is_added_while_its_text_is_computed() {
+        FailureNote.addTo(shared, CALL, () -> {
+            FailureNote.addTo(shared, CALL, () -> text("run: task 1"));
+            return text("run: task 1");
+        });
+
+        assertThat(shared.getSuppressed()).hasSize(1);
+    }
+
+    @Test
+    void the_text_of_a_note_is_computed_without_the_lock_because_it_calls_user_code() {
+        FailureNote.addTo(shared, CALL, () -> text("locked: " + Thread.holdsLock(shared)));
+
+        assertThat(shared.getSuppressed()).singleElement().extracting(Throwable::getMessage).isEqualTo("locked: false");
+    }
+
+    private static FailureNote.Text text(String text) {
+        return new FailureNote.Text(text, text);
+    }
+
+    private static IOException withRoomForOne(IOException thrown) {
+        for (int i = 1; i < MAX_SUPPRESSED; i++) {
+            thrown.addSuppressed(new IOException("earlier"));
+        }
+        return thrown;
+    }
+}

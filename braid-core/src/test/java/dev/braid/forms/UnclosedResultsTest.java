@@ -1,0 +1,72 @@
+package dev.braid.forms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.FanOut;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Connections that were ready when their call failed, or when another one had won the race, stayed open: 65 to 110 after 20 calls to ten
+ * hosts of which one was down.
+ */
+class UnclosedResultsTest {
+
+    private static final FanOut CONNECTING = FanOut.limit(8).closingDiscarded();
+
+    private final Queue<Socket> opened = new ConcurrentLinkedQueue<>();
+    private ServerSocket server;
+
+    @BeforeEach
+    void listen() throws IOException {
+        server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress()); // the backlog takes all connections
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        server.close();
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket(server.getInetAddress(), server.getLocalPort());
+        opened.add(socket);
+        return socket;
+    }
+
+    @Test
+    void no_connection_of_a_failed_map_stays_open() {
+        for (int call = 0; call < 20; call++) {
+            assertThatThrownBy(() -> CONNECTING.map(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9), host -> {
+                        if (host == 9) {
+                            throw new ConnectException("down");
+                        }
+                        return connect();
+                    }))
+                    .isInstanceOf(ConnectException.class);
+        }
+
+        assertThat(opened).isNotEmpty().allMatch(Socket::isClosed);
+    }
+
+    @Test
+    void only_the_winner_of_a_race_stays_open() throws Exception {
+        for (int race = 0; race < 200; race++) {
+            Socket winner = CONNECTING.race(this::connect, this::connect);
+
+            assertThat(winner.isClosed()).isFalse();
+            winner.close();
+        }
+
+        assertThat(opened).hasSizeGreaterThanOrEqualTo(200).allMatch(Socket::isClosed);
+    }
+}

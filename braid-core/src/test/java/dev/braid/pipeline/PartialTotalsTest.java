@@ -1,0 +1,86 @@
+package dev.braid.pipeline;
+
+import static dev.braid.support.Simulation.inFewSchedules;
+import static dev.braid.support.Simulation.sleep;
+import static java.util.stream.Collectors.summingLong;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
+
+import dev.braid.FanOut;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Branches and groups emit no totals of an input that has failed. A sink that stopped after such a total never saw the failure. */
+class PartialTotalsTest {
+
+    private static Pipeline<Long> amounts(String... lines) {
+        return Pipeline.of(lines).map(Long::parseLong);
+    }
+
+    private static Pipeline<Long> total(Pipeline<Long> amounts) {
+        return amounts.collecting(summingLong(amount -> amount));
+    }
+
+    private static Pipeline<Long> inOneGroup(Pipeline<Long> amounts, UnaryOperator<Pipeline<Long>> stages) {
+        return amounts.groupBy(_ -> "all", 1, (_, group) -> stages.apply(group));
+    }
+
+    static Stream<Named<UnaryOperator<Pipeline<Long>>>> totals() {
+        return Stream.of(
+                named("broadcast", in -> in.broadcast(PartialTotalsTest::total, PartialTotalsTest::total)),
+                named("partition", in -> in.partition(n -> n > 15, (a, b) -> total(a).zip(total(b).buffer(1), Long::sum))),
+                named("balance", in -> in.balance(1, PartialTotalsTest::total)),
+                named("groupBy", in -> inOneGroup(in, PartialTotalsTest::total)),
+                named("after a parallel stage", in -> inOneGroup(in, group -> total(group.parallel(FanOut.limit(2), n -> n)))),
+                named("around using", in -> inOneGroup(in, group -> total(Pipeline.using(() -> "file", _ -> group, _ -> {})))),
+                named("a total of totals", in -> inOneGroup(in, group -> total(total(group)))),
+                named("a branch in a group", in -> inOneGroup(in, group -> group.broadcast(PartialTotalsTest::total))),
+                named("balance in a group", in -> inOneGroup(in, group -> group.balance(1, PartialTotalsTest::total))),
+                named("a group in a branch", in -> in.broadcast(branch -> inOneGroup(branch, PartialTotalsTest::total))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("totals")
+    void a_total_is_emitted_only_for_a_complete_input(UnaryOperator<Pipeline<Long>> totals) {
+        inFewSchedules(_ -> {
+            assertThat(totals.apply(amounts("10", "20", "40")).first()).contains(70L);
+            assertThatThrownBy(() -> totals.apply(amounts("10", "20", "oops", "40")).first()).isInstanceOf(NumberFormatException.class);
+        });
+    }
+
+    @Test
+    void complete_totals_before_the_failure_are_still_emitted() {
+        inFewSchedules(_ -> {
+            List<Long> emitted = new ArrayList<>();
+
+            assertThatThrownBy(() -> amounts("1", "2", "30", "oops")
+                            .groupBy(n -> n / 10, 1, (_, group) -> total(group.peek(_ -> sleep(1))))
+                            .forEach(emitted::add))
+                    .isInstanceOf(NumberFormatException.class);
+            assertThatThrownBy(() -> inOneGroup(amounts("4", "oops"), group -> group.flatMap(n -> total(Pipeline.of(n, n))))
+                            .forEach(emitted::add))
+                    .isInstanceOf(NumberFormatException.class);
+
+            assertThat(emitted).containsExactly(3L, 8L);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("totals")
+    void a_failure_that_is_dropped_does_not_affect_a_later_total(UnaryOperator<Pipeline<Long>> totals) {
+        inFewSchedules(_ -> {
+            Pipeline<Long> perFile = Pipeline.of("oops", "5")
+                    .flatMap(line -> totals.apply(Pipeline.from(Stream.of(line).map(Long::parseLong))).take(1))
+                    .dropFailed(_ -> {});
+
+            assertThat(total(perFile).toList()).containsExactly(5L);
+        });
+    }
+}
