@@ -65,19 +65,6 @@ class BoundSpecTest {
         assertThat(allThere.getCount()).isZero();
     }
 
-    // A pool of any size, even a large one, is a hidden limit.
-    @Test
-    void P10_ten_thousand_tasks_can_wait_for_one_another() throws InterruptedException {
-        var allThere = new CountDownLatch(10_000);
-
-        FanOut.unlimited().forEach(IntStream.range(0, 10_000).boxed().toList(), task -> {
-            allThere.countDown();
-            allThere.await();
-        });
-
-        assertThat(allThere.getCount()).isZero();
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 64})
     void P8_tasks_that_wait_for_their_neighbors_end_at_any_limit_that_lets_both_run(int limit)

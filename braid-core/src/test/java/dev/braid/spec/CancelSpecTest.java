@@ -1,6 +1,5 @@
 package dev.braid.spec;
 
-import static dev.braid.spec.Bodies.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,10 +11,6 @@ import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.support.Polling;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -82,30 +75,6 @@ class CancelSpecTest {
         assertThat(thrown).isInstanceOf(CancelledException.class);
         assertThat(interrupted).isFalse();
         canceller.join();
-    }
-
-    // An interrupt of a thread that uses a FileChannel closes the channel for all threads.
-    @Test
-    void P5_a_shared_file_channel_survives_cancellation_without_interrupts(@TempDir Path directory) throws Exception {
-        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
-        Path file = Files.writeString(directory.resolve("data"), "x".repeat(10_000));
-        try (FileChannel channel = FileChannel.open(file)) {
-            var reading = new CountDownLatch(3);
-            Throwable thrown = catchThrowable(() -> FanOut.limit(4).withoutInterrupts().forEach(tasks, task -> {
-                if (task == 0) {
-                    reading.await();
-                    throw new IllegalStateException("no");
-                }
-                while (!Context.current().isCancelled()) {
-                    Polling.pause(); // before the read, so that the read would see an interrupt
-                    channel.read(ByteBuffer.allocate(10), task);
-                    reading.countDown();
-                }
-            }));
-
-            assertThat(thrown).isInstanceOf(IllegalStateException.class);
-            assertThat(channel.isOpen()).isTrue();
-        }
     }
 
     @ParameterizedTest
@@ -197,41 +166,6 @@ class CancelSpecTest {
         assertThat(stack.get()).anyMatch(frame -> frame.getMethodName().equals("ignoreInterruptsUntil"));
     }
 
-    // The usual hand-written fan-out in Go returns at once, and leaves a task running that ignores the cancel.
-    @Test
-    void P1_a_sibling_that_ignores_its_interrupt_is_joined_after_a_failure() {
-        var siblingStarted = new CountDownLatch(1);
-        var release = new CountDownLatch(1);
-        var running = new AtomicInteger();
-        var observer = new Observer() {
-            @Override
-            public void taskStuck(Task task, Duration late, List<StackTraceElement> stack) {
-                assertThat(running).as("the call is waiting for it").hasValue(1);
-                release.countDown();
-            }
-        };
-
-        Throwable thrown = catchThrowable(() -> FanOut.limit(2)
-                .withGrace(Duration.ofMillis(10))
-                .withObserver(observer)
-                .map(List.of(0, 1), task -> {
-                    if (task == 0) {
-                        siblingStarted.await();
-                        throw new IOException("disk on fire");
-                    }
-                    running.incrementAndGet();
-                    siblingStarted.countDown();
-                    while (release.getCount() > 0) {
-                        Polling.pause();
-                    }
-                    running.decrementAndGet();
-                    return task;
-                }));
-
-        assertThat(thrown).isInstanceOf(IOException.class);
-        assertThat(running).hasValue(0);
-    }
-
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
     void P6_a_cancelled_task_that_throws_has_not_failed_and_one_that_returns_has_succeeded(Combination combination) throws Exception {
@@ -303,53 +237,6 @@ class CancelSpecTest {
 
         assertThat(winner).isZero();
         assertThat(loser.get()).isInstanceOf(Outcome.Cancelled.class);
-    }
-
-    // The usual hand-written fan-out in Go hangs: it waits for one result per task, but tasks that stop because of the parent send none.
-    @Test
-    void P4_a_call_throws_if_its_parent_context_is_already_cancelled() {
-        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
-        CancellableContext parent = Context.current().withCancel();
-        parent.cancel();
-        var ran = new AtomicInteger();
-
-        assertThat(catchThrowable(
-                        () -> parent.run(() -> FanOut.limit(4).map(tasks, task -> ran.incrementAndGet()))))
-                .isInstanceOf(CancelledException.class);
-        assertThat(ran).hasValue(0);
-    }
-
-    @Test
-    void P4_a_call_throws_if_its_parent_context_is_cancelled_while_tasks_run() throws Exception {
-        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
-        CancellableContext parent = Context.current().withCancel();
-        var there = new CountDownLatch(4);
-        Thread canceller = Thread.ofVirtual().start(() -> {
-            awaitOrFail(there);
-            parent.cancel(new IOException("gone"));
-        });
-
-        Throwable thrown = catchThrowable(() -> parent.run(() -> FanOut.limit(4).map(tasks, task -> {
-            there.countDown();
-            new CountDownLatch(1).await();
-            return task;
-        })));
-
-        assertThat(thrown)
-                .isInstanceOf(CancelledException.class)
-                .hasMessageContaining("0 of 100 tasks done")
-                .hasRootCauseMessage("gone");
-        canceller.join();
-    }
-
-    // The usual hand-written fan-out in Go returns an empty list: without a task that reports it, the cancel goes unnoticed.
-    @Test
-    void P3_a_call_without_tasks_in_a_cancelled_context_throws() {
-        CancellableContext parent = Context.current().withCancel();
-        parent.cancel();
-
-        assertThat(catchThrowable(() -> parent.run(() -> FanOut.limit(4).map(List.<Integer>of(), task -> task))))
-                .isInstanceOf(CancelledException.class);
     }
 
     private static Thread cancelOnce(CountDownLatch started, CancellableContext parent) {

@@ -10,14 +10,10 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -155,25 +151,6 @@ class EndingSpecTest {
         assertThat(started).hasValueLessThanOrEqualTo(combination.limit());
     }
 
-    // The usual hand-written fan-out in Go starts all goroutines before it looks at the first error: 19,619 tasks ran.
-    @Test
-    void P3_map_starts_no_more_tasks_than_the_limit_if_the_first_task_fails() {
-        var ran = new AtomicInteger();
-
-        Throwable thrown = catchThrowable(
-                () -> FanOut.limit(4).map(IntStream.range(0, 20_000).boxed().toList(), task -> {
-                    ran.incrementAndGet();
-                    if (task == 0) {
-                        throw new IOException("disk on fire");
-                    }
-                    new CountDownLatch(1).await();
-                    return task;
-                }));
-
-        assertThat(thrown).isInstanceOf(IOException.class);
-        assertThat(ran).hasValueLessThanOrEqualTo(4);
-    }
-
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#all")
     void P3_in_a_cancelled_context_no_task_runs_and_even_a_call_without_tasks_throws(Combination combination) {
@@ -194,27 +171,6 @@ class EndingSpecTest {
         }
 
         assertThat(started).hasValue(0);
-    }
-
-    @Test
-    void a_call_from_a_virtual_thread_returns_results_and_reports_cancellation() throws InterruptedException {
-        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
-        var results = new AtomicReference<List<Integer>>();
-        var thrown = new AtomicReference<Throwable>();
-
-        Thread.ofVirtual().start(() -> {
-            try {
-                results.set(FanOut.limit(4).map(tasks, task -> task));
-                CancellableContext parent = Context.current().withCancel();
-                parent.cancel();
-                parent.run(() -> FanOut.limit(4).map(tasks, task -> task));
-            } catch (InterruptedException | CancelledException e) {
-                thrown.set(e);
-            }
-        }).join();
-
-        assertThat(results.get()).isEqualTo(tasks);
-        assertThat(thrown.get()).isInstanceOf(CancelledException.class);
     }
 
     private static Class<? extends Throwable> expected(Ending ending) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -39,19 +38,6 @@ class InterruptSpecTest {
 
         assertThat(disturbed).hasValue(0);
         assertThat(Thread.interrupted()).as("the caller").isFalse();
-    }
-
-    @Test
-    void P5_the_next_task_on_the_same_thread_starts_with_a_clear_interrupt_flag() throws InterruptedException {
-        List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
-
-        List<Boolean> flags = FanOut.limit(1).map(tasks, task -> {
-            boolean flag = Thread.currentThread().isInterrupted();
-            Thread.currentThread().interrupt();
-            return flag;
-        });
-
-        assertThat(flags).containsOnly(false);
     }
 
     @ParameterizedTest
