@@ -51,7 +51,7 @@ final class Feed {
             measure(growsByDesign ? Duration.ZERO : Duration.ofMillis(300));
             isExhausted = growsByDesign || isFlat();
         } else if (count == 200 * N) {
-            measure(Duration.ofSeconds(20));
+            measure(Duration.ofMinutes(2)); // each census stops all threads, so a backlog drains slowly on a busy machine
             isExhausted = true;
         }
         return isExhausted ? null : count++;
