@@ -792,8 +792,9 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                     <format>
                       <includes>
                         <include>*.md,docs/**/*.md,testing/**/*.md,**/pom.xml</include>
-                        <include>**/*.java,**/*.kt,**/*.go,**/*.js,**/*.css,**/src/**/*.html,**/src/**/*.json,**/src/**/*.properties</include>
-                        <include>braid,.ci/*,consumers/*,testing/*,**/bench/*,**/*.sh,cli/braid-dist/src/**</include>
+                        <include>**/src/**/*.java,**/src/**/*.kt,**/src/**/*.go,**/src/**/*.sh,**/src/**/*.properties</include>
+                        <include>**/src/**/*.js,**/src/**/*.css,**/src/**/*.html,**/src/**/*.json</include>
+                        <include>braid,.ci/*,consumers/*,consumers/osgi/*,testing/*,**/bench/*,cli/braid-dist/src/**</include>
                       </includes>
                       <excludes>
                         <exclude>**/target/**,**/node_modules/**,**/compatibility/**,**/stored/**</exclude>
