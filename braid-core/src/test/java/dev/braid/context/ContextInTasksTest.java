@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -260,7 +259,6 @@ class ContextInTasksTest {
      * called when a surrounding context was cancelled, long after the run.
      */
     @Test
-    @Tag("slow")
     void an_onCancel_action_of_a_task_with_permits_is_not_called_after_its_run_has_finished() throws Exception {
         CancellableContext around = Context.current().withCancel();
         List<Context> inside = new ArrayList<>();

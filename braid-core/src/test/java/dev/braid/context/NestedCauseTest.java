@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -80,7 +79,6 @@ class NestedCauseTest {
      * deadline had passed, though there was none.
      */
     @Test
-    @Tag("slow")
     void P9_a_nested_run_reports_cancellation_when_a_sibling_task_misses_its_own_deadline() throws Exception {
         var waits = new CountDownLatch(1);
         var below = new AtomicReference<Throwable>();

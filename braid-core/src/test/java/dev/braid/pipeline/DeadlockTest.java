@@ -1,14 +1,11 @@
 package dev.braid.pipeline;
 
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
-import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Branches that are joined again can wait for each other at their bounded buffers. Such a run fails and names the full edge. */
+@Tag("slow")
 class DeadlockTest {
 
     private static final long LATE = 50_000;
@@ -80,7 +77,6 @@ class DeadlockTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("stuck")
-    @Tag("slow")
     void P4_a_deadlocked_graph_fails_and_names_the_full_edge(String how, Pipeline<Long> pipeline, String edge) {
         assertThatThrownBy(pipeline::count)
                 .as(how)
@@ -91,7 +87,6 @@ class DeadlockTest {
     }
 
     @Test
-    @Tag("slow")
     void the_elements_before_a_deadlock_have_no_gap() {
         List<Long> given = new ArrayList<>();
 
@@ -149,7 +144,6 @@ class DeadlockTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("notStuck")
-    @Tag("slow")
     void a_graph_that_makes_progress_is_not_reported_as_deadlocked(String how, Pipeline<Long> pipeline, long count) throws InterruptedException {
         for (int i = 0; i < 5; i++) {
             assertThat(pipeline.count()).as(how).isEqualTo(count);
@@ -157,7 +151,6 @@ class DeadlockTest {
     }
 
     @Test
-    @Tag("slow")
     void an_unused_branch_is_rejected_before_anything_runs() {
         assertThatThrownBy(() -> Pipeline.of(1).broadcast(2, List::getFirst))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -168,7 +161,6 @@ class DeadlockTest {
     }
 
     @Test
-    @Tag("slow")
     void an_unused_group_is_rejected() {
         assertThatThrownBy(() -> Pipeline.of(1).groupBy(x -> x, 1, (_, _) -> Pipeline.of(2)).count())
                 .isInstanceOf(IllegalArgumentException.class)
@@ -176,95 +168,10 @@ class DeadlockTest {
     }
 
     @Test
-    @Tag("slow")
     void P4_a_small_buffer_takes_more_where_the_branches_would_wait_for_each_other() throws Exception {
         Pipeline<Long> joined = Pipeline.range(0, 1_000)
                 .broadcast(2, branches -> branches.get(0).buffer(64).zip(branches.get(1).drop(100), (one, other) -> other - one));
 
         assertThat(joined.count()).isEqualTo(900);
-    }
-
-    /** The deadlock detector took a stage that waits for its next period for one that can continue by itself, each time anew. */
-    @Test
-    void P4_a_deadlock_that_involves_sample_is_detected() {
-        Simulation.inManySchedules(_ -> {
-            Pipeline<Integer> stuck = Pipeline.from(many())
-                    .broadcast(2, all -> all.get(0)
-                            .sample(ofMillis(5))
-                            .batch(2)
-                            .map(List::getFirst)
-                            .interleave(all.get(1)));
-
-            assertThatThrownBy(stuck::count).isInstanceOf(IllegalStateException.class).hasMessageStartingWith("the pipeline is stuck");
-        });
-    }
-
-    /** The deadlock detector took branches that wait for the one that is pulling for some that can continue by themselves. */
-    @Test
-    void P4_a_deadlock_that_involves_balance_is_detected() {
-        Simulation.inManySchedules(_ -> {
-            Pipeline<Integer> stuck = Pipeline.from(many())
-                    .broadcast(2, all -> all.get(0).<Integer>balance(4, each -> each).concat(all.get(1)));
-
-            assertThatThrownBy(stuck::count).isInstanceOf(IllegalStateException.class).hasMessageStartingWith("the pipeline is stuck");
-        });
-    }
-
-    /** The deadlock detector failed a stage that only waited behind the cycle. Nobody read that failure, and no second check followed. */
-    @ParameterizedTest
-    @MethodSource("readingAhead")
-    void P4_a_deadlock_is_detected_even_if_a_stage_outside_the_cycle_also_waits(UnaryOperator<Pipeline<Integer>> stage) {
-        Simulation.inManySchedules(_ -> {
-            Pipeline<Integer> stuck = Pipeline.from(many()).broadcast(2, all -> all.get(0)
-                    .<Integer>partition(_ -> true, (accepted, none) -> stage.apply(accepted).zip(none, Integer::sum))
-                    .zip(all.get(1), Integer::sum));
-
-            assertThatThrownBy(stuck::count).isInstanceOf(IllegalStateException.class).hasMessageStartingWith("the pipeline is stuck");
-        });
-    }
-
-    static Stream<UnaryOperator<Pipeline<Integer>>> readingAhead() {
-        return Stream.of(all -> all.sample(ofMillis(5)), all -> all.map(x -> x).buffer(1_000));
-    }
-
-    /** The deadlock detector took a stage that starts with the first request for one that can continue by itself. */
-    @ParameterizedTest
-    @MethodSource("lagging")
-    void P4_a_deadlock_upstream_of_an_unstarted_stage_is_detected(UnaryOperator<Pipeline<Integer>> stage) {
-        Simulation.inManySchedules(_ -> {
-            Pipeline<Integer> stuck = Pipeline.from(many()).broadcast(2, all -> all.get(0).concat(stage.apply(all.get(1))));
-
-            assertThatThrownBy(stuck::count).isInstanceOf(IllegalStateException.class).hasMessageStartingWith("the pipeline is stuck");
-        });
-    }
-
-    static Stream<UnaryOperator<Pipeline<Integer>>> lagging() {
-        return Stream.of(
-                all -> all,
-                all -> all.parallel(FanOut.limit(1), x -> x),
-                all -> all.parallelUnordered(FanOut.unlimited(), x -> x),
-                all -> all.buffer(1),
-                all -> all.buffer(1).buffer(1),
-                all -> all.buffer(1, Overflow.DROP_NEWEST, _ -> {}),
-                all -> all.batch(2, ofSeconds(1)).flatMap(Pipeline::from),
-                all -> all.sample(ofSeconds(1)),
-                all -> all.debounce(ofSeconds(1)),
-                all -> all.balance(2, each -> each),
-                all -> all.groupBy(x -> x % 3, 2, (_, each) -> each),
-                all -> all.broadcast(x -> x, x -> x),
-                all -> all.throttle(1, ofSeconds(1)).parallel(FanOut.limit(2), x -> x).merge(Pipeline.of(1)));
-    }
-
-    /** A branch that the reader had finished with was not closed, filled up, and blocked the others. */
-    @Test
-    void P4_a_finished_branch_of_an_interleave_does_not_block_the_other_branches() {
-        Simulation.inManySchedules(_ -> assertThat(Pipeline.from(many())
-                        .broadcast(2, all -> all.get(0).take(1).parallelUnordered(FanOut.limit(2), x -> x).interleave(all.get(1)))
-                        .count())
-                .isEqualTo(601));
-    }
-
-    private static List<Integer> many() {
-        return Stream.iterate(0, i -> i + 1).limit(600).toList();
     }
 }

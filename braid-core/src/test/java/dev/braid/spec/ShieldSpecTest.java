@@ -20,7 +20,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -157,7 +156,6 @@ class ShieldSpecTest {
      * the user's own interrupt, and it was not restored.
      */
     @Test
-    @Tag("slow")
     void P5_a_shield_in_a_run_without_interrupts_preserves_the_users_interrupt() {
         CancellableContext around = Context.current().withCancel();
         var kept = new AtomicBoolean();
