@@ -398,6 +398,18 @@
           <version>3.21.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
@@ -1028,6 +1040,23 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </modules>
     </profile>
     <profile>
+      <!-- README's install attaches the sources, from which IDEs show the Javadoc. -->
+      <id>library</id>
+      <activation>
+        <property>
+          <name>only</name>
+          <value>library</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Builds the example in README's quick start. The POM of braid-examples runs it. -->
       <id>example</id>
       <activation>
@@ -1103,8 +1132,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- Adds an SBOM, and the sources, Javadoc and signatures that Maven Central requires:
-           mvn -B deploy -Donly=library -Prelease. -->
+      <!-- Adds an SBOM, and the sources, Javadoc and signatures that Maven Central requires. CONTRIBUTING.md has the steps. -->
       <id>release</id>
       <build>
         <plugins>
@@ -1130,15 +1158,6 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
           </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
