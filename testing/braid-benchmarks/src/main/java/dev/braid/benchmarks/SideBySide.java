@@ -49,7 +49,7 @@ public final class SideBySide {
                     .argName("PAGE")
                     .desc("only the rows of one page of results: " + Page.ids())
                     .get())
-            .addOption(null, "summary", false, "measure nothing; write the table in the docs again, from the results that are there")
+            .addOption(null, "summary", false, "measure nothing; regenerate the table in results/README.md from the stored results")
             .addOption(null, "list", false, "print all rows")
             .addOption("h", "help", false, "print this help");
 
@@ -130,7 +130,7 @@ public final class SideBySide {
     }
 
     private static Summary summary(Path home) {
-        return new Summary(home.resolve("../../docs/benchmarks.md"), results(home));
+        return new Summary(results(home).resolve("README.md"), results(home));
     }
 
     private static void write(Page page, Path results, Machine machine, RowProcess.Plan plan, List<ResultsPage.Part> parts)

@@ -8,14 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A page of results: the machine, the missed targets, and the tables of each section. */
 public record ResultsPage(Path file) {
-
-    /** The first line of the results begins with their date. */
-    private static final Pattern MACHINE = Pattern.compile("^\\d{4}-\\d\\d-\\d\\d\\. .*$", Pattern.MULTILINE);
 
     /** A section and its results. */
     public record Part(Section section, List<Result> results) {}
@@ -88,11 +84,6 @@ public record ResultsPage(Path file) {
                 .filter(verdict -> verdict.target().candidate().equals(candidate))
                 .map(Numbers::verdict)
                 .collect(Collectors.joining("; "));
-    }
-
-    /** Returns the machine, its software and the date of the results. */
-    String machine() throws IOException {
-        return MACHINE.matcher(Files.readString(file)).results().findFirst().orElseThrow().group();
     }
 
     /** Returns the table of {@code row}, the fastest first; empty if the row has not been measured yet. */

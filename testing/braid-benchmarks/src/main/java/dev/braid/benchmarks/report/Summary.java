@@ -12,18 +12,16 @@ import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Predicate;
 
 /**
- * The table in the docs: a line for each {@link Claim}, taken from the pages of results. It stands between two markers; the text around them
- * is written by hand and stays.
+ * The overview of the results: a table with a line for each {@link Claim}, taken from the result pages. Only the text between two markers
+ * is generated, and the rest of the page is left unchanged.
  *
- * @param file the page in the docs
- * @param results the folder of the pages of results
+ * @param file the overview page, which links to the result pages in its own directory
+ * @param results the directory of the result pages
  */
 public record Summary(Path file, Path results) {
 
@@ -49,12 +47,12 @@ public record Summary(Path file, Path results) {
             for (Section section : page.sections(Size.FULL)) {
                 for (Row row : section.rows()) {
                     for (Claim claim : Claim.of(row)) {
-                        text.append(line(claim, link(page) + "#" + anchor(section), row.unit(), page(page).table(row)));
+                        text.append(line(claim, page.file() + "#" + anchor(section), row.unit(), page(page).table(row)));
                     }
                 }
             }
         }
-        text.append('\n').append(machines()).append('\n');
+        text.append('\n');
         return before.substring(0, begin) + BEGIN + text + before.substring(end);
     }
 
@@ -66,38 +64,27 @@ public record Summary(Path file, Path results) {
         if (table.isEmpty()) {
             return "";
         }
-        ResultsPage.Line braid = first(table, Braid.NAME::equals);
-        ResultsPage.Line best = first(table, Claim::isPeer);
-        ResultsPage.Line usual = first(table, claim.usualPeer()::equals);
+        ResultsPage.Line braid = lineOf(table, Braid.NAME);
+        ResultsPage.Line usual = lineOf(table, claim.usualPeer());
+        // Ratios are taken per round, so the peer with the lowest median does not always have the highest ratio.
+        ResultsPage.Line best = table.stream()
+                .filter(line -> Claim.isPeer(line.candidate()))
+                .max(Comparator.comparingDouble(ResultsPage.Line::ratio))
+                .orElseThrow();
         return "| [%s](%s) | %s %s | %s | %s |%n".formatted(
                 claim.work(), link, braid.median(), unit, comparison(usual), best.equals(usual) ? "" : comparison(best));
     }
 
-    private static ResultsPage.Line first(List<ResultsPage.Line> table, Predicate<String> candidate) {
-        return table.stream().filter(line -> candidate.test(line.candidate())).findFirst().orElseThrow();
+    private static ResultsPage.Line lineOf(List<ResultsPage.Line> table, String candidate) {
+        return table.stream().filter(line -> candidate.equals(line.candidate())).findFirst().orElseThrow();
     }
 
     private static String comparison(ResultsPage.Line peer) {
         return "**%s** %s".formatted(new BigDecimal(peer.ratio()).round(new MathContext(2)).toPlainString(), peer.candidate());
     }
 
-    /** Returns a line for each run, with links to its pages of results. */
-    private String machines() throws IOException {
-        Map<String, String> pagesOf = new LinkedHashMap<>();
-        for (Page page : measuredPages()) {
-            pagesOf.merge(page(page).machine(), "[%s](%s)".formatted(page.id(), link(page)), (some, more) -> some + ", " + more);
-        }
-        var text = new StringBuilder();
-        pagesOf.forEach((machine, pages) -> text.append("- %s: %s%n".formatted(pages, machine)));
-        return text.toString();
-    }
-
     private ResultsPage page(Page page) {
         return new ResultsPage(results.resolve(page.file()));
-    }
-
-    private static String link(Page page) {
-        return "../testing/braid-benchmarks/results/" + page.file();
     }
 
     /** Returns the anchor that GitHub gives to the section's heading. */

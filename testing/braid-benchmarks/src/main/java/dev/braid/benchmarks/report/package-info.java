@@ -1,4 +1,4 @@
-/** Presents the results: tables for the terminal, pages of results with plots, and the table in the docs. */
+/** Presents the results: tables for the terminal, pages of results with plots, and their overview. */
 @NullMarked
 package dev.braid.benchmarks.report;
 

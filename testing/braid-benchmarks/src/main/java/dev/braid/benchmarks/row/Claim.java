@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A line of the table in the docs.
+ * A line of the table in {@code results/README.md}.
  *
  * @param row the id of the row that measures it
  * @param work the label for new readers; where the candidates do different work, it says so in parentheses

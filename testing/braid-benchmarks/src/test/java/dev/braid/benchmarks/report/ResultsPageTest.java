@@ -52,7 +52,7 @@ class ResultsPageTest {
     void what_a_page_says_can_be_read_again() throws IOException {
         Result result = write(10, 100);
 
-        assertThat(page.machine()).startsWith("2026-11-25. a processor").endsWith("Medians of 15 rounds.");
+        assertThat(page.file()).content().containsPattern("(?m)^2026-11-25. a processor.*Medians of 15 rounds.$");
         assertThat(page.table(result.row()))
                 .containsExactly(new ResultsPage.Line(Braid.NAME, "10.0", 1), new ResultsPage.Line("peer", "100", 0.1));
     }

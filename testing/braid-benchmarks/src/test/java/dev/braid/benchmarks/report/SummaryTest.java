@@ -15,25 +15,35 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SummaryTest {
 
     private static final Path RESULTS = Path.of("results");
+    private static final Path OVERVIEW = RESULTS.resolve("README.md");
 
     @Test
-    void the_table_in_the_docs_says_what_the_results_say() throws IOException {
-        Path page = Path.of("../../docs/benchmarks.md");
-
-        assertThat(page).content().as("bench/side-by-side --summary writes it again").isEqualTo(new Summary(page, RESULTS).text());
+    void the_overview_matches_the_result_pages() throws IOException {
+        assertThat(OVERVIEW).content().as("bench/side-by-side --summary regenerates it").isEqualTo(new Summary(OVERVIEW, RESULTS).text());
     }
 
     @Test
-    void each_ratio_in_the_readme_is_on_the_benchmark_page_with_the_same_workload_and_peer() throws IOException {
-        List<String> page = Files.readString(Path.of("../../docs/benchmarks.md")).replace("`", "").lines().toList();
-        String readme = Files.readString(Path.of("../../README.md")).replace("`", "");
+    void the_ratio_to_the_best_peer_is_never_below_the_ratio_to_the_usual_one() throws IOException {
+        Pattern ratios = Pattern.compile("\\*\\*(?<usual>[0-9.]+)\\*\\* [^|\n]+\\| \\*\\*(?<best>[0-9.]+)\\*\\*");
+
+        assertThat(ratios.matcher(new Summary(OVERVIEW, RESULTS).text()).results()).isNotEmpty().allSatisfy(row ->
+                assertThat(Double.valueOf(row.group("best"))).as(row.group()).isGreaterThanOrEqualTo(Double.valueOf(row.group("usual"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/benchmarks.md"})
+    void each_quoted_ratio_is_in_the_overview_with_the_same_workload_and_peer(String page) throws IOException {
+        List<String> overview = Files.readString(OVERVIEW).replace("`", "").lines().toList();
+        String text = Files.readString(Path.of("../..", page)).replace("`", "");
         Pattern tableRow = Pattern.compile("\\| (?<workload>.+) \\| (?<peer>.+) \\| (?<ratio>[0-9.]+) \\|");
 
-        assertThat(tableRow.matcher(readme).results()).hasSizeGreaterThan(5).allSatisfy(row -> assertThat(page)
+        assertThat(tableRow.matcher(text).results()).hasSizeGreaterThanOrEqualTo(4).allSatisfy(row -> assertThat(overview)
                 .filteredOn(line -> line.contains(row.group("workload")))
                 .anySatisfy(line -> assertThat(line).contains("**" + row.group("ratio") + "** " + row.group("peer"))));
     }
@@ -49,7 +59,7 @@ class SummaryTest {
 
     @Test
     void pages_that_have_not_been_measured_are_left_out(@TempDir Path noResults) throws IOException {
-        assertThat(new Summary(Path.of("../../docs/benchmarks.md"), noResults).text()).doesNotContain("- [fan-out]");
+        assertThat(new Summary(OVERVIEW, noResults).text()).doesNotContain("(fan-out.md#");
     }
 
     @Test
