@@ -3,56 +3,53 @@ package dev.braid.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the code excerpts in the documentation match the source code of the examples. */
+/** Tests that the manual's code excerpts match tested source code. {@link SnippetsTest} checks the complete programs. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QuotesTest {
 
-    private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    /** The modules whose sources the manual quotes. */
+    private static final List<String> MODULES = List.of(
+            "braid-opentelemetry",
+            "braid-slf4j",
+            "braid-spring-boot-starter",
+            "consumers/quarkus",
+            "examples/braid-examples",
+            "examples/braid-examples-service",
+            "testing/braid-clients",
+            "testing/braid-databases");
 
-    @ParameterizedTest
-    @ValueSource(strings = {"recipes.md", "migrating/go.md", "pipelines.md", "spring.md", "quarkus.md", "cluster.md"})
-    void every_java_excerpt_on_a_page_matches_the_example_sources(String page) throws IOException {
-        List<String> shown = blocks(Path.of("../../docs", page))
-                .filter(code -> !code.contains("void main()")) // SnippetsTest checks complete programs
-                .map(QuotesTest::normalized)
-                .toList();
+    private final StringBuilder sources = new StringBuilder();
 
-        assertThat(shown).hasSizeGreaterThan(2).allSatisfy(code -> assertThat(sources()).contains(code));
-    }
-
-    private static Stream<String> blocks(Path page) throws IOException {
-        return CODE.matcher(Files.readString(page)).results().map((MatchResult code) -> code.group(1));
-    }
-
-    private static String sources() throws IOException {
-        StringBuilder sources = new StringBuilder();
-        for (String directory : List.of(
-                "src/main/java",
-                "../braid-examples-service/src",
-                "../../braid-spring-boot-starter/src/test/java",
-                "../../consumers/quarkus/src/main")) {
-            try (Stream<Path> files = Files.walk(Path.of(directory))) {
-                files.filter(file -> file.toString().endsWith(".java")).map(QuotesTest::text).forEach(sources::append);
+    @BeforeAll
+    void readSources() throws IOException {
+        for (String module : MODULES) {
+            try (Stream<Path> files = Files.walk(Manual.ROOT.resolve(module).resolve("src"))) {
+                for (Path source : files.filter(file -> file.toString().endsWith(".java")).toList()) {
+                    sources.append(normalized(Files.readString(source)));
+                }
             }
         }
-        return sources.toString();
     }
 
-    private static String text(Path file) {
-        try {
-            return normalized(Files.readString(file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    static Stream<Snippet> excerpts() throws IOException {
+        return Manual.snippets().stream().filter(snippet -> !snippet.isComplete());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("excerpts")
+    void an_excerpt_matches_the_sources(Snippet excerpt) {
+        assertThat(sources.indexOf(normalized(excerpt.code())))
+                .withFailMessage("No source in %s contains:%n%s", MODULES, excerpt.code())
+                .isNotNegative();
     }
 
     /** Collapses whitespace, so that comparisons ignore line breaks and indentation. */

@@ -49,6 +49,11 @@ public record Snippet(String name, String code, String printed) {
         return code.contains("void main()");
     }
 
+    /** Returns whether the code is a program or a test class, as opposed to an excerpt. */
+    boolean isComplete() {
+        return isProgram() || (code.startsWith("import ") && code.contains("Test {"));
+    }
+
     /** Returns whether the code needs {@code --enable-preview}. */
     boolean isPreview() {
         return code.contains("StructuredTaskScope");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.braid.FanOut;
 import dev.braid.test.VirtualTime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -34,20 +36,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /** Compiles and runs the programs in the manual, and compares each program's output with the text block that follows it. */
 class SnippetsTest {
 
-    /** The pages whose Java blocks are complete programs and test classes. */
-    private static final List<String> PAGES = List.of(
-            "README.md",
-            "docs/guide.md",
-            "docs/migrating/executor-service.md",
-            "docs/migrating/structured-task-scope.md",
-            "docs/migrating/reactor.md",
-            "docs/migrating/go.md");
-
-    /**
-     * The pages that also contain code fragments. {@link QuotesTest} checks the Go page's fragments, and this class checks the README's
-     * fragment in a separate test.
-     */
-    private static final List<String> WITH_FRAGMENTS = List.of("README.md", "docs/migrating/go.md");
+    private static final Path README = Manual.ROOT.resolve("README.md");
 
     /** Matches programs that use a Braid timeout or hedge. They run in virtual time so that a slow machine cannot change their output. */
     private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);
@@ -56,15 +45,7 @@ class SnippetsTest {
     Path directory;
 
     static List<Snippet> snippets() throws IOException {
-        List<Snippet> all = new ArrayList<>();
-        for (String page : PAGES) {
-            List<Snippet> snippets = Snippet.of(Path.of("../..", page)).stream()
-                    .filter(snippet -> snippet.isProgram() || !WITH_FRAGMENTS.contains(page))
-                    .toList();
-            assertThat(snippets).as("programs of " + page).isNotEmpty();
-            all.addAll(snippets);
-        }
-        return all;
+        return Stream.concat(Snippet.of(README).stream(), Manual.snippets().stream()).filter(Snippet::isComplete).toList();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -87,7 +68,7 @@ class SnippetsTest {
 
     @Test
     void the_first_readme_snippet_returns_the_fetched_pages_in_order() throws Throwable {
-        Snippet call = Snippet.of(Path.of("../../README.md")).getFirst();
+        Snippet call = Snippet.of(README).getFirst();
         String program = """
                 import dev.braid.FanOut;
 
@@ -105,10 +86,21 @@ class SnippetsTest {
         a_snippet_compiles_and_behaves_as_documented(new Snippet(call.name(), program, "[page /a, page /b]"));
     }
 
+    @Test
+    void every_example_in_the_guide_is_a_program_that_needs_only_the_core() throws Exception {
+        Path core = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+
+        assertThat(Snippet.of(Manual.ROOT.resolve("docs/guide.md")))
+                .isNotEmpty()
+                .allMatch(Snippet::isProgram)
+                .allSatisfy(snippet -> compile(snippet, "--class-path", core.toString()));
+    }
+
     /** Compiles the snippet exactly as a reader would copy it, without adding imports. */
-    private void compile(Snippet snippet) throws IOException {
+    private void compile(Snippet snippet, String... extraOptions) throws IOException {
         Path source = Files.writeString(directory.resolve("Main.java"), snippet.code());
         List<String> options = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
+        options.addAll(List.of(extraOptions));
         if (snippet.isPreview()) {
             options.addAll(List.of("--enable-preview", "--release", "25"));
         }
