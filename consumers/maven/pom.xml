@@ -75,4 +75,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With -Dstaging=DIR, resolves Braid from a release that was deployed to that directory. -->
+      <id>staging</id>
+      <activation>
+        <property>
+          <name>staging</name>
+        </property>
+      </activation>
+      <repositories>
+        <repository>
+          <id>staging</id>
+          <url>file://${staging}</url>
+        </repository>
+      </repositories>
+    </profile>
+  </profiles>
 </project>
