@@ -1167,6 +1167,21 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                 <goals>
                   <goal>jar</goal>
                 </goals>
+                <configuration>
+                  <!-- Javadoc reads the other Braid modules from their sources, so it also needs their non-transitive dependencies. -->
+                  <additionalDependencies>
+                    <additionalDependency>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_annotations</artifactId>
+                      <version>${errorprone.version}</version>
+                    </additionalDependency>
+                    <additionalDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-api</artifactId>
+                      <version>${grpc.version}</version>
+                    </additionalDependency>
+                  </additionalDependencies>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -204,6 +204,10 @@
             <groupId>org.jetbrains.dokka</groupId>
             <artifactId>dokka-maven-plugin</artifactId>
             <version>2.2.0</version>
+            <configuration>
+              <!-- Otherwise Dokka downloads the package lists of the JDK and Kotlin, so the jar would depend on the network. -->
+              <offlineMode>true</offlineMode>
+            </configuration>
             <executions>
               <execution>
                 <id>javadoc-of-kotlin</id>
