@@ -80,6 +80,18 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * Returns a shield: a context that does not inherit the current context's cancellation and deadline. Use it for cleanup that must run
      * to completion.
      *
+     * <p><b>Cleanup that does I/O needs a shield</b>, even in a {@code finally} block. A cancelled task's interrupt may still be pending
+     * there, so that a network call to release a lock fails immediately. Braid also {@linkplain FanOut#withCleanUpTime repeats the
+     * interrupt}, which can abort a {@code close()} that is flushing data, as a Kafka producer's does.
+     *
+     * <pre>{@code
+     * try {
+     *     return update(order);
+     * } finally {
+     *     Context.shielded().run(() -> redis.del(lock));
+     * }
+     * }</pre>
+     *
      * <p>While a thread is inside the shield's {@link #run} or {@link #call}, Braid does not interrupt it, and interrupts from other
      * sources do not abort Braid's blocking calls. An interrupt that was pending on entry, or that becomes due during the block, is
      * delivered when the block exits.
@@ -149,9 +161,12 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * }</pre>
      *
      * <p>This method cancels the stage with {@code stage.toCompletableFuture().cancel(true)}; whether that stops the work is up to the
-     * client. Pass the stage that the client returned, because cancelling a dependent stage usually does not cancel its source. If other
-     * code shares the future, pass {@code completedFuture(null).thenCompose(_ -> shared)}, which never cancels it. A stage that has already
-     * completed reports its outcome even in a cancelled context.
+     * client. Pass the stage that the client returned, because cancelling a dependent stage usually does not cancel its source. A stage
+     * that has already completed reports its outcome even in a cancelled context.
+     *
+     * <p><b>If other code shares the future, as a cache does, await its {@code copy()}.</b> Otherwise, cancelling one task fails everyone
+     * who waits for that future. Futures from the JDK's {@code HttpClient} are an exception, because cancelling even a copy aborts the
+     * request. For those, pass {@code completedFuture(null).thenCompose(_ -> shared)}, which never cancels the shared future.
      *
      * @throws ExecutionException if the stage failed
      * @throws java.util.concurrent.CancellationException if other code cancelled the stage
@@ -239,16 +254,19 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * Registers an action that is called once, with the cause, when this context is cancelled. Use it to abort calls that ignore
      * interrupts. The action never runs if this context's run {@linkplain #isEnded() finishes} without being cancelled.
      *
+     * <p><b>Always close the registration.</b> A run's tasks can share one context, so an action may stay registered after its task has
+     * succeeded. Such actions accumulate, and a later failure runs all of them.
+     *
      * <p>The action runs on the thread that cancels the context, before {@code cancel} returns. If the context is already cancelled, it
      * runs immediately on the calling thread. When a deadline passes, actions run on a few shared threads, so they must remove any
      * thread-locals they set. An action that blocks there delays the others only briefly.
      *
      * <p>If a run reaches its deadline or is cancelled from outside, it does not wait for the action, because an action that hangs would
-     * hang the run. The action may therefore still be running after the call returns. Put cleanup that must be complete by then in the
-     * task's {@code finally} block.
+     * hang the run. The action may therefore still be running after the call returns.
      *
      * <p>The cancellation also interrupts the task, which may then close the registration before the action has started. The action is
-     * skipped in that case. So use it only to unblock the task, and clean up in {@code finally}:
+     * skipped in that case. So use it only to unblock the task, and clean up in {@code finally}, inside a {@linkplain #shielded() shield}
+     * if the cleanup blocks or does I/O:
      *
      * <pre>{@code
      * try (var _ = Context.current().onCancel(_ -> process.destroy())) {

@@ -72,9 +72,8 @@ import org.jspecify.annotations.Nullable;
  * when it is read in this way. If reading fails, as for a channel that was closed with a cause, the running tasks are cancelled. To let
  * them finish first, use a {@linkplain dev.braid.pipeline.Pipeline pipeline} with a parallel stage.
  *
- * <p>If a run is cancelled after it has taken an element from an iterator or stream, the function is still called, in a cancelled context,
- * so that it can requeue the element. However, the element is dropped if its task is still waiting for {@linkplain #withPermits permits} or
- * a {@linkplain #withRate rate limit}. Use {@link #handlingUnstarted} to receive the element in both cases.
+ * <p>If the input cannot be read again, as with a message queue, use {@link #handlingUnstarted} so that a cancelled run does not lose the
+ * elements that it has taken.
  *
  * <p><b>Nulls and empty input.</b> A null element fails any call, including {@code outcomes}, with a {@link NullPointerException} that
  * gives its index or key. Collections and maps are checked before any task starts, and iterators and streams as they are read. Functions
@@ -90,6 +89,22 @@ import org.jspecify.annotations.Nullable;
  * {@link #tolerating} to let a run continue after some failures. If a function throws an {@link InterruptedException} that Braid did not
  * cause, its task fails with a {@link FanOutException}.
  *
+ * <p><b>Nesting order.</b> Options always nest in the same order, from the outside in: the deadline and failure tolerance, the concurrency
+ * limit and per-key limit, retries, hedging, permits, rate limits, and the task timeout. Retries enclose the options after them because
+ * they repeat the whole attempt. Permits come before tokens because attempts could otherwise take their tokens, queue for permits, and then
+ * start in a burst. The task timeout is innermost because it should measure the service, not the queue.
+ * <ul>
+ * <li>A task keeps its slot until it finishes, including during backoff and other waits, and even if it ignores cancellation. A task that
+ *     {@link #withLimitPer} has deferred holds no slot.
+ * <li>An attempt holds its permits until its outcome is recorded, so no waiting task starts after a failure or a winner has cancelled the
+ *     run. A failed attempt releases its permits, but its token is spent.
+ * <li>If the task timeout and the deadline expire together, the deadline wins.
+ * <li>In a {@link Scope}, the options for tasks and attempts apply to the forks, not to the block.
+ * </ul>
+ *
+ * <p><b>Static initializers.</b> If a class does I/O in its static initializer, initialize it before the call. Otherwise, cancelling the
+ * first task that uses the class can make the initializer fail, and every later use throws a {@link NoClassDefFoundError}.
+ *
  * <p><b>Termination.</b> When a call returns or throws, none of its tasks is still running. A task that ignores interrupts therefore delays
  * the call, and is logged and reported to {@linkplain #withObserver observers}. Every blocking form can also throw:
  * <ul>
@@ -99,7 +114,7 @@ import org.jspecify.annotations.Nullable;
  *     suppressed exception.
  * </ul>
  *
- * @see dev.braid Terminology
+ * @see dev.braid Terms and guarantees
  */
 public sealed interface FanOut extends CallForms permits Policy {
 
@@ -116,8 +131,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     }
 
     /**
-     * Returns a policy that runs at most {@code limit} tasks concurrently. The limit applies to each call separately. To share a limit
-     * between calls, use {@link #withPermits(Permits)}.
+     * Returns a policy that runs at most {@code limit} tasks concurrently. A {@linkplain Hedge hedged} task counts once, even while it runs
+     * two attempts. The limit applies to each call separately. To share a limit between calls, use {@link #withPermits(Permits)}.
      *
      * @throws IllegalArgumentException if {@code limit} is less than 1
      */
@@ -209,26 +224,34 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@link #interruptingBlock()} have no effect.
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
      *     and deadline, because the task may outlive that thread's work. See {@link Propagator#captureDetached()}.
+     * <li><b>Thread-locals.</b> Threads are reused, so a task can see a thread-local, such as the current user, that another submitter's
+     *     task left behind. Use {@link #threadPerTask()} to prevent that.
      * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. Cancelling a future before its
      *     task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
-     *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them.
-     *     It returns only queued tasks. A task that has left the queue counts as running, even while it waits for permits or a rate limit:
-     *     its future fails, or its command runs in a cancelled context.
+     *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them. It
+     *     returns only queued tasks. A task that has left the queue counts as running, even while it waits for permits or a rate limit: its
+     *     future fails, or its command runs in a cancelled context.
      * <li><b>Dependent stages.</b> A {@code CompletableFuture} runs stages such as {@code thenApply} inside the task that completes it, so
      *     they share its timeout and permits. Use {@code thenApplyAsync} for a stage that blocks or calls Braid.
      * <li><b>Failures.</b> Exceptions from commands passed to {@code execute} go to the worker thread's uncaught exception handler. The
      *     executor can {@linkplain #withRetry retry} only the failures it sees. It sees failures from {@code submit}, {@code invokeAll} and
      *     {@code invokeAny}, but a {@code CompletableFuture} or another library's {@code FutureTask} catches its own. Commands passed to
      *     {@code execute} are not {@linkplain #withHedge hedged}.
-     * <li><b>Deadlines.</b> If a submitted task's deadline passes while it is queued, the task fails without running. A command passed to
+     * <li><b>Deadlines.</b> If a submitted task's deadline passes while it is queued, the task fails without running, and
+     *     {@code Future.get()} wraps the {@link DeadlineExceededException} in an {@code ExecutionException}. A command passed to
      *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. Queued
      *     tasks are treated in the same way when the {@linkplain #withBaseContext base context} is cancelled. New submissions are then
      *     rejected until those tasks have finished and the policy supplies a new base context.
+     * <li><b>Late commands</b> run without permits or tokens, so a whole backlog can reach a service at once when its deadline passes. Set
+     *     a concurrency limit as well, which still applies to them.
+     * <li><b>Overload.</b> {@link Permits} and rate limits skip tasks that have too little time left only if this policy has a timeout. The
+     *     queue for the concurrency limit never skips tasks.
      * <li><b>Load shedding.</b> {@code execute} throws {@link QueueFullException} if a {@linkplain Permits#withMaxWaiting bounded permit
      *     queue} would overflow, counting the tasks that were accepted but have not reached it yet. Tasks that first have to wait for the
      *     concurrency limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly
      *     concurrently, and a command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists
-     *     {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead.
+     *     {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead. To queue a burst
+     *     instead of rejecting it, set a concurrency limit that is no greater than the number of permits plus the queue's bound.
      * <li><b>Failures before a command starts.</b> An accepted command also runs in a cancelled context if it finds the queue full after
      *     all, for example because of other callers or a shrinking pool, or if a key function, a cost function or a propagator throws. That
      *     exception is the context's cause, and goes to the uncaught exception handler. The command then has no permits or tokens, and may
@@ -240,9 +263,11 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     Do not give such an executor to a library, which may deadlock by submitting while it holds a lock. If submissions are blocked for
      *     the {@linkplain #withGrace grace period} while no task finishes, a warning is logged. While the executor stays busy, another
      *     stall is logged only if it lasts twice as long as the last one that was logged.
-     * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and queued tasks never run. An
-     *     executor without tasks has no threads and need not be closed. Its threads do not keep the JVM running: without {@code close()},
-     *     tasks that have not finished when {@code main} returns are lost.
+     * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, as it is in a cancelled task, it cancels them first.
+     *     <b>Queued tasks then never run</b>, and a {@code CompletableFuture} that depends on one never completes. To let them finish,
+     *     close the executor in a {@linkplain Context#shielded() shield}. An executor without tasks has no threads and need not be closed.
+     *     Its threads do not keep the JVM running: without {@code close()}, tasks that have not finished when {@code main} returns are
+     *     lost.
      * </ul>
      */
     default ExecutorService executor() {
@@ -326,10 +351,18 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withPermits(Permits permits);
 
     /**
-     * Like {@link #withPermits(Permits)}, with several pools, such as connections and bytes. Together they replace any earlier
-     * ones. Their order does not matter, and policies cannot deadlock each other. While an attempt waits for one pool or for a rate limit,
-     * other policies can use its permits of the other pools. It reserves them, for a limited time, only after it or an attempt with
-     * the same limits has had to wait to get its permits back.
+     * Like {@link #withPermits(Permits)}, with several pools, such as connections and bytes. Together they replace any earlier ones. Their
+     * order does not matter, and policies cannot deadlock each other.
+     *
+     * <p>While an attempt waits for one pool or for a rate limit, others can use its permits of the other pools. If one of these pools has
+     * filled up by the time that wait is over, the attempt gets the pool's next free permits. So that it cannot starve, it may then keep
+     * its permits while it waits for the other limit again, for up to twice the time that it lost. Attempts with the same limits inherit
+     * that right, one at a time, so long tasks cannot crowd out a batch.
+     *
+     * <p>A backlog waits in a pool's queue, even if a rate or another pool causes it. For each combination of limits, only as many attempts
+     * as the pool has permits go on to wait for the other limit. {@link Permits#waiting()} counts the rest, and
+     * {@link Permits#withMaxWaiting} bounds them. With a pool per tenant and a global pool, create the tenants' pools first, and bound only
+     * their queues. That bounds the global queue too, and one tenant's backlog cannot get another tenant's call rejected.
      *
      * @throws IllegalArgumentException if two arguments belong to the same pool
      */
@@ -362,6 +395,11 @@ public sealed interface FanOut extends CallForms permits Policy {
      * grows up to 8,192 as long as each task takes only microseconds. The default is unbounded for executors, for scopes, and for a
      * collection or map passed to any method other than {@code collect} and {@code stream}.
      *
+     * <p>One slow task can fill the window with later results, and so stall {@link #collect collect} or a pipeline's {@code parallel} stage
+     * (head-of-line blocking). In a virtual-time simulation of 2,000 calls at {@code limit(16)}, where 2% take 2 s instead of 100 ms, both
+     * take 51.5 s, whereas {@code map} takes 16.8 s. The slow calls take 20 times as long, so it takes a window of 16 × 20 = 320 to match
+     * {@code map}.
+     *
      * <p>Tasks that were claimed in a batch while the window was large still run. So set the window explicitly if many quick CPU-bound
      * tasks may be followed by slow ones with large results.
      *
@@ -382,7 +420,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     /**
      * Returns a policy that gives cancelled tasks the specified time to clean up, for example in a {@code finally} block. If a task
      * consumes its interrupt and keeps running, it is interrupted again after this time, or up to a second later. The default is one
-     * second. Use a {@linkplain Context#shielded() shield} for cleanup that may take longer.
+     * second. Use a {@linkplain Context#shielded() shield} for cleanup that may take longer, and for all cleanup that does I/O, because the
+     * first interrupt may still be pending.
      *
      * @throws IllegalArgumentException if the time is not positive
      */
@@ -406,7 +445,18 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns a policy that cancels tasks only through their {@link Context}, without interrupting them. Use it when tasks share a resource
-     * that an interrupt would close, such as a {@link java.nio.channels.FileChannel}.
+     * that an interrupt would close for all of its users:
+     * <ul>
+     * <li>An interrupt closes a {@link java.nio.channels.FileChannel}. That breaks a zip file system, an H2 file database, a Lucene writer
+     *     and Logback's prudent mode, and <b>can lose data</b>, including rows that H2 has committed.
+     * <li>On a virtual thread, an interrupt closes a socket, such as the one that all channels of a RabbitMQ connection share.
+     * </ul>
+     *
+     * <p>Use it for MongoDB transactions too. An interrupted driver cannot abort its transaction, so the server keeps the locks. Even a
+     * successful call can interrupt tasks: {@code firstSuccess}, {@code race}, {@code quorum} and hedging cancel the losers.
+     *
+     * <p>Cancellation still aborts Braid's own blocking calls, including the wait for permits or a token. Other calls continue, so give
+     * them their own timeouts, and call {@link Context#throwIfCancelled()} between them.
      */
     FanOut withoutInterrupts();
 
@@ -448,10 +498,12 @@ public sealed interface FanOut extends CallForms permits Policy {
     /**
      * Returns a policy that tolerates up to the given number of failed tasks per run. The next failure cancels the remaining tasks and is
      * thrown, with the earlier failures attached as suppressed exceptions. Exceptions from the input iterator or stream, or from a
-     * collector, are never tolerated.
+     * collector, are never tolerated. A task counts once, after its last attempt. Task timeouts and exceptions from the key function count
+     * as failures, but tasks that the deadline cancelled do not.
      *
      * <p><b>{@code map}, {@code collect} and {@code stream} silently omit failed tasks.</b> The results contain no placeholder for a failed
-     * task, and a result map does not contain its key. Use {@code outcomes} or an {@linkplain #withObserver observer} to see the failures.
+     * task, so later results shift position, and a result map does not contain its key. Use {@code outcomes} or an
+     * {@linkplain #withObserver observer} to see the failures.
      *
      * <p>This option affects the other methods as follows:
      * <ul>
@@ -488,15 +540,17 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns a policy under which {@code outcomes} and scopes return partial results at the deadline instead of throwing. This applies to
-     * both the policy's own deadline and an inherited one. Other methods are not affected.
+     * both the policy's own deadline and an inherited one. <b>Other methods are not affected, so {@code map} still throws.</b>
+     * {@code parts} does not need this option.
      *
      * <p>Finished tasks keep their outcomes. The rest become {@link Outcome.Cancelled}, with the {@link DeadlineExceededException} as the
      * cause, and {@link Fork#get} throws that exception. The call still waits for running tasks, and a task that returns a result despite
      * the cancellation is an {@link Outcome.Success}. Elements that have not been read from an iterator or stream have no outcome. A scope
      * that starts after the deadline throws without running its block.
      *
-     * <p>The call still throws if the caller is interrupted or the run is cancelled for another reason. However, if the caller is itself a
-     * task that was interrupted by an enclosing deadline, it receives the partial results and its interrupt status remains set.
+     * <p>The call still throws if the caller is interrupted, the failure tolerance is exceeded before the deadline, or the run is cancelled
+     * for another reason. However, if the caller is itself a task that was interrupted by an enclosing deadline, it receives the partial
+     * results and its interrupt status remains set.
      */
     FanOut withPartialOnDeadline();
 
@@ -509,9 +563,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * ahead as it takes to find a task that can start, so the input may be sorted by key. In other cases, or if you set a
      * {@linkplain #withWindow window}, at most a window of tasks is deferred, and no more are taken while it is full.
      *
-     * <p>When a run is cancelled, deferred elements from an iterator, a stream or a channel are still passed to the function, one at a time
-     * per key. A function that does not check for cancellation then delays the run with unnecessary work. If tasks are expensive, such as
-     * paid API calls, add {@link #handlingUnstarted} so that none of them starts after a failure.
+     * <p><b>If order per key matters, add {@link #handlingUnstarted}</b> for input from an iterator, a stream or a channel. Otherwise, an
+     * account's later events can be applied after an earlier one has failed.
      *
      * <p>In {@code collect} and {@code stream} with a concurrency limit, tasks that are deferred share the window with the buffered
      * results, because these results may be waiting for those tasks.
@@ -620,8 +673,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * </ul>
      *
      * <p>Without a matching action, elements taken from an iterator, a stream or a channel are still passed to the function, in a cancelled
-     * context, or dropped if they are still waiting for permits or a rate limit. Register an action if the function is expensive, such as a
-     * paid API call, and does not check for cancellation.
+     * context, so that it can requeue them. Deferred elements are passed one at a time per key. <b>Elements that still need permits or a
+     * token are lost.</b> Register an action if the function is expensive, such as a paid API call, and does not check for cancellation.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread that made the call or reads the result stream. Any
      * exception it throws is logged and otherwise ignored. On a {@linkplain #on cluster}, a task counts as started once it has been sent.

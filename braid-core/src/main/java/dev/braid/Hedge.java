@@ -10,6 +10,9 @@ import java.time.Duration;
  * result wins, and the other attempt is cancelled. This reduces tail latency, but requires idempotent tasks. See Dean and Barroso,
  * <a href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013. This class is thread-safe.
  *
+ * <p>Each retry can be hedged. The first result wins even if {@link Retry#onResult} then rejects it, so a hedged task should throw an
+ * exception for an error status.
+ *
  * <p>When an attempt wins, the context of both is cancelled, so the result {@linkplain TaskForms#firstSuccess must not depend on it}.
  *
  * <p>If the first attempt fails within the delay, the task fails. After that, it fails only if both attempts fail. It then throws the

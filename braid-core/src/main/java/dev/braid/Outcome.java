@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p><b>Do not serialize an outcome as JSON.</b> Jackson treats {@link #getOrThrow()} as a property, so serialization works only until a
+ * task fails. Convert outcomes to your own response type first.
+ *
  * @param <R> the result type
  */
 public sealed interface Outcome<R extends @Nullable Object> {

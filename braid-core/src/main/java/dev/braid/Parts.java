@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Failures.</b> If a required part fails, all other parts are cancelled. The exception is thrown by the next method that waits for a
  * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put it around the whole call. If an
  * optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see every
- * failure.
+ * failure. If required parts throw different checked exceptions, the call declares their common supertype.
  *
  * <p><b>Deadlines.</b> Parts that are still running at the deadline are cancelled. If all required parts have succeeded by then, the call
  * returns a response without the cancelled parts.
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Permits.</b> If one part waits for another and none of the policy's {@link Permits} are free, the waiting part lends its permits to
  * the other, so the two cannot deadlock. Acquire the resource that the permits protect only after the wait, because a connection held
  * during the wait is not covered by a permit. The waiting part's task timeout keeps running. Unless it is cancelled, the part resumes only
- * when its permits have been returned.
+ * when its permits have been returned. Permits acquired with {@link Permits#call} are not lent.
  */
 public sealed interface Parts permits PartsRun {
 

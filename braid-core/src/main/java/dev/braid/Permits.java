@@ -27,14 +27,20 @@ import org.jspecify.annotations.Nullable;
  * without any permits when its context is cancelled or its thread is interrupted. If permits are granted just as it leaves, they go back
  * to the pool. Attempts that are delayed by {@linkplain FanOut#withPermits(Permits, Permits...) another limit} let others pass.
  *
- * <p><b>Overload</b> also changes that order. While attempts are missing their deadlines, the pool skips waiters that have too
- * little time left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without
- * a deadline is never skipped. To fail fast instead, {@linkplain #withMaxWaiting bound the queue}.
+ * <p><b>Overload</b> also changes that order. While attempts are missing their deadlines, the pool skips waiters that have too little time
+ * left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without a deadline
+ * is never skipped. To fail fast instead, {@linkplain #withMaxWaiting bound the queue}.
+ *
+ * <p>A waiter has too little time if it has less than recent calls of its policy needed. The more calls miss their deadlines, the more time
+ * a waiter must have, up to twice that estimate. Policies that are used only once share an estimate. Here, a call is everything under one
+ * deadline, including nested timeouts. Once a call has started, its attempts are not skipped, and under heavy overload they go ahead of new
+ * calls. Skipped waiters still get any capacity that nobody else wants.
  *
  * <p><b>Nesting.</b> Code that holds permits must not wait for code that needs permits from the same pool, because that can deadlock. If a
  * task that holds permits starts a run on the same pool or invokes {@link #call}, it gets an {@link IllegalStateException}.
  * {@link #tryCall} is allowed because it never waits. The check relies on the {@link Context}, so it does not cover
- * {@linkplain Context#detached() detached} contexts or threads that a task starts itself.
+ * {@linkplain Context#detached() detached} contexts or threads that a task starts itself. Nested calls on different pools can deadlock if
+ * they take the pools in opposite orders, so nest pools in the order in which they were created.
  */
 public final class Permits {
 
@@ -70,12 +76,21 @@ public final class Permits {
      * what the service can always handle.
      *
      * <p>Latency is measured as the time that an attempt or call runs. Failures, task timeouts and results that {@link Retry#onResult}
-     * rejects shrink the pool. Missed deadlines do so only if most attempts time out and the rest are slow, and other cancellations are
-     * ignored. An underused pool does not grow. After every 50 adjustments, and whenever its size has halved, the pool briefly runs at half
-     * its size to measure the latency without queueing.
+     * rejects shrink the pool. Missed deadlines do so only if most attempts time out and the rest are slow, so a hung shard does not take
+     * permits from the healthy ones. Other cancellations are ignored. An underused pool does not grow. After every 50 adjustments, and
+     * whenever its size has halved, the pool briefly runs at half its size to measure the latency without queueing.
      *
-     * <p>This is the gradient algorithm used by
-     * <a href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">Envoy</a> and
+     * <p>Prefer a fixed size in these cases:
+     * <ul>
+     * <li>You know the right size, as with a connection pool. An adaptive pool keeps a queue at the service, which raises latency. If the
+     *     right size is 10 or less, latency roughly doubles.
+     * <li>Other clients share the service. Their load looks like queueing, so your pool shrinks in their favor.
+     * <li>Many calls fail regardless of load, for example on missing pages. To use an adaptive pool anyway, have these calls return a
+     *     result instead of throwing.
+     * </ul>
+     *
+     * <p>This is the gradient algorithm used by <a
+     * href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">Envoy</a> and
      * Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a>, which derives from TCP Vegas (Brakmo and
      * Peterson, 1995).
      *
@@ -90,7 +105,8 @@ public final class Permits {
     }
 
     /**
-     * Returns a view of this pool that appears under the given name in messages.
+     * Returns a view of this pool that appears under the given name in deadline messages, {@link FanOut#running()} and reports, as in
+     * {@code waiting for database permits (2 in use, 3 waiting)}.
      *
      * @throws IllegalArgumentException if the name is blank
      */
@@ -136,6 +152,10 @@ public final class Permits {
      * Returns a view of this pool with load shedding. An attempt that would have to queue behind {@code attempts} others fails immediately
      * with a {@link QueueFullException}. All of the pool's waiters count toward the bound, but only users of the returned view are
      * rejected. For commands passed to an executor, see {@link FanOut#executor()}.
+     *
+     * <p>Without a bound, the calls that an overloaded pool answers have waited for most of their timeout. To keep latency low, set the
+     * bound to the pool's throughput times the longest acceptable wait. A very small bound also rejects bursts that the pool could have
+     * served.
      *
      * <p>Once the queue has overflowed, it rejects new requests before those that are half done. If the pool has already served an attempt
      * under the same deadline, a waiter whose request has not started gets the exception instead. Only a waiter that uses a bounded view

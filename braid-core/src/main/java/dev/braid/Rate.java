@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A rate limiter that controls how often attempts may start, across all calls that share it. Use {@link #slidingWindow} to stay within a
- * quota, such as 5,000 requests per hour, and {@link #of} to space attempts evenly. Create one instance per quota, typically as a constant,
- * and pass it to every {@linkplain FanOut#withRate policy} that calls the service. This class is thread-safe.
+ * quota, such as 5,000 requests per hour, and {@link #of} to space attempts evenly or to match a quota that refills continuously. Create
+ * one instance per quota, typically as a constant, and pass it to every {@linkplain FanOut#withRate policy} that calls the service. This
+ * class is thread-safe.
  *
  * <pre>{@code
  * static final Rate QUOTA = Rate.slidingWindow(5_000, ofHours(1));     // never more than 5,000 in any hour
@@ -128,7 +129,7 @@ public final class Rate {
      *
      * <p>If the estimate was too low, the extra charge delays later attempts. If it was too high, the refund is available immediately.
      * However, a token bucket never holds more than its {@linkplain #burst burst}, and a sliding window refunds nothing once the charge has
-     * left the window.
+     * left the window. Give a token bucket the same burst as the service, so that it keeps the same refunds.
      *
      * @throws IllegalArgumentException if {@code cost} is negative
      * @throws IllegalStateException if the calling code is not in the {@link Context} of an attempt that this rate has charged with a cost

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An attempt that throws after its {@linkplain FanOut#withTaskTimeout timeout} has elapsed fails with a {@link TaskTimeoutException}. If
  * Braid had not yet cancelled it, as when a client's own timer fires first, the {@code on…}, {@code unless…} and {@code delayFrom} rules
- * match either that exception or the one that the attempt threw.
+ * match either that exception or the one that the attempt threw. Once Braid has cancelled the attempt, they match only the
+ * {@code TaskTimeoutException}, so use {@link #onTimeout()} to retry in both cases.
  *
  * <p>When its retries are exhausted, a task fails with the exception from its last attempt. Up to 16 exceptions from earlier attempts are
  * attached to it as suppressed exceptions, if it allows suppression.
@@ -211,7 +212,8 @@ public final class Retry {
 
     /**
      * Like {@link #on(Class...)}, but also searches the exception's cause chain. For example, {@code onCause(IOException.class)} also
-     * retries an {@link java.io.UncheckedIOException}.
+     * retries an {@link java.io.UncheckedIOException}. A matching cause can be permanent: Jackson 2's parse errors are {@code IOException}s
+     * too. Exclude such causes with {@link #unlessCause}.
      *
      * @throws IllegalArgumentException if no type is given
      */

@@ -10,6 +10,9 @@ import dev.braid.internal.attempt.RetryTokens;
  * one, failures are not retried. The total number of retries therefore never exceeds {@code maxRetries + fraction × tasks}. The idea comes
  * from
  * <a href="https://finagle.github.io/blog/2016/02/08/retry-budgets/">Finagle</a>, and gRPC's retry throttling (proposal A6) is similar.
+ *
+ * <p>Nested retries multiply. If every call to a service fails, three levels of {@code Retry.times(3)} turn 100 requests into 6,400 calls.
+ * If all levels share one {@code RetryBudget.of(0.1, 10)}, they make 139.
  */
 public final class RetryBudget {
 

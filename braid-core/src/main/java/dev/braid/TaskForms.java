@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link FanOut} methods that apply one function to many elements. Each method accepts a collection, an iterator, a stream or a map.
  *
+ * <p>For any other {@link Iterable}, pass its iterator. To get a map from each element to its result, pass a
+ * {@link java.util.LinkedHashMap} that maps each element to itself. That keeps the order, runs duplicates only once, and allows null
+ * results.
+ *
  * <p>Iterators and streams are read by the run's threads, so they cannot use a transaction or session that is bound to the calling thread.
  * To process query results from the caller's transaction, read them into lists on the calling thread and pass one list at a time.
  *
@@ -298,6 +302,9 @@ public sealed interface TaskForms permits CallForms {
      * preceded it. Checked exceptions are wrapped in a {@link FanOutException}. If the reader is interrupted, the
      * {@link InterruptedException} is wrapped in the same way and the interrupt status remains set. Once the stream is exhausted, all tasks
      * have finished.
+     *
+     * <p>While tasks take only microseconds, results may be handed to the reader in batches, as they may in a pipeline's parallel stage.
+     * This delays a result by up to about 1 ms.
      *
      * <p>The deadline applies to the tasks, not to the reader: once the input is exhausted and all tasks have finished, the run has
      * succeeded. A slow reader can still make it time out by keeping the window full, which delays both tasks and reading the input.

@@ -6,10 +6,17 @@
  * }</pre>
  *
  * <p>Start with {@link dev.braid.FanOut}, an immutable <em>policy</em> that describes how to run tasks. Its methods that run tasks, such as
- * {@code map} and {@code scope}, are called <em>forms</em>, and one call of a form is a <em>run</em>. The manual's
- * {@code docs/guarantees.md} has the full glossary and the guarantees. These conventions apply throughout the API:
+ * {@code map} and {@code scope}, are called <em>forms</em>, and one call of a form is a <em>run</em>.
+ *
+ * <h2 id="terms">Terms</h2>
  *
  * <ul>
+ * <li>A <em>task</em> is a function applied to one input element, or one fork in a scope. An <em>attempt</em> is one execution of that
+ *     function, including its wait for permits and rate limits. Retries and hedges add attempts.
+ * <li>The <em>caller</em> is the thread that calls a form or, on a cluster, its process. A <em>member</em> is a cluster node that runs
+ *     tasks.
+ * <li>A <em>context</em> holds the deadline and cancellation state of the running code. A <em>shield</em> is a block that cancellation
+ *     cannot interrupt.
  * <li>A <em>blocking</em> method returns only after all its tasks have finished. If the calling thread is interrupted, the method cancels
  *     its tasks, waits for them, and throws {@link java.lang.InterruptedException}. A <em>lazy</em> method runs nothing until you consume
  *     its result.
@@ -20,6 +27,145 @@
  * <li>The concurrency limit gives each run a number of <em>slots</em>, and its {@linkplain dev.braid.FanOut#withWindow window} bounds how
  *     many results or elements it buffers. {@link dev.braid.Permits} and {@link dev.braid.Rate} are limits that runs can share.
  * </ul>
+ *
+ * <h2 id="guarantees">Guarantees</h2>
+ *
+ * <p>Braid makes twelve guarantees. Some are weaker {@linkplain dev.braid.engine.RemoteFanOut on a cluster}.
+ *
+ * <h3>P1: No task outlives the call</h3>
+ *
+ * <p>When a call returns or throws, none of its tasks is running. You must close a {@code stream} or read it to the end. A leaked stream is
+ * cancelled and logged when it is garbage-collected. So is a {@code Pipeline.gatherer} whose stream fails upstream of it, or is abandoned.
+ *
+ * <h3>P2: The first failure is thrown</h3>
+ *
+ * <p>Fail-fast forms throw the first recorded failure, even an {@code Error}. It is recorded before anything is cancelled, so cancellation
+ * cannot mask it. You get the task's own exception, except that streams and pipelines wrap a checked one in a
+ * {@link dev.braid.FanOutException}. If the exception allows suppression, Braid attaches the following:
+ * <ul>
+ * <li>A note {@linkplain dev.braid.FanOut#withTaskNames identifies the task} and the call site.
+ * <li>Later failures follow with their task names, including real failures of cancelled tasks and iterators. Errors come first and
+ *     repetitions last.
+ * </ul>
+ *
+ * <p>Braid stops at 16 suppressed exceptions, including notes. It adds no duplicate instances or cycles, even if several calls throw the
+ * same exception. An {@code Error} that the call cannot report is logged. If a run tolerates failures, or succeeds despite them as
+ * {@code race} can, only its first {@code Error} is logged.
+ *
+ * <p>An exception that merely reports the cancellation is omitted. Braid recognizes it by its type, its cause, or an exact message such as
+ * the JDK's "Closed by interrupt". Its own suppressed exceptions, such as a failed {@code close()}, are evaluated separately. The message
+ * "Socket closed" can also mean a real failure. It is omitted only if it accompanies "Closed by interrupt", or if a virtual thread throws
+ * it outside a shield while Braid's interrupt is pending.
+ *
+ * <p>If a task that Braid did not interrupt throws {@code InterruptedException}, it has failed. The exception is wrapped to distinguish it
+ * from the caller's interruption. If the caller is interrupted while a task fails, the call throws {@code InterruptedException} with the
+ * failure suppressed.
+ *
+ * <h3>P3: No new work after cancellation</h3>
+ *
+ * <p>A cancelled run starts no more tasks, and takes nothing more from an iterator, stream or channel. A call in an already cancelled
+ * context throws without running anything, even for an empty list. Elements that were already taken from such a source reach the function
+ * or are lost, unless you use {@link dev.braid.FanOut#handlingUnstarted handlingUnstarted}. Elements that a stream has buffered for its own
+ * {@code flatMap} are lost in either case.
+ *
+ * <h3>P4: Braid does not hang</h3>
+ *
+ * <p>Braid adds no waiting of its own: a cancelled run returns as soon as its started tasks have finished. A deadline determines when
+ * cancellation starts, not when the call returns, so a task that ignores cancellation delays the call. A task that throws a cancellation
+ * exception without being cancelled has failed. This guarantee has three exceptions:
+ * <ul>
+ * <li>A call waits for a read of its input. Interrupts do not abort a read from {@code System.in} or from a process, so a quiet input
+ *     delays the call despite any deadline. Destroy the process in an {@link dev.braid.Context#onCancel onCancel} action, or let a daemon
+ *     thread feed a channel.
+ * <li>A call waits for the functions in its policy. One that needs a lock that the caller holds can deadlock the call, despite any
+ *     deadline.
+ * <li>A call can hang if the JVM <a href="#out-of-memory">runs out of memory</a>.
+ * </ul>
+ *
+ * <h3>P5: Cancellation persists</h3>
+ *
+ * <p>A task that swallows its interrupt is interrupted repeatedly until it finishes. The repeats start only after its
+ * {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}. If it outlasts the {@linkplain dev.braid.FanOut#withGrace grace period}, its
+ * stack trace is logged and reported to observers. Braid's interrupts never reach another task, and none is pending when the call returns.
+ * <ul>
+ * <li>Braid never interrupts a {@linkplain dev.braid.Context#shielded() shield}.
+ * <li>With {@link dev.braid.FanOut#withoutInterrupts() withoutInterrupts()}, only the context is cancelled.
+ * <li>Stages upstream of a parallel stage are interrupted only if the pipeline's policy allows it.
+ * <li>During a call on a {@linkplain dev.braid.jdbc.CancellableJdbc wrapped JDBC connection}, Braid cancels the statement and defers the
+ *     interrupt. This delay is bounded, even if the driver never returns.
+ * </ul>
+ *
+ * <h3>P6: Cancellation is not failure</h3>
+ *
+ * <p>A task that returns is always a {@code Success}. A task that throws is {@code Cancelled} if it had been cancelled, with or without an
+ * interrupt, or if the deadline had passed. Otherwise it is a {@code Failure}. However, a task that throws after exceeding its own timeout
+ * is a {@code Failure} with a {@link dev.braid.TaskTimeoutException}, unless it throws an {@code Error} before Braid cancels it. Traces and
+ * metrics do not count cancellation as a failure either.
+ *
+ * <p>The clock decides whether a deadline or timeout has passed, so the outcome is the same if a client's own timer fires before Braid's.
+ * The task's exception remains available in {@code Cancelled.thrown()}, or as a suppressed exception of the {@code TaskTimeoutException}.
+ *
+ * <h3>P7: Result order</h3>
+ *
+ * <p>{@code map}, {@code outcomes} and {@code collect} preserve input order. {@code firstSuccess}, {@code quorum} and {@code stream} use
+ * completion order. {@code map} and {@code collect} omit {@linkplain dev.braid.FanOut#tolerating tolerated failures}, so later results
+ * shift position. {@code collect} buffers at most one window of results, so a slow task stalls the others only when the window is full.
+ *
+ * <h3>P8: Bounded concurrency and memory</h3>
+ *
+ * <p>With a limit of n, at most n tasks run concurrently, and memory use beyond inputs and results is O(n + window). A
+ * {@linkplain dev.braid.Hedge hedged} task can run two attempts at once, so hedging allows 2n concurrent calls of the function. Limits
+ * apply per call, so nested runs cannot deadlock on them. There are three exceptions:
+ * <ul>
+ * <li>If an input stream contains {@code flatMap}, the JDK {@linkplain dev.braid.TaskForms buffers each inner stream}, and cancellation
+ *     cannot stop that.
+ * <li>Unless you set a window, {@code withLimitPer} may defer every element of a collection or map, at about 50 bytes each.
+ *     {@code collect}, {@code stream} and pipelines always keep their window.
+ * <li>{@code perCore()} and {@code forComputing()} claim short tasks in batches. If tasks then block or run long while an earlier one has
+ *     not started, the earlier task starts in excess of the limit to avoid a hang. Concurrency stays below 2n.
+ * </ul>
+ *
+ * <h3>P9: Deadlines propagate</h3>
+ *
+ * <p>A run uses the earlier of its own deadline and the enclosing context's, and tasks can read the remaining time. A
+ * {@link dev.braid.DeadlineExceededException} reports how far the run had come. A run that reaches the end of its input and finishes all of
+ * its tasks in time has succeeded, however slowly its results are read. A {@linkplain dev.braid.Scope scope's} deadline also covers its
+ * block.
+ *
+ * <h3>P10: Unlimited means unlimited</h3>
+ *
+ * <p>Without a limit, any task can wait for any other, so the input is {@linkplain dev.braid.FanOut#unlimited() read without bound}. As
+ * with all virtual threads, tasks that spin or block in native code are limited by the number of carrier threads.
+ * {@link dev.braid.FanOut#forComputing() forComputing()} gives each a platform thread, up to a maximum.
+ *
+ * <h3>P11: Context propagates</h3>
+ *
+ * <p>The scoped values that a policy lists and the state of its {@linkplain dev.braid.Propagator propagators} are captured at the call or,
+ * for a fork, when it is forked. They are set before each task and restored afterward. Each task starts with the caller's context class
+ * loader and its thread's original name and priority.
+ *
+ * <p>A parallel stage inside a pipeline's {@code using}, {@code flatMap} or {@code groupBy} is created later, on another thread, and
+ * captures that thread's values. To give it the caller's values, list them both in the stage's policy and in the pipeline's:
+ * {@code pipeline.under(policy)}.
+ *
+ * <p>Worker threads inherit no thread-locals. A thread-local that one task leaves behind may be visible to a later task of the same run or
+ * executor, unless you use {@link dev.braid.FanOut#threadPerTask() threadPerTask()}.
+ *
+ * <h3>P12: Safe publication</h3>
+ *
+ * <p>Everything a task writes <i>happens-before</i> the call returns.
+ *
+ * <h2 id="out-of-memory">Out of memory</h2>
+ *
+ * <p>An {@code OutOfMemoryError} fails a run like any other exception. Even if there is no memory to record the failure, the call does not
+ * return an incomplete result: a run succeeds only if every task is accounted for.
+ *
+ * <p>Cancellation needs memory, so Braid first drops the results accumulated by {@code map}, {@code collect}, or a pipeline's
+ * {@code toList} or {@code collect}. If less than a quarter of the heap is free, such a pipeline fails even if a later {@code take} would
+ * not have needed the element. Braid cannot free what your code holds, such as a {@code fold}'s state or an enclosing call's results.
+ *
+ * <p><b>Run services with {@code -XX:+ExitOnOutOfMemoryError}.</b> JDK 25 allocates memory after unmounting a virtual thread. If that
+ * fails, the thread never runs again and the call hangs. No library can recover such a thread.
  */
 @NullMarked
 package dev.braid;

@@ -70,7 +70,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
 
     /**
      * Returns a channel with a bounded buffer, which is allocated up front. A send blocks only while the buffer holds {@code capacity}
-     * elements.
+     * elements. This is faster than a {@linkplain #rendezvous() rendezvous} because it wakes threads less often.
      *
      * @throws IllegalArgumentException if {@code capacity} is less than 1 or greater than 2<sup>30</sup>
      */

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps a task's function in the policies for its attempts, in a fixed order; see the diagram in {@code docs/policies.md}. */
+/** Wraps a task's function in the policies for its attempts, from the outside in: retry, hedge, permits, rate limits, timeout. */
 public final class AttemptLayers {
 
     private AttemptLayers() {}

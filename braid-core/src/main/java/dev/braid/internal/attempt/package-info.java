@@ -2,9 +2,9 @@
  * Retries, hedges, permits, rate limits and timeouts: the policies that wrap a task's function, one small class each: {@code RetryLayer},
  * {@code HedgeLayer}, one of {@code PermitsLayer}, {@code RateLayer} and {@code JointLimitsLayer}, and {@code TimeoutLayer}.
  *
- * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest; see the diagram in {@code docs/policies.md}. A run whose
- * policy has none of them calls the function directly. All of them wait on the task's own thread, using a {@code Waiter}, so cancelling the
- * task also aborts the wait.
+ * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest, and {@link dev.braid.FanOut} gives the reasons. A run
+ * whose policy has none of them calls the function directly. All of them wait on the task's own thread, using a {@code Waiter}, so
+ * cancelling the task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
  * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which

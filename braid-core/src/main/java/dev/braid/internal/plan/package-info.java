@@ -5,7 +5,7 @@
  * dev.braid.internal.plan.RunPlan} from the groups that it accepts, so an option reaches only the forms that were granted its group.
  *
  * <p>To add an option, put it into the group whose forms it suits, or into a new group. Then give it a row in the table of options and
- * forms in {@code docs/reference.md}; {@code OptionsAndFormsTest} checks every cell of that table.
+ * forms that {@code OptionsAndFormsTest} reads and checks.
  */
 @NullMarked
 package dev.braid.internal.plan;
