@@ -55,7 +55,7 @@ final class TaskPolicy {
         return shedder == null ? null : shedder.admit(task);
     }
 
-    /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} if unbounded. */
+    /** Returns how many tasks may wait in the queue; {@code LimitOptions.DEFAULT_WINDOW} if unbounded. */
     int queueCapacity() {
         return policy.limits().window();
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The call <em>holds</em> an interrupt that arrives while it runs, or that was pending when it started. Once that interrupt is
  * <em>due</em>, the call is stopped as its {@link CallKind} prescribes. A new interrupt is due at once, and a pending one when the task's
- * {@link CleanupBudget} runs out. The held interrupt is delivered when the call returns, or when the time allowed for stopping is over.
+ * {@code CleanupBudget} runs out. The held interrupt is delivered when the call returns, or when the time allowed for stopping is over.
  * From then on, further interrupts reach the thread directly.
  *
  * <p>The call reacts to interrupts rather than to its context, so shields, {@code withoutInterrupts()} and the cleanup time after a

@@ -100,7 +100,7 @@ final class RateClaim {
         }
     }
 
-    /** Waits for a reservation. Throws as {@link Waiter#await()} does. */
+    /** Waits for a reservation. Throws as {@code Waiter.await()} does. */
     void await(QueueEntry next, long ticket) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands out the tokens of one {@link Rate}, in {@link WaitQueue} order. Thread-safe.
+ * Hands out the tokens of one {@link dev.braid.Rate}, in {@link WaitQueue} order. Thread-safe.
  *
  * <p>A single timer serves the first waiting thread. If each thread computed its own wait when it arrived, one that gives up would leave a
  * gap in the rate. A served thread is granted a reservation, and is charged only when it runs and starts its attempt; see
