@@ -4,6 +4,10 @@ import dev.braid.FanOut
 import dev.braid.Outcome
 import dev.braid.Permits
 import dev.braid.Retry
+import dev.braid.channel.Case.receive
+import dev.braid.channel.Channel
+import dev.braid.channel.Select.select
+import dev.braid.pipeline.Pipeline
 import java.io.IOException
 import java.util.concurrent.CountDownLatch
 import java.util.concurrent.atomic.AtomicInteger
@@ -179,6 +183,37 @@ class FormsTest {
         }
 
         assertThat(text).isEqualTo("Ada has 0 or null, without [stars]")
+    }
+
+    @Test
+    fun a_when_expression_covers_all_outcomes_without_an_else_branch() {
+        val texts = listOf(1, 2).outcomes(any) { if (it == 2) throw IOException("connection refused") else 45 }.map {
+            when (it) {
+                is Outcome.Success -> "costs ${it.value}"
+                is Outcome.Failure -> it.exception.message
+                is Outcome.Cancelled -> "cancelled"
+            }
+        }
+
+        assertThat(texts).containsExactly("costs 45", "connection refused")
+    }
+
+    @Test
+    fun select_needs_no_type_arguments() {
+        val letters = Channel.buffered<String>(1)
+        val telegrams = Channel.rendezvous<String>()
+        letters.send("hello")
+
+        val first = select(receive(letters) { "letter: $it" }, receive(telegrams) { "telegram: $it" })
+
+        assertThat(first).isEqualTo("letter: hello")
+    }
+
+    @Test
+    fun pipeline_stages_need_no_type_arguments() {
+        val rows = Pipeline.range(1, 4).parallelUnordered(any) { "row $it" }.filter { it != "row 2" }.toList()
+
+        assertThat(rows).containsExactlyInAnyOrder("row 1", "row 3")
     }
 
     /** The page says so of the forms that have no function here. */
