@@ -4,6 +4,7 @@ import static io.opentelemetry.api.common.AttributeKey.stringKey;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.FanOutException;
 import dev.braid.opentelemetry.Tracing;
 import dev.braid.pipeline.Pipeline;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -16,7 +17,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Fetches the pages given as arguments, and prints their text and the recorded trace spans. */
+/**
+ * Fetches the pages given as arguments, first with one call and then with a pipeline, and prints their text and the recorded trace spans.
+ * To run it from the root of a checkout:
+ *
+ * <pre>{@code
+ * mvn -B install -Donly=library
+ * mvn -B -q compile -Donly=example -pl :braid-examples -am
+ * mvn -B -q validate exec:exec -Donly=example -pl :braid-examples -Dexec.executable="$JAVA_HOME"/bin/java \
+ *     -Dexec.args="-cp %classpath dev.braid.examples.fetch.ParallelFetch introduction missing a"
+ * }</pre>
+ */
 public final class ParallelFetch {
 
     private ParallelFetch() {}
@@ -33,9 +44,13 @@ public final class ParallelFetch {
 
         try {
             IO.println(call(fetches, List.of(pages)));
-            IO.println(pipeline(fetches, List.of(pages)));
         } catch (IOException e) {
-            IO.println("failed: " + e.getMessage());
+            IO.println("call failed: " + e.getMessage());
+        }
+        try {
+            IO.println(pipeline(fetches, List.of(pages)));
+        } catch (FanOutException e) { // wraps the IOException
+            IO.println("pipeline failed: " + e.getCause());
         }
         for (SpanData span : spans.getFinishedSpanItems()) {
             var outcome = span.getAttributes().get(stringKey("braid.task.outcome"));

@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
  * but it cannot identify the signal or prevent the exit. (That requires {@code sun.misc.Signal} from the jdk.unsupported module.) If a
  * {@link FanOut} does the work, let the hook cancel its {@link Context} instead. The fan-out then cancels its tasks and waits for them.
  *
+ * <p>A hook must wait for cleanup, because the JVM exits when its hooks return. To change the exit status, a hook can call
+ * {@link Runtime#halt}. No hooks run after SIGKILL or {@code halt}.
+ *
  * <p>{@code java dev.braid.examples.gobyexample.Signals channel|context} runs until you stop it with Ctrl-C or {@code kill}.
  */
 public final class Signals {

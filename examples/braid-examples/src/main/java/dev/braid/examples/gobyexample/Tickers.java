@@ -16,6 +16,9 @@ import java.util.List;
  * Tickers. Go's {@code time.NewTicker(d)} buffers a single tick, so a slow reader misses ticks. Braid's channels start no threads, so you
  * write a ticker as a fork that repeatedly sleeps and calls {@code trySend} on a {@code Channel.buffered(1)}. To stop the ticker, cancel
  * the fork.
+ *
+ * <p>Unlike Go's ticker, this one drifts, because it sleeps a full period after each tick. To avoid drift, call {@code trySend} from
+ * {@link java.util.concurrent.ScheduledExecutorService#scheduleAtFixedRate}.
  */
 public final class Tickers {
 
