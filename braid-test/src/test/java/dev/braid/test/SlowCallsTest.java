@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** The figures in the guide's "Many results": what input order costs when a few calls are slow, and what the remedies achieve. */
+/** The figures in {@link FanOut#withWindow}: what input order costs when a few calls are slow, and what the remedies achieve. */
 class SlowCallsTest {
 
     private static final FanOut POLICY = FanOut.limit(16);
