@@ -55,10 +55,34 @@ import java.util.stream.Stream;
  * All threads belong to the run, never to the caller; they are virtual, except where a stage's policy is {@linkplain FanOut#forComputing()
  * for computing}.
  *
+ * <p>The source and the sink therefore run outside the caller's transaction and locks, and may run at the same time. They must not share a
+ * client that is not thread-safe. With a {@code KafkaConsumer}, for example, poll and commit on the calling thread, and run one pipeline
+ * per poll. Use {@link #stream} to consume the results on the calling thread, and {@link #gatherer} to read the input there.
+ *
  * <p><b>Backpressure.</b> A stage runs when the next one asks it for an element. Stages that read ahead are bounded: a parallel stage by
  * its concurrency limit and window, the others by their buffer, which holds 256 elements unless an adjacent {@link #buffer(int)} sets a
  * different capacity. When a sink stops early, functions up to the last such stage may have run on as many extra elements as these stages
  * hold; later functions have run on none. Tasks that are still running are then interrupted and joined, and resources are closed.
+ *
+ * <p><b>Lost elements.</b> Reading from an iterator, channel or publisher consumes its elements. If the pipeline stops early, those that it
+ * has read but not yet passed to a function are lost. {@link FanOut#handlingUnstarted} on a parallel stage's policy recovers the elements
+ * that this stage has not started, but not those in other buffers.
+ *
+ * <table class="striped">
+ * <caption>Maximum number of lost elements</caption>
+ * <tr><th>First stage that reads ahead<th>Elements lost
+ * <tr><td>None<td>The contents of a cancelled {@code batch}, and one element per input of {@code mergeSorted}, {@code zip}, {@code
+ *     batchByWeight}, {@code throttle} or {@code into}
+ * <tr><td>{@code parallel}, {@code parallelUnordered}<td>The concurrency limit. These are the most recently read elements; all earlier ones
+ *     reached the function, although it may have been cancelled
+ * <tr><td>{@code parallelPer}, or a policy with {@code withLimitPer}<td>The concurrency limit plus the window
+ * <tr><td>{@code balance}<td>One per branch
+ * <tr><td>{@code buffer(n)}<td>n + 2
+ * <tr><td>{@code merge}, {@code broadcast}, {@code partition}, {@code groupBy}, timed {@code batch}, {@code debounce}, {@code
+ *     idleTimeout}<td>258 per input, branch or open group, or n + 2 if resized with {@code buffer(n)}. In addition, {@code debounce} holds
+ *     up to 256 failed elements
+ * <tr><td>{@code from(publisher)}, before any of these<td>The 256 requested, or 2n + 2 if followed by {@code buffer(n)}
+ * </table>
  *
  * <p><b>Failures.</b> When a source, a function or a close operation fails, the stream terminates: nothing more is taken from upstream, and
  * the other tasks of that stage are cancelled, including tasks for earlier elements. Results that were ready are still processed
@@ -67,6 +91,10 @@ import java.util.stream.Stream;
  * {@link #dropFailed}), an element whose function fails does not terminate the stream: that stage receives a failed element in its place.
  * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
+ *
+ * <p>An element that is being retried has not failed yet. The suppressed exception gives the element's index among the stage's inputs,
+ * counting from 0, and its {@linkplain FanOut#withTaskNames name}. The name comes from a parallel stage's own policy, and from the policy
+ * of {@link #under} for other stages. After an interrupt, a cancellation or a missed deadline, the stages downstream receive nothing more.
  *
  * <p>If the input of branches or groups fails, they first finish the elements that they have received, as if the input had ended. So
  * {@code concat} in a group goes on to its next pipeline, and a gatherer's finisher emits what it holds. Use {@link #collecting} for
@@ -82,6 +110,9 @@ import java.util.stream.Stream;
  *     has not received the result, which keeps its first handler. Neither has a key function, a weight function, a comparator or the
  *     predicate of {@code partition}. Sinks, collectors, listeners, {@link FanOut#handlingUnstarted} actions and the function of
  *     {@code flatMap} always receive their arguments. Receiving a batch or an outcome means receiving the results in it.
+ * <li>So {@code filter} does not discard what its predicate rejects, whereas {@code drop}, {@code distinct}, {@code sample} and
+ *     {@code debounce} discard what they skip. {@code toList} and {@code first} deliver their results only if they return. When in doubt,
+ *     Braid leaks a result rather than discard one that user code has received.
  * <li>A number is passed on only as the same boxed object, as in {@code id -> id}. To tell that from computing an equal number,
  *     Braid gives the function a new box in place of a small one that the JDK caches, so compare boxed results with {@code equals}.
  * <li>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
@@ -92,6 +123,10 @@ import java.util.stream.Stream;
  *     stage that returns its input does not make it a result, because other branches use the same object, unless the input is a string,
  *     number or UUID.
  * </ul>
+ *
+ * <p><b>Size limits.</b> {@code concat} and {@code merge} can be chained without limit. Other chains support 1,000 stages, and branches can
+ * be nested 500 deep. Larger pipelines risk a {@link StackOverflowError}. The cost of handing an element to a branch is independent of the
+ * number of branches.
  *
  * <p><b>Elements</b> are never null. Writes made by a stage while it processes an element are visible to the next stage.
  *
@@ -232,15 +267,40 @@ public final class Pipeline<T> extends Stages<T> {
     }
 
     /**
-     * Emits the lines of a UTF-8 stream, which is not closed. The pipeline can be run only once. Fails if the text is not valid UTF-8.
+     * Emits the lines of a UTF-8 stream. The pipeline can be run only once. Fails if the text is not valid UTF-8.
      *
-     * <p>An uninterruptible read, such as a read from {@link System#in}, delays the termination of a cancelled pipeline.
+     * <p>The pipeline does not call the stream's {@code close} method. However, stopping early interrupts a read in progress, which closes
+     * a socket. To keep the socket open, put {@code take} or {@code takeWhile} before any stage that reads ahead.
+     *
+     * <p>A read that is not interrupted blocks the sink until it returns, even past the deadline. This applies to {@link System#in}, to the
+     * output of a process, and to a socket that is read on a platform thread or {@linkplain FanOut#withoutInterrupts without interrupts}.
+     * {@link #generate} shows how to abort such a read.
      */
     public static Pipeline<String> lines(InputStream in) {
         return of(LinePull.of(Objects.requireNonNull(in, "in")));
     }
 
-    /** Emits the elements that {@code generator} produces in its own task. */
+    /**
+     * Emits the elements that {@code generator} produces in its own task.
+     *
+     * <p>A source is never retried. To retry a request that the generator makes, such as fetching a page, wrap it in {@link FanOut#call}.
+     *
+     * <p>If the generator blocks in a read that ignores interrupts, register an {@link dev.braid.Context#onCancel onCancel} action that
+     * destroys the process or closes the socket. Otherwise, a pipeline that stops early waits for that read:
+     *
+     * <pre>{@code
+     * Pipeline<String> log = Pipeline.generate(emitter -> {
+     *     Process process = builder.start();
+     *     try (var _ = Context.current().onCancel(_ -> process.destroy()); var in = process.inputReader()) {
+     *         for (String line = in.readLine(); line != null; line = in.readLine()) {
+     *             emitter.emit(line);
+     *         }
+     *     } finally {
+     *         process.destroy();
+     *     }
+     * });
+     * }</pre>
+     */
     public static <T> Pipeline<T> generate(Generator<T> generator) {
         Objects.requireNonNull(generator, "generator");
         return of(GeneratorPull.of(output -> generator.generate(
@@ -266,14 +326,26 @@ public final class Pipeline<T> extends Stages<T> {
                 first, state -> UserFunctions.requireResult(of.apply(state), UnfoldPull.NULL_STEP).map(next -> new UnfoldPull.Step(next.element(), next.state()))));
     }
 
-    /** Emits the elements of a resource that {@code open} opens in each run; it is always closed at the end. */
+    /**
+     * Emits the elements of a resource that {@code open} opens in each run; it is always closed at the end.
+     *
+     * <p>The resource may be closed as soon as its last element has been read, while later stages are still working. Stages that need the
+     * resource therefore belong inside {@code elements}:
+     *
+     * <pre>{@code
+     * Pipeline.using(() -> new ZipFile(file), zip -> Pipeline.from(zip.stream()).parallel(READING, entry -> read(zip, entry)))
+     * }</pre>
+     *
+     * <p>The resource is closed only after a read in progress has returned, so closing cannot abort a blocked read from a process or
+     * socket. {@link #generate} shows how to do that.
+     */
     public static <C extends AutoCloseable, T> Pipeline<T> using(
             TaskCallable<? extends C, ? extends Exception> open,
             TaskFunction<? super C, ? extends Pipeline<? extends T>, ? extends Exception> elements) {
         return using(open, elements, AutoCloseable::close);
     }
 
-    /** Emits the elements of a resource that {@code open} opens in each run; {@code close} always closes it at the end. */
+    /** Like {@link #using(TaskCallable, TaskFunction)}, but closes the resource by calling {@code close}. */
     public static <C, T> Pipeline<T> using(
             TaskCallable<? extends C, ? extends Exception> open,
             TaskFunction<? super C, ? extends Pipeline<? extends T>, ? extends Exception> elements,

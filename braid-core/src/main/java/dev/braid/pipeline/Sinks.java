@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A short-circuiting sink cancels the stages upstream as soon as it has enough elements. See {@link Pipeline} for how far those stages
  * may have read ahead.
+ *
+ * <p>A sink's function runs on one of the pipeline's threads, even if there is no parallel stage. It is outside the caller's transaction,
+ * and deadlocks if it needs a lock that the caller holds. Use {@link #stream} to consume the elements on the calling thread.
  */
 public abstract sealed class Sinks<T> permits Stages {
 
@@ -68,7 +71,7 @@ public abstract sealed class Sinks<T> permits Stages {
         return PipelineRun.call(policy(), watcher(), "Pipeline." + form, last(), loop);
     }
 
-    /** Calls {@code consumer} with each element, sequentially. */
+    /** Calls {@code consumer} with each element, sequentially, on one of the pipeline's threads rather than the caller's. */
     public final void forEach(TaskConsumer<? super T, ? extends Exception> consumer) throws InterruptedException {
         var each = UserFunctions.untypedConsumer(Objects.requireNonNull(consumer, "consumer"));
         this.<@Nullable Object>run("forEach", pull -> FoldingSinks.forEach(pull, each));

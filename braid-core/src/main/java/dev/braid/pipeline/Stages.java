@@ -208,6 +208,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * Like {@link #parallelUnordered(FanOut, TaskFunction)}, but processes elements with equal keys sequentially and emits their results in
      * order. Replaces the policy's {@linkplain FanOut#withLimitPer per-key limit}, if any.
      *
+     * <p>If a stage downstream {@linkplain #outcomes handles} failed elements, a failure does not stop the later elements with the same
+     * key.
+     *
      * @param key returns the key of an element, never null; should be quick, since other elements wait for it
      */
     public final <R> Pipeline<R> parallelPer(
@@ -399,6 +402,11 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * Sends every element to each of {@code branches} pipelines and emits the elements of the pipeline that {@code graph} builds from them.
      * The slowest branch sets the pace: a branch that is not read blocks the others once its buffer is full, unless it has finished.
      *
+     * <p>Branches that rejoin, as with {@link #zip}, can deadlock if one is full while the other is still empty. The sink then throws an
+     * {@link IllegalStateException} that identifies the full branch. Give that branch a {@linkplain #buffer(int) buffer} large enough to
+     * cover the other's lag. The results of a {@link #groupBy} in a branch are buffered without bound instead, so do not zip them with a
+     * branch that emits much less often.
+     *
      * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each branch exactly once
      */
     public final <R> Pipeline<R> broadcast(int branches, Function<? super List<Pipeline<T>>, ? extends Pipeline<R>> graph) {
@@ -428,6 +436,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * Distributes the elements over {@code branches} identical pipelines and emits their results as they arrive. Each branch runs in its
      * own task and takes the next element when it is free. Unlike a {@linkplain #parallelUnordered parallel} stage, a branch may have
      * several stages, and it keeps its elements in order.
+     *
+     * <p>To give each branch its own resource, such as a connection, build the branch inside {@link Pipeline#using using}.
      */
     public final <R> Pipeline<R> balance(int branches, Function<? super Pipeline<T>, ? extends Pipeline<? extends R>> branch) {
         Objects.requireNonNull(branch, "branch");
@@ -437,6 +447,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Splits this pipeline in two and emits the elements of the pipeline that {@code graph} builds from both parts. The first part receives
      * the elements that {@code predicate} accepts, and failed elements; the second receives the others.
+     *
+     * <p>Parts that rejoin can deadlock in the same way as the branches of {@link #broadcast(int, Function) broadcast}.
      *
      * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each part exactly once
      */
@@ -512,7 +524,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * <ul>
      * <li>before {@link #merge} for one input, or after it for all inputs,
      * <li>before {@link #stream}, {@link #debounce}, {@link #idleTimeout} and a timed {@code batch},
-     * <li>after {@code generate} or the input of a {@code gatherer},
+     * <li>after {@code generate}, and at the start or end of the stages of a {@code gatherer},
      * <li>at the start of a group or of a {@code broadcast} or {@code partition} branch,
      * <li>at the end of a group, or of a branch whose results are merged,
      * <li>after a stage that merges its branches or groups, such as {@link #balance} or {@link #groupBy}, for the results of each one.

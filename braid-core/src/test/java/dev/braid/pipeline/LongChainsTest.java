@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The limits on size in docs/pipelines.md, in a JVM that compiles nothing, because interpreted stack frames are the largest. */
+/** The size limits of {@link Pipeline}, in a JVM that compiles nothing, because interpreted stack frames are the largest. */
 @Tag("slow")
 class LongChainsTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * How many elements have been taken from the source but passed to no function when a pipeline ends early. The bounds are those in
- * docs/pipelines.md.
+ * the Javadoc of {@link Pipeline}.
  */
 class ReadAheadTest {
 
