@@ -1,39 +1,60 @@
 package dev.braid.examples.pipelines;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.TaskConsumer;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Handles a partition's messages in parallel, and commits their offsets in order. If a message fails, all earlier messages are still
- * handled and committed, so the next run resumes at the failed message.
+ * Handles messages in parallel and commits their offsets, with one pipeline per poll. A single pipeline that polled in its source and
+ * committed in its sink would use the consumer from two threads at once, which a {@code KafkaConsumer} rejects.
+ *
+ * <p>With Kafka, set {@code enable.auto.commit=false}, and map each {@code TopicPartition} to an {@code OffsetAndMetadata}. Choose
+ * {@code max.poll.records} so that one pipeline finishes within {@code max.poll.interval.ms}.
  */
 public final class Commits {
 
     private static final FanOut HANDLING = FanOut.limit(8).withName("handle");
 
-    private Commits() {}
+    /** A message and its position in a topic. */
+    public record Message(int partition, long offset, String text) {}
 
-    /** A message and its offset in the partition. */
-    record Message(long offset, String text) {}
+    /** A simplified {@code KafkaConsumer}. It is not thread-safe. */
+    public interface MessageConsumer {
 
-    static void handle(
-            Pipeline<Message> messages, TaskConsumer<Message, IOException> handler, TaskConsumer<Long, IOException> commit)
-            throws InterruptedException {
-        messages.parallel(HANDLING, message -> {
-                    handler.accept(message);
-                    return message.offset();
-                })
-                .outcomes()
-                .map(Outcome::getOrThrow)
-                .forEach(commit);
+        /** Returns the messages that follow the previous poll's, whether or not those were committed. */
+        Iterable<Message> poll();
+
+        /** Stores, for each given partition, the offset at which a new consumer starts. */
+        void commitSync(Map<Integer, Long> nextOffsets);
     }
 
-    /** Handles ten messages and prints each committed offset. */
-    public static void main(String[] args) throws InterruptedException {
-        Pipeline<Message> messages = Pipeline.range(0, 10).map(offset -> new Message(offset, "message " + offset));
-        handle(messages, message -> Thread.sleep(10), offset -> System.out.println("committed " + offset));
+    private Commits() {}
+
+    /**
+     * Polls once, handles the messages, and commits their offsets. Call this method in a loop. Messages are handled concurrently, even
+     * within a partition.
+     *
+     * <p>If a message fails, all earlier messages are still handled and committed, and the failure is thrown, unless the commit throws too.
+     * Then close the consumer, or seek back to the committed offsets, because its next poll would skip the failed message.
+     */
+    public static void handleNextPoll(MessageConsumer consumer, TaskConsumer<Message, IOException> handler) throws InterruptedException {
+        Map<Integer, Long> nextOffsets = new HashMap<>();
+        try {
+            Pipeline.from(consumer.poll().iterator())
+                    .parallel(HANDLING, message -> {
+                        handler.accept(message);
+                        return message;
+                    })
+                    .outcomes()
+                    .map(Outcome::getOrThrow)
+                    .forEach(message -> nextOffsets.put(message.partition(), message.offset() + 1));
+        } finally {
+            Context.shielded().run(() -> consumer.commitSync(nextOffsets));
+        }
     }
 }
