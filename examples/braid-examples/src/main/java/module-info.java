@@ -1,4 +1,4 @@
-/** Example programs that the manual quotes. */
+/** Example programs that use Braid. */
 module dev.braid.examples {
     requires dev.braid;
     requires dev.braid.hazelcast;

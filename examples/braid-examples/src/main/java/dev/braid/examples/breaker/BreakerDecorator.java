@@ -12,6 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Wraps a task's function in a circuit breaker. {@code BreakerDecoratorTest} shows how to test it with a manual clock
  * ({@code CircuitBreakerConfig.clock}).
+ *
+ * <p>It needs {@code io.github.resilience4j:resilience4j-circuitbreaker:2.4.0}, whose module is {@code
+ * io.github.resilience4j.circuitbreaker}. Prefer it to the breaker's own {@code decorateCallable}, which leaks a permission when the call
+ * throws an {@link Error}, and loses the function's exception type.
+ *
+ * <p>The breaker is consulted for each attempt, after any wait for permits or tokens. A {@link CallNotPermittedException} cannot carry
+ * suppressed exceptions, so if the breaker opens between two attempts, only an {@link dev.braid.Observer} sees the first failure.
  */
 public final class BreakerDecorator {
 

@@ -1,4 +1,4 @@
-/** Tasks behind a Resilience4j circuit breaker, as described in docs/recipes.md. */
+/** Tasks behind a Resilience4j circuit breaker. */
 @NullMarked
 package dev.braid.examples.breaker;
 

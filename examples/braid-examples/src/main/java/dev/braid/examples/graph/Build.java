@@ -14,7 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs each step as soon as its dependencies have succeeded and one of four workers is free. */
+/**
+ * Runs each step as soon as its dependencies have succeeded and one of four workers is free.
+ *
+ * <p>The permits and the timeout belong to the inner call, so a step uses neither while it waits for its dependencies. The outer policy is
+ * unlimited, because waiting steps would occupy its slots. Each step must be listed after its dependencies, which rules out cycles.
+ */
 public final class Build {
 
     /** A build step. Its action receives the results of its dependencies, in the order in which they are listed. */

@@ -1,4 +1,4 @@
-/** Tasks with dependencies, as described in docs/recipes.md. */
+/** Tasks with dependencies. */
 @NullMarked
 package dev.braid.examples.graph;
 

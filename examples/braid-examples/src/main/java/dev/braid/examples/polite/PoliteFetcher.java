@@ -13,7 +13,13 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Fetches from many hosts concurrently, but sends each host one request at a time, and at most one per second. */
+/**
+ * Fetches from many hosts concurrently, but sends each host one request at a time, and at most one per second.
+ *
+ * <p>The per-host limit keeps one host from filling all slots with tasks that wait for its rate, even if the list is sorted by host. That
+ * limit applies to each call separately, whereas the rates are shared across calls. The timeout belongs to the inner policy, so waiting for
+ * the rate does not count toward it.
+ */
 public final class PoliteFetcher {
 
     private static final FanOut PAGES = FanOut.limit(64).withLimitPer(URI::getHost, 1);

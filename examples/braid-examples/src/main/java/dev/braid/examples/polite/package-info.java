@@ -1,4 +1,4 @@
-/** Rate limiting per host, as described in docs/recipes.md. */
+/** Rate limiting per host. */
 @NullMarked
 package dev.braid.examples.polite;
 

@@ -14,7 +14,13 @@ import dev.braid.examples.quota.Model.TooManyRequestsException;
 import java.io.IOException;
 import java.util.List;
 
-/** Sends prompts as fast as a quota of requests and tokens allows. Share one instance among all users of the quota. */
+/**
+ * Sends prompts as fast as a quota of requests and tokens allows. Share one instance among all users of the quota.
+ *
+ * <p>This class assumes that the provider refills tokens continuously, refunds unused output tokens, and charges nothing for a 429. Retries
+ * wait out the pause after a 429, so they need no {@code delayFrom}. Neither the pause nor the wait for tokens counts toward the task
+ * timeout.
+ */
 public final class PromptBatch {
 
     private final Rate requests = Rate.slidingWindow(500, ofMinutes(1));

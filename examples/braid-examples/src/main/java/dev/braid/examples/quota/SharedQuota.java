@@ -10,7 +10,13 @@ import dev.braid.examples.quota.Model.Prompt;
 import java.io.IOException;
 import java.util.List;
 
-/** Shares a token quota between batches and chat requests, and reserves 20% of it for chat requests. */
+/**
+ * Shares a token quota between batches and chat requests, and reserves 20% of it for chat requests.
+ *
+ * <p>A rate serves attempts in arrival order, so a chat request could time out behind a batch's prompts. With a second, lower rate, the
+ * batch waits there instead, where it blocks nobody. It takes 25% longer, even if nobody uses the reserve. To reserve part of a pool, use
+ * {@code withPermits(shared, batchPermits)} in the same way.
+ */
 public final class SharedQuota {
 
     private final Rate tokens = tokensPerMinute(30_000);

@@ -1,4 +1,4 @@
-/** Rate limiting by tokens, as described in docs/recipes.md. */
+/** Rate limiting by tokens. */
 @NullMarked
 package dev.braid.examples.quota;
 

@@ -18,6 +18,17 @@ import java.util.Map;
 /**
  * Ten ways to race HTTP calls. When a race returns, all racers have finished, and the losers have released their connections. The HTTP
  * client closes those connections asynchronously, so a server may see the disconnect slightly later.
+ *
+ * <p>With {@code java.net.http} on JDK 25, keep the following in mind:
+ * <ul>
+ * <li>Cancellation aborts both {@code Context.await(client.sendAsync(…))} and, through the interrupt, {@code send}. In contrast, {@code
+ *     sendAsync(…).join()} ignores interrupts, and {@code sendAsync(…).get()} leaves the request running.
+ * <li>A refused connection throws a {@code ConnectException} with no message, so add the address yourself. The client tries twice unless
+ *     you set {@code -Djdk.httpclient.disableRetryConnect}.
+ * <li>One client can handle 10,000 connections, using about 115 MB of heap, 60 to 150 platform threads, and a file descriptor per
+ *     connection. See {@link #manyRacers}.
+ * <li>{@code HttpRequest.Builder.timeout} covers only the headers. Use a task timeout to abort a stalled body.
+ * </ul>
  */
 public final class Races {
 

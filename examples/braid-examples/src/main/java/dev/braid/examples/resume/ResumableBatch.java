@@ -9,7 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Sends a batch of requests to a paid service, and skips any request whose response was stored by an earlier run. */
+/**
+ * Sends a batch of requests to a paid service, and skips any request whose response was stored by an earlier run.
+ *
+ * <p>Completed requests are filtered out before the fan-out, so they use no permits or tokens. Requests that were in flight during a crash
+ * are sent again, and the concurrency limit bounds their number.
+ */
 public final class ResumableBatch {
 
     private static final FanOut CALLS = FanOut.limit(8).withTaskTimeout(ofSeconds(30));

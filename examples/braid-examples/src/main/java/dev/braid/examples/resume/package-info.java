@@ -1,4 +1,4 @@
-/** A batch that resumes after a crash, as described in docs/recipes.md. */
+/** A batch that resumes after a crash. */
 @NullMarked
 package dev.braid.examples.resume;
 

@@ -13,7 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** Lets concurrent callers share one load per key. Caches nothing once the load has finished. */
+/**
+ * Lets concurrent callers share one load per key. Caches nothing once the load has finished.
+ *
+ * <p>The load runs on an executor, with its own timeout. Otherwise, cancelling the first caller would fail all the others. Each caller
+ * waits until its own deadline, and the load continues even if all of them give up. If the value depends on the user or tenant, include
+ * that in the key.
+ */
 public final class SharedLoader<K, V> {
 
     private static final FanOut LOAD = FanOut.unlimited().withTimeout(ofSeconds(10));

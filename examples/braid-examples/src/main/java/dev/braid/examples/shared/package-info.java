@@ -1,4 +1,4 @@
-/** Request coalescing, as described in docs/recipes.md. */
+/** Request coalescing. */
 @NullMarked
 package dev.braid.examples.shared;
 

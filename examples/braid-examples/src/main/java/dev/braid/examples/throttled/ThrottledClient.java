@@ -3,6 +3,7 @@ package dev.braid.examples.throttled;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.RetryAfterHeader;
@@ -13,8 +14,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 
-/** Calls a service that responds with status 429 or 503 while it is busy. */
+/**
+ * Calls a service that responds with status 429 or 503 while it is busy.
+ *
+ * <p>The {@code Retry-After} header overrides the backoff, unless it is invalid or in the past. Jitter only lengthens that delay, to spread
+ * out the retries.
+ */
 public final class ThrottledClient {
 
     private static final Set<Integer> BUSY = Set.of(429, 503);
@@ -45,8 +52,10 @@ public final class ThrottledClient {
      * Returns the response, which may have any status except 429 and 503.
      *
      * @throws dev.braid.RetriesExhaustedException if the service is still busy after the last attempt
+     * @throws ExecutionException if the last attempt failed to get a response
      */
-    public HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
-        return CALLS.call(() -> http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()));
+    public HttpResponse<String> get(URI uri) throws ExecutionException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(uri).build();
+        return CALLS.call(() -> Context.await(http.sendAsync(request, BodyHandlers.ofString())));
     }
 }

@@ -1,4 +1,4 @@
-/** Honoring Retry-After, as described in docs/recipes.md. */
+/** Honoring Retry-After. */
 @NullMarked
 package dev.braid.examples.throttled;
 

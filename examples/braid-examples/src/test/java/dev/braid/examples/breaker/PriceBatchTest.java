@@ -18,7 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the figures that docs/recipes.md gives for an outage. */
+/** Checks the figures that {@link PriceBatch} gives for an outage. */
 class PriceBatchTest {
 
     private static final List<String> ROWS = Collections.nCopies(10_000, "article");
