@@ -274,7 +274,14 @@ public final class Pipeline<T> extends Stages<T> {
      *
      * <p>A read that is not interrupted blocks the sink until it returns, even past the deadline. This applies to {@link System#in}, to the
      * output of a process, and to a socket that is read on a platform thread or {@linkplain FanOut#withoutInterrupts without interrupts}.
-     * {@link #generate} shows how to abort such a read.
+     * To abort the read, register an {@link dev.braid.Context#onCancel onCancel} action that destroys the process or shuts down the
+     * socket's input:
+     *
+     * <pre>{@code
+     * Pipeline.using(
+     *         () -> Context.current().onCancel(_ -> process.destroy()),
+     *         _ -> Pipeline.lines(process.getInputStream()))
+     * }</pre>
      */
     public static Pipeline<String> lines(InputStream in) {
         return of(LinePull.of(Objects.requireNonNull(in, "in")));
@@ -284,22 +291,6 @@ public final class Pipeline<T> extends Stages<T> {
      * Emits the elements that {@code generator} produces in its own task.
      *
      * <p>A source is never retried. To retry a request that the generator makes, such as fetching a page, wrap it in {@link FanOut#call}.
-     *
-     * <p>If the generator blocks in a read that ignores interrupts, register an {@link dev.braid.Context#onCancel onCancel} action that
-     * destroys the process or closes the socket. Otherwise, a pipeline that stops early waits for that read:
-     *
-     * <pre>{@code
-     * Pipeline<String> log = Pipeline.generate(emitter -> {
-     *     Process process = builder.start();
-     *     try (var _ = Context.current().onCancel(_ -> process.destroy()); var in = process.inputReader()) {
-     *         for (String line = in.readLine(); line != null; line = in.readLine()) {
-     *             emitter.emit(line);
-     *         }
-     *     } finally {
-     *         process.destroy();
-     *     }
-     * });
-     * }</pre>
      */
     public static <T> Pipeline<T> generate(Generator<T> generator) {
         Objects.requireNonNull(generator, "generator");
@@ -337,7 +328,7 @@ public final class Pipeline<T> extends Stages<T> {
      * }</pre>
      *
      * <p>The resource is closed only after a read in progress has returned, so closing cannot abort a blocked read from a process or
-     * socket. {@link #generate} shows how to do that.
+     * socket. Use {@code onCancel} for that, as shown at {@link #lines(InputStream)}.
      */
     public static <C extends AutoCloseable, T> Pipeline<T> using(
             TaskCallable<? extends C, ? extends Exception> open,
