@@ -34,15 +34,41 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Member configuration.</b> A member loads task classes with the class loader in its Hazelcast configuration. If a Java serialization
- * filter is configured, it must accept those classes and the prefix {@code dev.braid.}.
+ * filter is configured, it must accept those classes and the prefix {@code dev.braid.}. A member without Braid is skipped with a warning.
  *
  * <p><b>Overhead.</b> A caller polls each member that is running its tasks about ten times per second. It occupies one platform thread
  * there, and briefly a second one while it sends more tasks. These threads belong to the executor {@value #EXECUTOR}, which has up to
  * {@value #THREADS} threads unless you configure it. Hazelcast adds little to the cost of a task in a large call, but makes each request
- * several times as expensive as Braid's own processing.
+ * several times as expensive as Braid's own processing. Enlarge the executor if more than 500 callers share a member.
  *
  * <p><b>Security.</b> The caller's serialization filter applies to results and exceptions. A secret authenticates Braid's messages, but it
  * encrypts nothing and does not protect Hazelcast's own services, so restrict access to the members' ports as well.
+ *
+ * <p><b>Out of memory.</b> A task that hits an {@code OutOfMemoryError} simply fails, but the error can also kill one of Hazelcast's I/O
+ * threads. If the heap has recovered by then, the member keeps running but stops hearing from some peers, and the cluster may split
+ * repeatedly. Exit instead, as {@code braid member} does, so that the tasks are rerun elsewhere and the process can be restarted. Clients
+ * need the same handler, set with {@code HazelcastClient.setOutOfMemoryHandler}.
+ *
+ * <pre>{@code
+ * Hazelcast.setOutOfMemoryHandler(new OutOfMemoryHandler() {
+ *     public void onOutOfMemory(OutOfMemoryError error, HazelcastInstance[] members) {
+ *         Runtime.getRuntime().halt(1);
+ *     }
+ * });
+ * }</pre>
+ *
+ * <p><b>Startup warnings.</b> A member needs no JVM flags, but prints two harmless warnings without them. To silence "A terminally
+ * deprecated method in sun.misc.Unsafe has been called", pass {@code --sun-misc-unsafe-memory-access=allow}, for example in
+ * {@code JDK_JAVA_OPTIONS}. To silence "Hazelcast is starting in a Java modular environment", set the level of the logger
+ * {@code com.hazelcast.instance.impl.HazelcastInstanceFactory} to error, or pass these flags:
+ *
+ * <pre>{@code
+ * --add-exports java.base/jdk.internal.ref=ALL-UNNAMED
+ * --add-opens java.base/java.lang=ALL-UNNAMED
+ * --add-opens java.base/sun.nio.ch=ALL-UNNAMED
+ * --add-opens java.management/sun.management=ALL-UNNAMED
+ * --add-opens jdk.management/com.sun.management.internal=ALL-UNNAMED
+ * }</pre>
  *
  * <p>This class is thread-safe.
  */
@@ -162,8 +188,11 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     /**
      * Creates a client and connects it to the cluster with Hazelcast's default name, {@code dev}. {@link #close} shuts the client down.
      *
+     * <p>Connecting can fail although a healthy member is listed. If another listed address accepts connections but does not respond, as a
+     * restarting member may, the client can spend all of its time waiting for that address. Retry the connection in that case.
+     *
      * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if no member responds within 5 seconds
+     * @throws EngineException if the client is not connected within 5 seconds
      */
     public static HazelcastEngine connect(String... addresses) {
         return connectToCluster(Config.DEFAULT_CLUSTER_NAME, addresses);
@@ -177,7 +206,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
      *
      * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if no member accepts the connection within 5 seconds, which also happens if the secret is wrong
+     * @throws EngineException if the client is not connected within 5 seconds, which also happens if the secret is wrong, and can happen if
+     *     just {@linkplain #connect(String...) one address does not respond}
      */
     public static HazelcastEngine connect(ClusterSecret secret, String... addresses) {
         return connectToCluster(clusterName(secret), secret, addresses);
