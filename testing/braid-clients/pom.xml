@@ -22,7 +22,7 @@
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
 
-    <!-- docs/clients.md lists these versions, and the parent's grpc.version. -->
+    <!-- results.md lists these versions, and the parent's grpc.version. -->
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <httpclient5.version>5.7</httpclient5.version>
     <jedis.version>8.0.2</jedis.version>

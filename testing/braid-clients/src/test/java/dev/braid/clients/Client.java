@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.net.URI;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 
-/** The clients under contract. Each prints as its row heading in the results table of docs/clients.md. */
+/** The clients under contract. Each prints as its row heading in the request table of results.md. */
 enum Client {
     JDK_GET("JDK, GET"),
     JDK_POST("JDK, POST"),

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests what docs/clients.md says about every client. The expected request counts come from that page's results table. */
+/** Tests what docs/clients.md says about every client. The expected request counts come from results.md. */
 class ContractTest {
 
     static Stream<Arguments> programs() {

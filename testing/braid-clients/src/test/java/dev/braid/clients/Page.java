@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads docs/clients.md. */
+/** Reads docs/clients.md and this module's results.md. */
 final class Page {
 
     private Page() {}
@@ -17,9 +17,9 @@ final class Page {
         return Files.readString(Path.of("../../docs/clients.md"));
     }
 
-    /** Returns a cell of the table that has the given column. */
+    /** Returns a cell of the table in results.md that has the given column. */
     static String cell(String row, String column) throws IOException {
-        List<List<String>> table = text().lines()
+        List<List<String>> table = Files.readString(Path.of("results.md")).lines()
                 .map(line -> Stream.of(line.split("\\|")).skip(1).map(String::strip).toList())
                 .dropWhile(cells -> !cells.contains(column))
                 .takeWhile(cells -> !cells.isEmpty())
@@ -27,7 +27,7 @@ final class Page {
         return table.stream()
                 .filter(cells -> cells.getFirst().equals(row))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("docs/clients.md has no table with the row " + row + " and the column " + column))
+                .orElseThrow(() -> new AssertionError("results.md has no table with the row " + row + " and the column " + column))
                 .get(table.getFirst().indexOf(column));
     }
 
