@@ -27,9 +27,12 @@ import java.util.function.Supplier;
  * the earlier of its own deadline and the context's. Cancelling the context cancels the call, even an asynchronous one. If the context is
  * already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
+ * <p>A hedge, {@code race}, {@code firstSuccess} and {@code quorum} also cancel the winner's context. If such a task returns a stream that
+ * must stay open, start the call inside {@code Context.detached().call(…)}.
+ *
  * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are then still left to gRPC's own context.
  *
- * <p>Instances are immutable and thread-safe.
+ * <p>The application must supply the optional {@code io.grpc:grpc-api} dependency. Instances are immutable and thread-safe.
  */
 public final class OutgoingGrpc implements ClientInterceptor {
 

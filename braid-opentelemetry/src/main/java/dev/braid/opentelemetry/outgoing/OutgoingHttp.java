@@ -16,11 +16,12 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * HttpRequest request = outgoing.prepare(HttpRequest.newBuilder(uri)).build();
+ * HttpResponse<String> response = Context.await(client.sendAsync(request, BodyHandlers.ofString()));
  * }</pre>
  *
- * <p>Use {@code HttpClient.send}, which is interruptible, so that a cancelled task stops immediately. An interrupt does not abort a
- * {@code sendAsync} request. In JDK 25, the request timeout covers only the response headers, so only an interrupt can abort a stalled
- * response body.
+ * <p>This class does not cancel requests; {@link Context#await} does. In JDK 25, the request timeout covers only the response headers, so
+ * only cancellation can abort a stalled response body. With the blocking {@code HttpClient.send}, that takes an interrupt, so nothing
+ * enforces the deadline for the body inside a {@linkplain Context#shielded() shield}.
  *
  * <p>Instances are immutable and thread-safe.
  */

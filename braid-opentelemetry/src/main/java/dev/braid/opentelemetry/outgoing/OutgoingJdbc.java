@@ -79,6 +79,9 @@ public final class OutgoingJdbc {
      * one. If the context is cancelled, the statement is {@linkplain Statement#cancel() cancelled} repeatedly until the function returns or
      * throws. If the cancel requests fail or hang for one second, the connection is aborted.
      *
+     * <p>A wrapped data source already cancels statements in tasks. This method also cancels them outside tasks, and adds the query
+     * timeout, which is less precise than cancellation but survives a client crash if the driver has the server enforce it.
+     *
      * <p>This method waits for the function and for any cancel request in flight, so no late request can reach the statement. It restores
      * the original query timeout before returning.
      *

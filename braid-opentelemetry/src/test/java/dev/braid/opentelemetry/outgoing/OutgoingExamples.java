@@ -1,11 +1,11 @@
 package dev.braid.opentelemetry.outgoing;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.jdbc.CancellableJdbc;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.opentelemetry.api.OpenTelemetry;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import javax.sql.DataSource;
 
 /** The code that docs/observability/outgoing-calls.md quotes. */
@@ -35,10 +36,10 @@ final class OutgoingExamples {
             outgoing = OutgoingHttp.of(openTelemetry);
         }
 
-        List<String> fetch(List<URI> pages) throws IOException, InterruptedException {
+        List<String> fetch(List<URI> pages) throws ExecutionException, InterruptedException {
             return CRAWL.map(pages, page -> {
                 HttpRequest request = outgoing.prepare(HttpRequest.newBuilder(page)).build();
-                return client.send(request, BodyHandlers.ofString()).body();
+                return Context.await(client.sendAsync(request, BodyHandlers.ofString())).body();
             });
         }
     }

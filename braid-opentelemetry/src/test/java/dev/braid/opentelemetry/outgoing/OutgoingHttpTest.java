@@ -129,7 +129,7 @@ class OutgoingHttpTest {
         List<String> sent = FanOut.unlimited().map(List.of("/a", "/b", "/c"), path -> {
             Span span = tracer.spanBuilder(path).startSpan();
             try (Scope _ = span.makeCurrent()) {
-                client.send(http.prepare(HttpRequest.newBuilder(uri(path))).build(), BodyHandlers.discarding());
+                Context.await(client.sendAsync(http.prepare(HttpRequest.newBuilder(uri(path))).build(), BodyHandlers.discarding()));
             } finally {
                 span.end();
             }
