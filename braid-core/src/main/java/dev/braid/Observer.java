@@ -136,6 +136,8 @@ public interface Observer {
          *
          * <p>An observer that is also part of a parallel stage's policy sees that stage's failures as tasks, and does not get them here.
          *
+         * <p>A failed element counts in the stage where it failed, and is not a task of later stages.
+         *
          * @param stage the stage's name, as in {@link StageCounts}
          */
         default void elementFailed(String stage, Throwable failure) {}
@@ -143,6 +145,8 @@ public interface Observer {
         /**
          * Like {@link #elementFailed}, for an element whose {@linkplain OfTask#exhausted retries are exhausted}, and whose rejected result
          * is passed on. The default implementation delegates to that method.
+         *
+         * <p>The element counts again if a later stage throws for that result. With {@link Retry#failWhenExhausted}, it fails only once.
          */
         default void elementExhausted(String stage, RetriesExhaustedException reason) {
             elementFailed(stage, reason);
@@ -330,7 +334,8 @@ public interface Observer {
     }
 
     /**
-     * The counts of one pipeline stage. A sequential stage has no tasks, so it counts only failures.
+     * The counts of one pipeline stage. A sequential stage has no tasks, so it counts only failures. If a pipeline repeats a stage in many
+     * branches or concatenated pipelines, name the stage so that its copies share one count.
      *
      * @param name the name given with {@link dev.braid.pipeline.Stages#named named} or to the stage's policy; stages with the same name
      *     are counted together. Other stages are named after their method, as in {@code map}, {@code map #2} or {@code flatMap/map}

@@ -17,10 +17,33 @@ import java.util.function.Function;
  * }</pre>
  *
  * <p>The first 1,000 tasks of a run each get an observation, which is current while the task function runs. In the remaining tasks, the
- * run's observation is current. See {@code docs/observability/tracing.md} for the observation and key names.
+ * run's observation is current. Timers that are derived from observations therefore miss tasks, so count them with
+ * {@link MicrometerMetrics}.
  *
  * <p>If you use only OpenTelemetry, prefer {@code Tracing} from {@code braid-opentelemetry}, which records more detail and selects the
  * interesting tasks in large runs. Instances are immutable and can be shared by any number of policies.
+ *
+ * <h2>Observations and keys</h2>
+ *
+ * <p>A run's observation is named {@code braid.runs}, and a task's {@code braid.tasks}. Their spans are named after the policy, as in
+ * {@code crawl} and {@code crawl task}.
+ *
+ * <table class="striped">
+ * <caption>Key values</caption>
+ * <tr><th>Key</th><th>Observation</th><th>Cardinality</th><th>Value</th></tr>
+ * <tr><td>{@code braid.run.name}</td><td>Both</td><td>Low</td><td>Policy name</td></tr>
+ * <tr><td>{@code braid.run.end}</td><td>Run</td><td>Low</td><td>The run's {@link dev.braid.Observer.End} in lowercase</td></tr>
+ * <tr><td>{@code braid.run.limit}</td><td>Run</td><td>High</td><td>Concurrency limit, if any</td></tr>
+ * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}</td><td>Run</td><td>High</td><td>Task counts, including
+ *     tasks without observations</td></tr>
+ * <tr><td>{@code braid.stage.failures.NAME}</td><td>Run</td><td>High</td><td>Number of failed elements in the pipeline stage
+ *     {@code NAME}</td></tr>
+ * <tr><td>{@code braid.task.outcome}</td><td>Task</td><td>Low</td><td>{@code success}, {@code failure} or {@code cancelled}</td></tr>
+ * <tr><td>{@code braid.task.index}</td><td>Task</td><td>High</td><td>Zero-based index</td></tr>
+ * <tr><td>{@code braid.task.attempts}</td><td>Task</td><td>High</td><td>Number of attempts</td></tr>
+ * <tr><td>{@code error.type}</td><td>Both, on failure</td><td>High</td><td>The exception's class name, or {@linkplain Observer#errorType
+ *     your own classification}</td></tr>
+ * </table>
  */
 public final class MicrometerObservations implements Observer {
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** The meters of all runs with one name. {@code docs/observability/metrics.md} lists them; the metrics of OpenTelemetry are the same. */
+/** The meters of all runs with one name. {@link MicrometerMetrics} lists them; the metrics of OpenTelemetry are the same. */
 final class RunMeters {
 
     /**

@@ -11,8 +11,8 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 
 /**
- * The instruments of all runs. {@code docs/observability/metrics.md} lists them, and Micrometer's metrics are the same. They have the
- * same attributes as spans, plus two more.
+ * The instruments of all runs. {@link Metrics} lists them, and Micrometer's metrics are the same. They have the same attributes as
+ * spans, plus two more.
  */
 record Instruments(
         DoubleHistogram taskDuration,

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * An observer that records the durations, counts and outcomes of runs and tasks in OpenTelemetry. Instances are thread-safe and can be
- * shared by any number of policies. See {@code docs/observability/metrics.md} for the list of metrics.
+ * shared by any number of policies.
  *
  * <pre>{@code
  * static final Metrics METRICS = Metrics.of(GlobalOpenTelemetry.get());
@@ -25,6 +25,48 @@ import java.util.function.Function;
  *
  * <p>Cancelled tasks are not counted as errors. If another observer of the policy creates task spans, the duration exemplars link to those
  * spans.
+ *
+ * <h2>Metric reference</h2>
+ *
+ * <p>The {@code braid.permit} metrics have the attribute {@code braid.permit.name}, and require {@link #watch}. All others have
+ * {@code braid.run.name}. Histogram buckets range from 1 ms to 100 s in a 1, 2.5, 5 sequence. Durations are in seconds.
+ *
+ * <table class="striped">
+ * <caption>Metrics</caption>
+ * <tr><th>Name</th><th>Type</th><th>Description</th><th>Other attributes</th></tr>
+ * <tr><td>{@code braid.task.duration}</td><td>histogram</td><td>Task duration, including all attempts</td>
+ *     <td>{@code braid.task.outcome}, {@code error.type}</td></tr>
+ * <tr><td>{@code braid.task.wait_time}</td><td>histogram</td><td>Time tasks waited before starting</td><td></td></tr>
+ * <tr><td>{@code braid.task.active}</td><td>up-down counter</td><td>Tasks in progress</td><td></td></tr>
+ * <tr><td>{@code braid.task.waiting}</td><td>up-down counter</td><td>Tasks waiting to start</td><td></td></tr>
+ * <tr><td>{@code braid.task.retries}</td><td>counter</td><td>Retried attempts</td><td>{@code error.type}</td></tr>
+ * <tr><td>{@code braid.task.hedges}</td><td>counter</td><td>Finished hedge attempts</td><td>{@code braid.hedge.won}</td></tr>
+ * <tr><td>{@code braid.task.stuck}</td><td>counter</td><td>Cancelled tasks still running after the grace period</td><td></td></tr>
+ * <tr><td>{@code braid.stage.failures}</td><td>counter</td><td>Elements that failed in a pipeline stage without stopping it</td>
+ *     <td>{@code braid.stage.name}, {@code error.type}</td></tr>
+ * <tr><td>{@code braid.run.duration}</td><td>histogram</td><td>Run duration</td><td>{@code braid.run.end}, {@code error.type}</td></tr>
+ * <tr><td>{@code braid.run.active}</td><td>up-down counter</td><td>Runs in progress</td><td></td></tr>
+ * <tr><td>{@code braid.permit.usage}</td><td>up-down counter</td><td>Permits in use</td><td></td></tr>
+ * <tr><td>{@code braid.permit.limit}</td><td>up-down counter</td><td>Total permits</td><td></td></tr>
+ * <tr><td>{@code braid.permit.waiting}</td><td>up-down counter</td><td>Tasks and calls waiting for permits</td><td></td></tr>
+ * <tr><td>{@code braid.permit.skipped}</td><td>counter</td><td>Attempts skipped under overload</td><td></td></tr>
+ * <tr><td>{@code braid.permit.rejected}</td><td>counter</td><td>Attempts rejected by a full queue</td><td></td></tr>
+ * </table>
+ *
+ * <p>{@code braid.run.end} is the run's {@link dev.braid.Observer.End} in lowercase, and {@code braid.task.outcome} is {@code success},
+ * {@code failure} or {@code cancelled}. {@code braid.hedge.won} is {@code true} if the hedge supplied the result. {@code error.type} is the
+ * exception's class name or {@linkplain Observer#errorType your own classification}, and is absent if nothing failed. A task that
+ * {@linkplain dev.braid.Observer.OfTask#exhausted exhausted its retries} has an error type although its outcome is {@code success}.
+ *
+ * <ul>
+ * <li>Active tasks include those in backoff or waiting for permits or a rate limit. A whole pipeline is a run with one task.
+ * <li>Wait time is measured as described in {@link dev.braid.Observer.Task}. Tasks that never start appear only in
+ *     {@code braid.task.waiting}, until the run finishes.
+ * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link dev.braid.Rate} skips are not
+ *     counted.
+ * <li>The first run with a given name initializes its counters to zero. Error types are not known in advance, so Prometheus's
+ *     {@code increase} misses the first retry or failed element of each type.
+ * </ul>
  */
 public final class Metrics implements Observer {
 

@@ -24,19 +24,49 @@ import java.util.function.LongSupplier;
  * pipeline's sink. For a {@link dev.braid.FanOut} stream, it is the thread that first reads from the stream, unless that stream is
  * the input of another run.
  *
- * <p>Instances are immutable and can be shared by any number of policies. See {@code docs/observability/tracing.md} for the list of
- * attributes.
+ * <p>Instances are immutable and can be shared by any number of policies.
+ *
+ * <h2>Spans and attributes</h2>
+ *
+ * <p>Spans are named after the policy: {@code crawl} for a run, {@code crawl task} for a task, and {@code crawl attempt} for an attempt.
+ *
+ * <table class="striped">
+ * <caption>Span attributes</caption>
+ * <tr><th>Attribute</th><th>Span</th><th>Description</th></tr>
+ * <tr><td>{@code braid.run.name}</td><td>All</td><td>Policy name</td></tr>
+ * <tr><td>{@code braid.run.limit}</td><td>Run</td><td>Concurrency limit, if any</td></tr>
+ * <tr><td>{@code braid.run.tasks}</td><td>Run</td><td>Number of tasks, if known</td></tr>
+ * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}, {@code .not_started}</td><td>Run</td><td>Task counts,
+ *     including tasks without spans</td></tr>
+ * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the succeeded tasks exhausted their {@code onResult} retries,
+ *     if any</td></tr>
+ * <tr><td>{@code braid.stage.failures.NAME}</td><td>Pipeline</td><td>Number of failed elements in the stage {@code NAME}</td></tr>
+ * <tr><td>{@code braid.run.tasks.traced}</td><td>Run</td><td>Number of tasks with spans</td></tr>
+ * <tr><td>{@code braid.run.end}</td><td>Run</td><td>{@code completed}, {@code satisfied} (had enough results), {@code failed},
+ *     {@code deadline_exceeded}, {@code interrupted} or {@code cancelled} (externally)</td></tr>
+ * <tr><td>{@code code.function.name}, {@code code.file.path}, {@code code.line.number}</td><td>Run</td><td>Call site</td></tr>
+ * <tr><td>{@code braid.task.index}</td><td>Task</td><td>Zero-based index</td></tr>
+ * <tr><td>{@code braid.task.wait}</td><td>Task</td><td>Seconds spent waiting to start</td></tr>
+ * <tr><td>{@code braid.task.outcome}</td><td>Task, attempt</td><td>{@code success}, {@code failure} or {@code cancelled}</td></tr>
+ * <tr><td>{@code braid.task.attempts}</td><td>Task</td><td>Number of attempts excluding hedges, if more than one</td></tr>
+ * <tr><td>{@code braid.task.stuck}</td><td>Task</td><td>Whether the cancelled task outlasted the grace period</td></tr>
+ * <tr><td>{@code braid.attempt.number}</td><td>Attempt</td><td>Starts at 1</td></tr>
+ * <tr><td>{@code braid.attempt.hedge}</td><td>Attempt</td><td>Whether the attempt is a hedge</td></tr>
+ * <tr><td>{@code error.type}</td><td>Failed spans</td><td>Canonical exception class name (binary name for local and anonymous
+ *     classes)</td></tr>
+ * </table>
  *
  * <h2>Span sampling</h2>
  *
  * <p>The first <i>n</i> tasks of a run each get a span (see {@link #withTaskSpans}). After that, spans are created only for:
  * <ul>
  * <li>tasks that need one because they start a child span, propagate the trace, or record a measurement with exemplars;
- * <li>up to <i>n</i>/2 failed tasks, and the slowest tasks;
- * <li>a sample that grows logarithmically with the number of tasks.
+ * <li>up to <i>n</i>/2 failed tasks, and the 20 slowest tasks;
+ * <li>a sample that grows logarithmically with the number of tasks (32 each time that number doubles).
  * </ul>
- * A run also has up to <i>n</i>/5 attempt spans, all within tasks that have a span. With the default settings, a run therefore fits in the
- * queue of the SDK's batch processor, apart from spans created on demand. The counts on the run span always cover all tasks.
+ * A run also has up to <i>n</i>/5 attempt spans, all within tasks that have a span. With the default settings, a million tasks
+ * produce about 1,340 spans, or at most 2,040 if many fail and are retried. This fits in the 2,048-span queue of the SDK's batch
+ * processor, apart from spans created on demand. The counts on the run span always cover all tasks.
  *
  * <h2>Parent spans</h2>
  *
@@ -53,13 +83,31 @@ import java.util.function.LongSupplier;
  *
  * <h2>Failures and cancellation</h2>
  *
- * <p>A failed span has status ERROR and an {@code error.type}. If a task succeeds on a retry, only its earlier attempts are marked as
- * failed. A run is marked as failed if a failure or its deadline stopped it. Cancellation is not an error, and is recorded as an attribute
- * and an event.
+ * <p>A failed span has status ERROR and an {@code error.type}, as does a task that {@linkplain dev.braid.Observer.OfTask#exhausted
+ * exhausted its retries}. If a task succeeds on a retry, only the earlier attempts that threw are marked as failed. A run is marked as
+ * failed if a failure or its deadline stopped it, or if its collector's finisher or closing its input threw. Cancellation is not an error,
+ * and is recorded as an attribute and an event.
  *
- * <p>Each exception is recorded once, on the innermost span that failed with it. Because the semantic conventions have deprecated span
- * events, exceptions and events are emitted as log records in the span's context. Set {@code OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN=logs/dup}
- * to record them on the span as well.
+ * <p>Each exception is recorded once, for the innermost span that failed with it. Because the semantic conventions have deprecated span
+ * events, exceptions and events are emitted as log records in the span's context. <b>An SDK that exports only traces therefore shows no
+ * stack traces.</b> To get span events as well, set the environment variable {@code OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN} or the system
+ * property {@code otel.semconv.exception.signal.opt-in} to {@code logs/dup} before calling {@link #of(OpenTelemetry)}.
+ *
+ * <table class="striped">
+ * <caption>Log records</caption>
+ * <tr><th>Log record</th><th>Level</th><th>Emitted when</th></tr>
+ * <tr><td>{@code braid.task.exception}</td><td>ERROR, or WARN if handled</td><td>A task fails. The record belongs to its last attempt
+ *     span, if any. A task that returns a rejected result logs a WARN.</td></tr>
+ * <tr><td>{@code braid.stage.exception}</td><td>WARN</td><td>A pipeline element fails, and the stage ({@code braid.stage.name})
+ *     continues. Only the first 10 per stage are logged.</td></tr>
+ * <tr><td>{@code braid.attempt.exception}</td><td>WARN</td><td>An attempt fails, but another follows or succeeds.</td></tr>
+ * <tr><td>{@code braid.run.exception}</td><td>ERROR, or WARN if handled</td><td>A run fails with an exception that no task logged at this
+ *     level, such as from a deadline or scope body.</td></tr>
+ * <tr><td>{@code braid.task.cancelled}, {@code braid.run.cancelled}</td><td>DEBUG</td><td>A task or run is cancelled
+ *     ({@code braid.cause.type}, {@code braid.cause.message}).</td></tr>
+ * <tr><td>{@code braid.task.stuck}</td><td>WARN</td><td>A cancelled task outlasts the grace period ({@code braid.task.late},
+ *     {@code code.stacktrace}).</td></tr>
+ * </table>
  *
  * <p>An exception is logged as a warning instead of an error if the call is expected to handle it. This applies to:
  * <ul>
@@ -69,7 +117,8 @@ import java.util.function.LongSupplier;
  * <li>a deadline after which the call returns a partial result;
  * <li>runs nested in any of these tasks, or in an attempt whose policy retries or hedges.
  * </ul>
- * If the run fails anyway, for example because too many tasks failed, its exception is logged again as an error.
+ * If the run fails anyway, for example because too many tasks failed, its exception is logged again as an error. Braid cannot see your
+ * {@code catch} blocks, so all other failures are errors even if you catch them. The level does not affect span status or metrics.
  */
 public final class Tracing implements Observer {
 

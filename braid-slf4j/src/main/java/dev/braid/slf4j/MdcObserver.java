@@ -20,6 +20,9 @@ import org.slf4j.MDC;
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(new MdcObserver());
  * }</pre>
  *
+ * <p>The keys are set in tasks, forks, parallel pipeline stages and retry listeners. They are absent during backoff, in Braid's own
+ * messages, and in threads that a task starts.
+ *
  * <p>The previous values are restored afterward, and other keys are left untouched. A nested run sets its own names if its policy also has
  * this observer. To propagate the caller's other MDC values, add an {@link MdcPropagator} as well, in either order. This class is stateless
  * and thread-safe.

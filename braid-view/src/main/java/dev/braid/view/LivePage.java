@@ -27,8 +27,11 @@ import java.util.List;
  * <p>The dashboard is reachable only from this machine, and only through the full URL, which contains a secret token. Browsers can connect
  * and disconnect at any time, and a slow browser never blocks a run. The server stops when this object is closed or the program exits.
  *
- * <p>Memory use is bounded, even for an endless run. When the dashboard is full, it discards the oldest finished runs, or replaces the
- * tasks of a long run with their totals. Running tasks, failure causes and the slowest tasks are kept.
+ * <p>Memory use is bounded, even for an endless run. The dashboard holds up to 1,000 finished runs and about 32 million characters. When it
+ * is full, it discards the oldest finished runs. If runs in progress take up most of the space, one of them is summarized instead: its
+ * totals, failure causes, running tasks and 100 slowest tasks are kept, and its next 10,000 tasks are listed individually again.
+ *
+ * <p>Selecting text freezes that section of the dashboard, so that you can copy it.
  *
  * <p>An instance can be shared by any number of policies.
  */

@@ -30,11 +30,13 @@ import java.util.List;
  * leave one stale progress line in the output. The bottom row stays reserved after Ctrl-Z, and after {@code kill -9} until you run
  * {@code reset}.
  *
- * <p>If {@code CI} is set, {@code TERM} is {@code dumb}, or {@code stty} cannot report the size, plain lines are printed periodically
- * instead. Without a terminal, nothing is printed unless {@code CI} is set.
+ * <p>If {@code CI} is set, {@code TERM} is {@code dumb}, or {@code stty} cannot report the size, plain lines are printed instead. They
+ * appear every 5 seconds, slowing to one per minute in long runs. Without a terminal, nothing is printed unless {@code CI} is set.
  *
  * <p>The time remaining is estimated from finished tasks. It is shown as unknown once the estimate has been exceeded, or if no task
- * finishes for three times as long as usual.
+ * finishes for three times as long as usual. A stalled run shows the task that it is waiting for.
+ *
+ * <p>The line is truncated to fit the terminal, and control characters in task names have no effect.
  *
  * <p>If this observer is in the policy passed to {@link dev.braid.pipeline.Pipeline#under}, the line shows how many elements the pipeline
  * has read and delivered, and the counts of each stage that runs tasks or has failures. To see a stage's long-running tasks too, add the

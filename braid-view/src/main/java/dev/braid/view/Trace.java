@@ -21,6 +21,9 @@ import java.nio.file.Path;
  * the {@linkplain dev.braid.FanOut#withGrace grace period}, they stop waiting. Tasks that then start and finish before it recovers are
  * dropped from the trace. An instant event in the category {@code dropped} says how many of them succeeded, failed and were cancelled.
  *
+ * <p>Tasks start to wait once about 25,000 are buffered. A call that finishes while the writer is stalled still waits for its file. After
+ * several seconds, the observer is disabled and a warning is logged.
+ *
  * <p>An instance can be shared by any number of policies, whose runs all go to the same file.
  */
 public final class Trace implements Observer {

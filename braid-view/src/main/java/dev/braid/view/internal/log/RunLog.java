@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Writes runs as the JSON lines that the HTML report and the live dashboard read. Users depend on this versioned format, which is
- * documented in {@code docs/observability/visualizing.md}.
+ * documented in {@link dev.braid.view.Report}.
  */
 public final class RunLog implements RunView {
 
