@@ -42,7 +42,7 @@ class BraidReactiveAutoConfiguration {
                     LogFactory.getLog(BraidReactiveAutoConfiguration.class)
                             .warn("These properties under " + WEB + " apply only to Spring MVC and have no effect in WebFlux: "
                                     + ignored
-                                    + ". Set a timeout on each policy instead (docs/spring.md)");
+                                    + ". Set a timeout on each policy instead, with braid.fan-out.<name>.timeout");
                 }
             };
         }

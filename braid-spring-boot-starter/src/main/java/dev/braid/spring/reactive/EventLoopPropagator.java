@@ -28,7 +28,7 @@ final class EventLoopPropagator implements Propagator {
         if (Schedulers.isInNonBlockingThread() && !warned.get() && !isSubscribing() && warned.compareAndSet(false, true)) {
             LOG.warn(policy + ": called on the event loop " + Thread.currentThread().getName() + ", which cannot serve other requests"
                     + " until all tasks have finished. Move the call to a thread that may block: Mono.fromCallable(() -> "
-                    + policy + ".map(…)).subscribeOn(Schedulers.boundedElastic()) (docs/spring.md)");
+                    + policy + ".map(…)).subscribeOn(Schedulers.boundedElastic())");
         }
         return Snapshot.NOTHING;
     }

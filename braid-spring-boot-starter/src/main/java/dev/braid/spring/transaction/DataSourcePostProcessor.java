@@ -93,7 +93,7 @@ final class DataSourcePostProcessor implements SmartInstantiationAwareBeanPostPr
         if (features.contains(Feature.CANCELLATION) && CancellableJdbc.wrap(source) != source) {
             LOG.warn("Cannot wrap the data source '" + name + "' (" + source.getClass().getName() + "): " + reason
                     + ". Unless it delegates to a wrapped bean, a cancelled task's query keeps running on the server. Declare the bean as"
-                    + " a DataSource and return CancellableJdbc.wrap(dataSource), or set braid.jdbc.enabled=false (docs/spring.md)");
+                    + " a DataSource and return CancellableJdbc.wrap(dataSource), or set braid.jdbc.enabled=false");
         }
     }
 }

@@ -112,7 +112,7 @@ final class ResourcePropagator implements Propagator {
                     + ", and a task took another connection from the same data source. Tasks do not join the caller's transaction: they"
                     + " cannot see its uncommitted writes and are not rolled back with it. Holding a connection while waiting for tasks"
                     + " that need one can also exhaust the pool. Call " + policy + " before taking a connection, or limit both callers and"
-                    + " tasks with permits (docs/spring.md)");
+                    + " tasks with permits that add up to less than the pool size");
         }
     }
 
@@ -128,7 +128,7 @@ final class ResourcePropagator implements Propagator {
             String policy = caller.propagator.policy;
             LOG.warn(policy + ": a task loads " + entity + " lazily through its caller's session. Sessions are not thread-safe, so"
                     + " concurrent tasks fail intermittently, for example with \"Illegal pop()\". Load what the tasks need before you"
-                    + " call " + policy + " (docs/spring.md)");
+                    + " call " + policy);
         }
     }
 

@@ -91,7 +91,9 @@ class WebFluxTest {
                 .web(WebApplicationType.REACTIVE)
                 .run("--server.port=0", "--server.address=127.0.0.1", "--braid.web.timeout=5s", "--braid.fan-out.prices.limit=4");
         port = application.getEnvironment().getRequiredProperty("local.server.port", int.class);
-        assertThat(output).contains("These properties under braid.web apply only to Spring MVC and have no effect in WebFlux: [timeout]");
+        assertThat(output)
+                .contains("These properties under braid.web apply only to Spring MVC and have no effect in WebFlux: [timeout]")
+                .contains("braid.fan-out.<name>.timeout");
     }
 
     @AfterAll

@@ -60,7 +60,7 @@ class TransactionWarningTest {
             assertThat(found).containsExactly(1, 2, 3);
         }
 
-        assertThat(output).containsOnlyOnce(WARNING).contains("lookup: called in a transaction");
+        assertThat(output).containsOnlyOnce(WARNING).contains("lookup: called in a transaction", "less than the pool size");
         assertThat(pool.getMaximumPoolSize()).isEqualTo(10);
     }
 
