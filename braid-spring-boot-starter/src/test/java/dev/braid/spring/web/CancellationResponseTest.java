@@ -89,6 +89,11 @@ class CancellationResponseTest {
             Context.current().withTimeout(Duration.ofNanos(1)).run(() -> Context.sleep(Duration.ofHours(1)));
         }
 
+        @GetMapping("/task-timeout")
+        void taskTimeout() throws Exception {
+            FanOut.unlimited().withTaskTimeout(Duration.ofMillis(1)).run(() -> Context.sleep(Duration.ofHours(1)));
+        }
+
         @GetMapping("/download")
         void download(HttpServletResponse response) {
             response.setContentLength(5);
@@ -172,6 +177,14 @@ class CancellationResponseTest {
         assertThat(response.headers().firstValue("Content-Type")).get().asString().startsWith("application/problem+json");
         assertThat(response.body()).startsWith("{").contains("\"detail\":\"" + detail + "\"").doesNotContain("secret");
         assertThat(output).contains("GET " + path + ": dev.braid.");
+    }
+
+    @Test
+    void a_task_timeout_is_not_mapped_and_results_in_a_500() throws Exception {
+        HttpResponse<String> response = server.get("/task-timeout");
+
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("TaskTimeoutException");
     }
 
     @ParameterizedTest
