@@ -8,10 +8,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The configuration properties for policies, permits and rate limits.
  *
- * @param fanOut The policies, each registered as a bean under its name.
- * @param permits The sizes of shared permit pools, each registered as a bean under its name.
- * @param rates The shared rate limits, each registered as a bean under its name.
- * @param transactionWarning Whether to log a warning when tasks use their caller's transactional data source or Hibernate session.
+ * @param fanOut The policies, each registered as a bean under its name. Environment variables such as BRAID_FANOUT_LINKCHECK_LIMIT=5 also
+ *     change or create policies.
+ * @param permits The sizes of shared permit pools, each registered as a bean under its name. The sizes follow a Spring Cloud refresh.
+ *     Attempts queue for a permit in order, and their timeout starts only once they have one, whereas waiting for a pooled connection
+ *     counts against it.
+ * @param rates The shared rate limits, each registered as a bean under its name. To pause one after a 429 response, inject the Rate and
+ *     call its pause method.
+ * @param transactionWarning Whether to log a warning when tasks use their caller's transactional data source or Hibernate session. Each
+ *     warning is logged once per policy.
  * @param elementText Whether exceptions, logs and reports show the text of a task's element. Turning it off affects the whole process.
  */
 @ConfigurationProperties("braid")

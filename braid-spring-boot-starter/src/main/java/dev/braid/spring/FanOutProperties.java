@@ -14,11 +14,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param taskTimeout Timeout for each attempt of a task.
  * @param retry How failed tasks are retried.
  * @param hedge When to start a second attempt while a slow one is still running.
- * @param permits Names of pools under braid.permits. Each attempt takes one permit from each pool.
+ * @param permits Names of pools under braid.permits. Each attempt takes one permit from each pool. For a per-task cost, declare a Permits
+ *     bean with "weighing", and list its name here.
  * @param maxWaiting Maximum queue length for each of the policy's permit pools. An attempt that would exceed it fails with a
- *     QueueFullException. Unbounded by default. With 0, attempts never wait.
+ *     QueueFullException. Unbounded by default. With 0, attempts never wait. Other policies that share the pool are not bound by it.
  * @param rate Rate limit for this policy's attempts. It is not a bean; to inject or pause a rate limit, define it under braid.rates.
- * @param rates Names of shared rate limits under braid.rates. All of them apply, in addition to "rate".
+ * @param rates Names of shared rate limits under braid.rates. All of them apply, in addition to "rate". For a per-task cost, declare a Rate
+ *     bean with "weighing", and list its name here.
  * @param toleratingAll Whether a call returns the successful results, no matter how many tasks fail.
  * @param partialOnDeadline Whether a call that reaches its deadline returns the outcomes so far instead of throwing.
  * @param window Maximum number of results to buffer for ordering or for a slow consumer.
@@ -52,10 +54,10 @@ record FanOutProperties(
      * @param factor Multiplier applied to the delay after each retry, for exponential backoff.
      * @param longestBackoff Maximum delay between attempts.
      * @param jitter Fraction by which each delay is randomly lengthened or shortened.
-     * @param on Exception types to retry. Causes match too, because Spring's HTTP clients wrap exceptions. By default, everything except
-     *     errors is retried.
+     * @param on Exception types to retry. Causes match too, as with Retry.onCause rather than Retry.on, because Spring's HTTP clients wrap
+     *     exceptions. By default, everything except errors is retried.
      * @param onTimeout Whether to retry attempts that timed out, in addition to the exceptions listed in "on".
-     * @param unless Exception types not to retry. Causes match too.
+     * @param unless Exception types not to retry. Causes match too, as with Retry.unlessCause.
      * @param retryAfter Whether to take the delay from the Retry-After header when an exception from a Spring HTTP client has one. Also set
      *     a timeout on the policy: a task whose delay would exceed it fails immediately.
      */
@@ -83,7 +85,7 @@ record FanOutProperties(
      * The properties of a {@link dev.braid.Rate}.
      *
      * @param attempts Maximum number of attempts that may start in each period.
-     * @param period Length of the period.
+     * @param period Length of the period. Defaults to 1s.
      * @param burst Number of attempts that may start together after an idle period. Defaults to 1.
      * @param slidingWindow Whether a period's attempts are a quota that may be used in a single burst, instead of being evenly spaced.
      *     Cannot be combined with "burst".

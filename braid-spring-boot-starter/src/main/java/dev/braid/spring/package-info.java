@@ -1,11 +1,74 @@
 /**
- * Integrates Braid with Spring Boot, creating policy beans from the properties under {@code braid.fan-out}. See {@code docs/spring.md} for
- * setup and everyday use. The sections below cover special cases.
+ * Integrates Braid with Spring Boot 4. Each entry under {@code braid.fan-out}, {@code braid.permits} and {@code braid.rates} becomes a
+ * {@link dev.braid.FanOut}, {@link dev.braid.Permits} or {@link dev.braid.Rate} bean with the entry's name. The starter also gives requests
+ * a deadline, cancels queries with their tasks, and shuts runs down gracefully.
+ *
+ * <p>If the application uses no other starter, add {@code spring-boot-starter-logging}. On Spring Boot 3, startup fails with an
+ * explanation.
  *
  * <h2>Injection</h2>
  *
+ * <p>Policies are injected by parameter name. If no name matches, the parameter receives the built-in, unlimited {@code fanOut} policy,
+ * with a startup warning if other policies exist.
+ *
  * <p>{@code ObjectProvider<FanOut>} and {@code Map<String, FanOut>} can be injected too. {@code FanOut} is a sealed interface and cannot be
  * proxied, so {@code @Lazy} on a policy, or an aspect that applies to one, fails at startup with a message that gives the alternative.
+ *
+ * <h2>Context propagation</h2>
+ *
+ * <p>With an injected policy or one derived from it, tasks inherit their caller's MDC, locale, Spring Security user and request attributes,
+ * plus any thread-local with a {@code ThreadLocalAccessor} in Micrometer's {@code ContextRegistry}. They do not inherit its transaction or
+ * Hibernate session. A task that calls a repository gets its own session.
+ *
+ * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key, or tasks silently use the default target. It
+ * is safer to have no default target. Code outside requests, such as schema migrations, must then set a key or use a target directly.
+ *
+ * <h2>Request and session beans</h2>
+ *
+ * <p>A request and its tasks share one instance of each {@code @RequestScope} or {@code @SessionScope} bean, whichever of them uses it
+ * first. A request creates one bean at a time, so tasks that need a new bean wait while another is being constructed. A session bean's
+ * constructor must not wait for tasks that use session beans, because Spring holds the session lock while it runs.
+ *
+ * <p>A request bean is destroyed once, when the dispatch, {@code Callable} or {@code StreamingResponseBody} that created it finishes.
+ *
+ * <h2>Request cancellation</h2>
+ *
+ * <p>In Spring MVC, each request has a {@link dev.braid.Context} that covers every run its controller starts, with any policy. The context
+ * is cancelled in these cases:
+ *
+ * <ul>
+ *   <li>Its deadline passes, or the application shuts down.
+ *   <li>An asynchronous request times out or is reset by an HTTP/2 client.
+ *   <li>A write to the client fails. A {@code StreamingResponseBody} ignores {@code flush()} and writes 8 KB blocks, so use the
+ *       {@code HttpServletResponse} to stream each result immediately.
+ * </ul>
+ *
+ * <p>A returned {@code Callable}, {@code StreamingResponseBody} or {@code WebAsyncTask} runs in the request's context, unless you configure
+ * your own executor. WebSocket messages and {@code @Async} methods do not, because they outlive the request.
+ *
+ * <p>Threads that feed a {@code DeferredResult}, {@code SseEmitter} or future are not part of the request either, so their runs have no
+ * deadline and are rejected during shutdown. Capture {@code Context.current()} in the controller, and call its {@code run} method on those
+ * threads.
+ *
+ * <h2>HTTP clients</h2>
+ *
+ * <p>Timeouts and shutdown cancel calls on a {@code RestClient}, an HTTP interface, or a {@code WebClient} with {@code block()}, even
+ * outside tasks, if Spring Boot built the client. There are four exceptions:
+ *
+ * <ul>
+ *   <li>Apache HttpClient and {@code HttpURLConnection} ignore the deadline while blocked on a platform thread. Set
+ *       {@code spring.http.clients.read-timeout}, or make the call in a task.
+ *   <li>Clients ignore the deadline if their request factory builder bean is declared by its concrete class. Declare the bean as
+ *       {@code ClientHttpRequestFactoryBuilder<?>}.
+ *   <li>In a chain of {@code WebClient} calls, only the first is cancelled. Use {@code Context.callInterruptibly(chain::block)} to cover
+ *       them all.
+ *   <li>A {@code WebClient} call behind {@code cache()} or {@code share()} is not cancelled, because other callers may need its result.
+ *       {@code callInterruptibly} aborts only your own wait.
+ * </ul>
+ *
+ * <p>A client disconnect does not cancel HTTP calls outside tasks, so a controller's {@code finally} block can still write an audit record.
+ * It does cancel calls in a scope or a derived context, and a call in progress on your own thread inside the request context's {@code run}
+ * method.
  *
  * <h2>Data sources</h2>
  *
@@ -13,8 +76,11 @@
  * working. Routing, lazy, refresh-scoped and embedded data sources are covered too. Connections can still be cast to their interfaces.
  * The starter does not block a deferred JPA bootstrap.
  *
- * <p>Outside tasks, a connection from DBCP or an unpooled driver is not wrapped, so that casts to its class keep working. Connections from
- * HikariCP and Tomcat's pool are wrapped even outside tasks, so they can be passed to a task as they are.
+ * <p>Outside tasks, a connection from DBCP or an unpooled driver is not wrapped, so that casts to its class keep working. Call
+ * {@code CancellableJdbc.wrap(connection)} before you pass it to a task. Connections from HikariCP and Tomcat's pool are wrapped even
+ * outside tasks, so code that needs the pool's own connection class must call {@code CancellableJdbc.unwrap(connection)}.
+ *
+ * <p>If you use a {@code TransactionAwareDataSourceProxy}, make its target a bean, so that the starter wraps it.
  *
  * <p>A bean that cannot be proxied is left unchanged, and a warning gives the reason, such as a final class or method. Declare it as a
  * {@code DataSource} and return {@code CancellableJdbc.wrap(dataSource)}.
@@ -25,25 +91,85 @@
  * <h2>Abandoned transactions</h2>
  *
  * <p>If a cancelled task or block throws an {@code InterruptedException} out of a {@code @Transactional} method, and none of the method's
- * own rules matches, the starter rolls back the transaction or savepoint that the method started. However, Spring commits as usual if the
- * transaction has written in a shield or since the cancellation, has unflushed changes or synchronizations, or uses any resource other than
- * wrapped connections and its own Hibernate session. A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback,
- * so declare {@code noRollbackFor} if that write relies on the commit. The rule does not apply to the methods of Spring Data repositories,
- * to returned futures, or in AspectJ mode.
+ * own rules matches, the starter rolls back the transaction or savepoint that the method started. This is only a fallback for a missing
+ * {@code rollbackFor} rule. It never discards a possible cleanup write, so Spring commits as usual in these cases:
  *
- * <h2>Error pages</h2>
+ * <ul>
+ *   <li>The transaction has written in a shield or since the cancellation.
+ *   <li>It has unflushed changes or synchronizations, such as a pending {@code @TransactionalEventListener}.
+ *   <li>It uses any resource other than wrapped connections and its own Hibernate session.
+ * </ul>
+ *
+ * <p>A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback, so declare {@code noRollbackFor} if that write
+ * relies on the commit. The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
+ *
+ * <h2>Error responses</h2>
+ *
+ * <p>The properties under {@code braid.web.errors} map Braid's exceptions to HTTP statuses, and an invalid timeout header results in a 400.
+ * Clients that prefer {@code text/html} to JSON get the application's error page, and other clients get an RFC 9457 Problem Details
+ * document. Task names appear only in the log. A response that is already committed is aborted.
  *
  * <p>In Spring MVC, if a request's deadline has already passed when its error page is rendered, the page gets a new deadline from
  * {@code braid.web.timeout}.
  *
- * <p>In WebFlux, the error page receives a {@code ResponseStatusException} with a fixed message and no cause. If the application replaces
+ * <h2>WebFlux</h2>
+ *
+ * <p>Of the {@code braid.web} properties, only those under {@code braid.web.errors} apply. Braid logs a warning if a call blocks an event
+ * loop.
+ *
+ * <p>The error responses cover both controllers and functional endpoints. An explicit status, as in a {@code ResponseStatusException},
+ * takes precedence. So do {@code @ExceptionHandler} methods, and {@code WebExceptionHandler} beans with an order of -1 or less. Your own
+ * {@code ErrorWebExceptionHandler} receives Braid's exceptions unchanged and chooses their status.
+ *
+ * <p>The error page receives a {@code ResponseStatusException} with a fixed message and no cause. If the application replaces
  * or excludes Spring Boot's {@code ErrorWebExceptionHandler}, the starter responds only if no other handler does, and sends Problem Details
  * to browsers too.
  *
+ * <h2>Clustering</h2>
+ *
+ * <p>The MDC, user, locale and trace propagate to tasks on other replicas, but the request does not.
+ *
+ * <p>With {@code hazelcast.yaml}, {@code hazelcast.xml} or a {@code Config} bean, the secret in {@code braid.cluster.secret-file} applies
+ * from the moment the port opens. With a client configuration, the starter's engine uses it.
+ *
+ * <p>If you start Hazelcast from a {@code Config} that is not a bean, inject the {@code ClusterSecret} and call
+ * {@code MemberConfigs.requireSecret(config, secret)} first. Otherwise, the starter shuts the member down as soon as your bean method
+ * returns, and startup fails. The starter cannot check members that are not beans, or client engines that you create.
+ *
+ * <h2>Actuator and tracing</h2>
+ *
+ * <ul>
+ *   <li>The {@code fanout} endpoint returns JSON, or text for {@code Accept: text/plain}.
+ *   <li>The {@code fanoutpage} dashboard shows configured policies and those derived from them. In Spring MVC, it sends Spring Security's
+ *       CSRF token.
+ *   <li>The {@code health} endpoint counts runs and running tasks under {@code fanOut}, if {@code management.endpoint.health.show-details}
+ *       allows it. The status is always {@code UP}, because slow tasks are no reason for a restart.
+ * </ul>
+ *
+ * <p>With an {@code OpenTelemetry} bean, as provided by {@code spring-boot-starter-opentelemetry}, a task's HTTP calls and queries are
+ * nested under its span. With Brave (Zipkin), calls and tasks are traced as Micrometer observations.
+ *
  * <h2>Shutdown and restart</h2>
  *
- * <p>The starter leaves Hazelcast's shutdown hook unchanged if {@code braid.shutdown.enabled} is false, or if
- * {@code hazelcast.shutdownhook.enabled} is set in Hazelcast's configuration or as a system property.
+ * <p>Graceful shutdown covers injected policies and those derived from them. A plain {@code FanOut.limit(8)} takes part only within
+ * requests.
+ *
+ * <p>Once shutdown starts, only active requests and background jobs may start runs. A job is an {@code @Async} or {@code @Scheduled}
+ * method, or a task on a Spring executor bean or a policy's {@code executor()}. With WebFlux, any code that Reactor calls may start runs
+ * while a request is active.
+ *
+ * <p>Braid cancels the remaining runs when only {@code braid.shutdown.time-to-cancel} is left of the shutdown phase, or immediately with
+ * {@code server.shutdown=immediate}. Tasks from other replicas get the same time to finish, and are rerun elsewhere if cancelled. A task
+ * that ignores interruption does not keep Spring from destroying its beans, but its stack is logged.
+ *
+ * <p>Braid waits only for runs, not for jobs. On virtual threads, Spring waits for {@code @Async} methods only if you set
+ * {@code await-termination} and {@code await-termination-period} under {@code spring.task.execution.shutdown}. For cron and fixed-rate
+ * jobs, use {@code spring.task.scheduling.shutdown}. Spring then waits while it destroys its beans, so jobs can start runs until the
+ * cancellation is due or all beans are destroyed.
+ *
+ * <p>Hazelcast's shutdown hook would interrupt tasks early, so the starter disables it. It leaves the hook unchanged if
+ * {@code braid.shutdown.enabled} is false, or if {@code hazelcast.shutdownhook.enabled} is set in Hazelcast's configuration or as a system
+ * property. For a member that is not a bean, set that property to {@code false} yourself.
  *
  * <p>An application context that is stopped and then restarted accepts runs and cluster tasks again.
  */

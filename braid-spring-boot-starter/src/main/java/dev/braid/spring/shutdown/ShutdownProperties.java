@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     shutdown hook for a member that is a bean, unless hazelcast.shutdownhook.enabled is set in Hazelcast's configuration or as a system
  *     property. An application context that is stopped and restarted accepts runs and cluster tasks again.
  * @param timeToCancel Time reserved for cancelling the remaining runs at the end of the shutdown phase. Defaults to 5s or half the phase,
- *     whichever is less.
+ *     whichever is less. Set it to the length of the phase to cancel runs as soon as shutdown starts.
  */
 @ConfigurationProperties("braid.shutdown")
 record ShutdownProperties(@DefaultValue("true") boolean enabled, @Nullable Duration timeToCancel) {
