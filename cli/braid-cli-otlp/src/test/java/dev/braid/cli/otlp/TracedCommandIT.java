@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,6 +108,36 @@ class TracedCommandIT {
                 } else {
                     assertThat(receiver.spans())
                             .allSatisfy(span -> assertThat(attributes(span).get("process.command_args")).asString().containsAnyOf("s3cret", "b"));
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "printf 'a\\n\"s3cret\\n' | braid run --split-words true",
+        "printf 'a\\n\\ns3cret\\n' | braid run -N 2 true {1} {2}",
+        "echo 'my s3cret' | braid run -n 2 true",
+        "braid run sort -o s3cret ::: a b",
+        "OTEL_SDK_DISABLED=true braid run --joblog log -N 2 true ::: a b; braid run --joblog log --resume -N 2 true ::: s3cret b",
+    })
+    void input_errors_quote_the_input_in_traces_only_on_request(String script, @TempDir Path directory) throws Exception {
+        for (String isAsked : List.of("", "true")) {
+            try (OtlpReceiver receiver = new OtlpReceiver()) {
+                var variables = environment(receiver);
+                variables.put("BRAID_TRACE_COMMAND_ARGS", isAsked);
+
+                Result result = new Shell(directory).run(variables, script);
+
+                assertThat(result.status()).isEqualTo(1);
+                assertThat(result.err()).contains("s3cret");
+                assertThat(run(receiver).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
+                if (isAsked.isEmpty()) {
+                    assertThat(run(receiver).getStatus().getMessage()).isEqualTo("the input is invalid or could not be read");
+                    assertThat(receiver.spans()).noneMatch(span -> span.toString().contains("s3cret"));
+                    assertThat(receiver.logs()).noneMatch(log -> log.toString().contains("s3cret"));
+                } else {
+                    assertThat(run(receiver).getStatus().getMessage()).contains("s3cret");
                 }
             }
         }

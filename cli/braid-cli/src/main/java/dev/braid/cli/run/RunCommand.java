@@ -250,7 +250,7 @@ public final class RunCommand {
             views.closeProgress();
         }
         printSummary(result, summary, files);
-        return summary.toEndedRun(result.exitStatus(), result.end(), result.reason(), result.decisiveFailure());
+        return summary.toEndedRun(result.exitStatus(), result.end(), result.reason(), result.redactedReason(), result.decisiveFailure());
     }
 
     /** Returns how long a stopped run waits on a blocked output stream before it gives up. */

@@ -17,11 +17,17 @@ import java.util.Optional;
  *
  * @param exitStatus the exit status of the command
  * @param end the outcome of the run, which is {@code COMPLETED} even if jobs failed, as long as the run was not stopped
- * @param reason why the run was stopped, or empty if it was not. It also appears in traces, so it must not quote the input
+ * @param reason why the run was stopped, or empty if it was not
+ * @param redactedReason the reason as it appears in exported traces by default, which must not quote the input or the command
  * @param detail additional text that is printed after the reason
  * @param decisiveFailure the failure that stopped the run, if one did
  */
-record RunResult(int exitStatus, End end, String reason, String detail, Optional<JobResult> decisiveFailure) {
+record RunResult(int exitStatus, End end, String reason, String redactedReason, String detail, Optional<JobResult> decisiveFailure) {
+
+    /** Creates a result whose reason quotes neither the input nor the command. */
+    private RunResult(int exitStatus, End end, String reason, String detail, Optional<JobResult> decisiveFailure) {
+        this(exitStatus, end, reason, reason, detail, decisiveFailure);
+    }
 
     /** Returns the result of a run that was not stopped. */
     static RunResult complete(int exitStatus) {
@@ -83,7 +89,8 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
     }
 
     static RunResult of(InputException failure) {
-        return stopped(ExitStatus.FAILED, End.FAILED, String.valueOf(failure.getMessage()));
+        String reason = String.valueOf(failure.getMessage());
+        return new RunResult(ExitStatus.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
     }
 
     /** Returns this result, updated with an error that occurred while the remaining output was being printed. */
@@ -93,7 +100,9 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
         }
         boolean isKnown = failure.isReaderGone() || reason.contains(String.valueOf(failure.getMessage()));
         End newEnd = end == End.COMPLETED ? End.FAILED : end;
-        return isKnown ? this : new RunResult(exitStatus, newEnd, reason, detail + "; " + failure.getMessage(), decisiveFailure);
+        return isKnown
+                ? this
+                : new RunResult(exitStatus, newEnd, reason, redactedReason, detail + "; " + failure.getMessage(), decisiveFailure);
     }
 
     private static RunResult readerGone() {

@@ -9,8 +9,8 @@ import java.util.OptionalLong;
  *
  * @param status the exit status
  * @param end the run's outcome; a run that was not stopped counts as completed, even if some jobs failed
- * @param reason why the run was stopped, or empty if it was not. It must not quote the input, because it appears in traces if there is no
- *     {@code decisiveFailure}
+ * @param reason why the run was stopped, or empty if it was not. It may quote the input or the command
+ * @param redactedReason the reason without any input or command text, for traces that must not contain them
  * @param succeeded the number of successful jobs
  * @param failed the number of failed jobs, including timeouts
  * @param cancelled the number of jobs that were terminated because the run was cancelled
@@ -21,14 +21,23 @@ public record EndedRun(
         int status,
         Observer.End end,
         String reason,
+        String redactedReason,
         long succeeded,
         long failed,
         long cancelled,
         OptionalLong notStarted,
         Optional<EndedProcess> decisiveFailure) {
 
-    /** Returns a copy without any command text; see {@link EndedProcess#withoutCommand}. */
+    /** Creates an instance whose reason needs no redaction. */
+    public EndedRun(
+            int status, Observer.End end, String reason, long succeeded, long failed, long cancelled, OptionalLong notStarted,
+            Optional<EndedProcess> decisiveFailure) {
+        this(status, end, reason, reason, succeeded, failed, cancelled, notStarted, decisiveFailure);
+    }
+
+    /** Returns a copy without any input or command text; see {@link EndedProcess#withoutCommand}. */
     public EndedRun withoutCommand() {
-        return new EndedRun(status, end, reason, succeeded, failed, cancelled, notStarted, decisiveFailure.map(EndedProcess::withoutCommand));
+        return new EndedRun(
+                status, end, redactedReason, succeeded, failed, cancelled, notStarted, decisiveFailure.map(EndedProcess::withoutCommand));
     }
 }
