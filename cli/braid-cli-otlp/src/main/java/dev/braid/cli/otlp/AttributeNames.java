@@ -7,7 +7,7 @@ import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 
-/** The names of span attributes. {@code docs/observability/command-tracing.md} explains them. */
+/** The names of span attributes. {@code braid run --help} explains them. */
 final class AttributeNames {
 
     // Defined by OpenTelemetry's semantic conventions

@@ -8,6 +8,7 @@ import dev.braid.cli.help.Part.Paragraph;
 import dev.braid.cli.option.RunOption.Section;
 import dev.braid.cli.option.Subcommand;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The documentation of a subcommand: the prose around its option table. {@link Help} and {@link ManualPage} format it. */
 record HelpPage(List<String> synopsis, List<Part> parts) {
@@ -19,6 +20,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             Runs COMMAND once for each line of input, several jobs in parallel. Output is grouped by job and printed
                             in input order. The first failure stops the run: no more jobs start, running jobs are terminated along
                             with their child processes, and the failed job is reported with its input, exit status and output."""),
+                    RunReference.contents(),
                     new Heading("Command"),
                     new Paragraph("""
                             COMMAND is a shell script if its first word contains whitespace or shell syntax, or is VAR=value, unless
@@ -82,33 +84,24 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Paragraph("""
                             Background processes that outlive their job are terminated after the --grace period. Use setsid to keep
                             one running. When braid terminates a job, it also terminates what the job started with setsid, unless
-                            braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts."""),
+                            braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts. SIGQUIT
+                            is ignored."""),
                     new Heading("Cluster"),
                     Definitions.ofOptions(Section.CLUSTER.options()),
                     new Heading("Output"),
                     Definitions.ofOptions(Section.OUTPUT.options()),
                     new Paragraph("""
                             The output of a cancelled job is printed only with --line-buffer, -u or --jsonl. Buffered output that
-                            does not fit in memory spills to temporary files."""),
+                            does not fit in memory spills to temporary files. Because jobs write to a pipe, many programs buffer their
+                            own output, even with --line-buffer."""),
+                    new Paragraph("""
+                            With ordered output, the progress display identifies a slow job that is holding back others, and reports
+                            the first ten failures among them immediately. With -X or -m, progress is counted in inputs."""),
                     new Paragraph("""
                             Jobs can be terminated even while the output is blocked, as with | less. After a signal or --timeout, the
                             remaining output is dropped if the reader accepts nothing for the --grace period."""),
                     new Heading("Files"),
                     Definitions.ofOptions(Section.FILES.options()),
-                    new Paragraph("""
-                            A run locks its job log, so a second run with the same log exits with status 2 before it reads input or
-                            changes a file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only
-                            reads the log. If the file system does not support locks, braid warns and continues. GNU parallel ignores
-                            the lock."""),
-                    new Paragraph("""
-                            When a run is resumed, GNU parallel's --pipe logs are verified by block size. Its --pipe-part logs and
-                            the logs of earlier Braid versions record no sizes, so they resume with a warning. Such a log is rejected
-                            if you use -L, if it has more blocks than the input, or if --block is negative, in which case the message
-                            gives the size to use."""),
-                    new Heading("Tracing"),
-                    new Paragraph("""
-                            If OTEL_EXPORTER_OTLP_ENDPOINT is set, braid exports OpenTelemetry traces, with a span for the run and a
-                            child span for each job. It reads the parent span from TRACEPARENT, and sets that variable for each job."""),
                     new Heading("Other options"),
                     Definitions.ofOptions(Section.OTHER.options()),
                     new Paragraph("""
@@ -148,6 +141,22 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             you. By default, it is named after FILE with the extension .html, or after NEW with the suffix
                             -compared.html."""),
                     Definitions.ofOptions(Subcommand.REPORT.options()),
+                    new Paragraph("""
+                            --compare matches jobs by name, and shows both command lines if they differ. A job counts as slower if it
+                            takes at least twice as long. Increases smaller than 10 ms or the old run's median duration are ignored."""),
+                    new Paragraph("""
+                            A report includes the command line, quoted for bash and zsh, without pipes, redirections, the working
+                            directory or the environment. A command line of more than 50,000 characters is truncated and commented
+                            out."""),
+                    new Paragraph("""
+                            For each job that did not succeed, the report keeps the first and last 32 KB of each output stream. Escape
+                            sequences are stripped, and redrawn lines appear in their final state. A carriage return before a colon or
+                            quote is shown as \\r, because it usually indicates CRLF input."""),
+                    new Paragraph("""
+                            A JSON Lines file can be of any size, be truncated, or contain several consecutive runs. To read a pipe,
+                            pass /dev/stdin as FILE. The report shows only each job's last attempt, and its commands omit the --wd
+                            directory. If the first record has no run_command field, the report shows the first job's command in place
+                            of the run's."""),
                     new Paragraph("braid run --report PAGE writes the report directly, with all attempts of retried jobs.")));
 
     private static final HelpPage SECRET = new HelpPage(
@@ -165,7 +174,11 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             It must be owned by you and private (chmod 600). A file that you pass with --secret-file may have any
                             owner and permissions."""),
                     new Paragraph("""
-                            Copy the file to every machine that runs a member or a caller, and restart any running members."""),
+                            If the file is unreadable, shorter than 32 bytes or behind a dangling symlink, these commands exit with
+                            status 2 rather than running without a secret."""),
+                    new Paragraph("""
+                            Copy the file to every machine that runs a member or a caller. Members read it only at startup, so to add
+                            or rotate a secret, stop all members, distribute the file, and restart them."""),
                     new Paragraph("""
                             A caller with the wrong secret exits with status 1 after 5 seconds and reports which file it used. A
                             member with the wrong secret warns that it cannot join, and forms a separate cluster. The rejecting
@@ -186,7 +199,41 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Paragraph("""
                             On SIGTERM or Ctrl-C, the member finishes its running jobs and exits. A second signal kills the jobs. If the
                             member runs out of memory, or Hazelcast shuts it down for another reason, it prints an error and exits with
-                            status 1, and its jobs are terminated.""")));
+                            status 1, and its jobs are terminated."""),
+                    new Heading("Jobs on a cluster"),
+                    new Paragraph("""
+                            Members must run the same version as braid run, which checks this at startup. Files are not transferred.
+                            If a member lacks the program, its jobs fail and the run exits with status 1, not 127."""),
+                    new Paragraph("""
+                            braid run --cluster rejects --pipe, --pipe-part, --wd, --memfree, --load, --env and a relative -j such as
+                            50%. It also rejects --line-buffer and -u, because output arrives when a job finishes. Large output waits
+                            in the member's TMPDIR."""),
+                    new Paragraph("""
+                            All runs of the command share a member's slots, so a job that finds a member full tries another. Each
+                            library call gets a full set of slots of its own. Concurrency adapts as members join and leave.
+                            --task-timeout starts once a job has a slot. --rate and --delay also pace reruns after an outage, and jobs
+                            that waited for another run's slots."""),
+                    new Heading("Failover"),
+                    new Paragraph("""
+                            If a member is lost or paused, its jobs run elsewhere, so a job may run more than once. A paused member is
+                            eventually expelled, and rejoins when it resumes. If braid run is killed or suspended, members terminate
+                            its jobs, which restart if it resumes."""),
+                    new Paragraph("""
+                            A member that fails far more jobs than the others triggers a warning, and receives only occasional jobs
+                            until it recovers. --retries reruns a failed job on a different member. Messages, the summary, --jsonl,
+                            the job log and the HTML report identify a failed job's member."""),
+                    new Heading("SSH tunnels"),
+                    new Paragraph("""
+                            Each tunneled member needs its own port, identical on all machines. ssh -t stops the remote member when
+                            the connection closes:"""),
+                    new Examples("""
+                            braid secret
+                            ssh other-host mkdir -p .config/braid
+                            scp -p ~/.config/braid/cluster-secret other-host:.config/braid/
+                            braid member --bind 127.0.0.1:5701 &
+                            ssh -t -L 5702:127.0.0.1:5702 -R 5701:127.0.0.1:5701 other-host \\
+                              braid member --bind 127.0.0.1:5702 --join 127.0.0.1:5701
+                            """)));
 
     private static final HelpPage MEMBERS = new HelpPage(
             List.of("braid members [options] HOST:PORT[,HOST:PORT…]"),
@@ -196,11 +243,15 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
 
     static HelpPage of(Subcommand command) {
         return switch (command) {
-            case RUN -> RUN;
+            case RUN -> RUN.followedBy(RunReference.PARTS);
             case REPORT -> REPORT;
             case SECRET -> SECRET;
             case MEMBER -> MEMBER;
             case MEMBERS -> MEMBERS;
         };
+    }
+
+    private HelpPage followedBy(List<Part> more) {
+        return new HelpPage(synopsis, Stream.concat(parts.stream(), more.stream()).toList());
     }
 }

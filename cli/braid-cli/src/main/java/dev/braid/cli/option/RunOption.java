@@ -113,14 +113,11 @@ public enum RunOption {
             .withDetails("it may contain placeholders, and escapes such as \\t or \\033")
             .withAliases("--tag-string")),
     JSONL(Section.OUTPUT, flag("--jsonl", "print a JSON object for each job")
-            .withDetails("the fields include seq, input, queued, argv, slot, start, end, exit, signal, outcome (ok, failed, timeout, "
-                    + "cancelled, skipped), stdout and stderr, and are null if they have no value. The fields problem, attempts, "
-                    + "columns, inputs, first_line, last_line and member are added where they apply. Invalid UTF-8 is replaced with "
-                    + "U+FFFD, and an extra field such as stdout_base64 holds the exact bytes")),
+            .withDetails("the JSON Lines section lists the fields")),
     PROGRESS(Section.OUTPUT, option("--progress", choice("MODE", "plain", List.of("auto", "plain", "none")), "show progress")
             .withDetails("without MODE, it appears as a bar on a terminal and as plain lines elsewhere. 'auto' (the default) shows the "
                     + "bar if standard error is a terminal and prints lines if CI is set, 'plain' always prints lines, and 'none' "
-                    + "shows nothing. NO_COLOR and TERM=dumb are respected")
+                    + "shows nothing. NO_COLOR turns off colors, and TERM=dumb turns off the bar")
             .withImplicitValue("--progress", "")),
     VERBOSE(Section.OUTPUT, flag("-t --verbose", "print each command to standard error before it runs")),
 
