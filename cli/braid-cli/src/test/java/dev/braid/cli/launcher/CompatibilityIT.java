@@ -1,11 +1,13 @@
 package dev.braid.cli.launcher;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs each example in {@code docs/migrating/xargs-and-gnu-parallel.md} with Braid and with the original tool, in separate directories.
+ * Runs each example in {@code docs/migrating/xargs-and-gnu-parallel.md} and in the resource {@code command-lines.md} with Braid and with
+ * the original tool, in separate directories.
  */
 @Tag("slow")
 class CompatibilityIT {
@@ -103,11 +106,16 @@ class CompatibilityIT {
         }
     }
 
-    static Stream<Row> rows() throws IOException {
-        String page = Files.readString(PAGE);
+    static Stream<Row> rows() throws IOException, URISyntaxException {
+        Path corpus = Path.of(requireNonNull(CompatibilityIT.class.getResource("command-lines.md")).toURI());
+        return Stream.concat(readRows(PAGE), readRows(corpus));
+    }
+
+    private static Stream<Row> readRows(Path file) throws IOException {
+        String page = Files.readString(file);
         int refused = page.indexOf(REFUSED);
         List<Row> dropIns = DROP_IN.matcher(page).results().map(line -> new Row(line.group(1), withBraid(line.group(1)), false)).toList();
-        assertThat(dropIns).as("the code blocks of %s", PAGE).isNotEmpty();
+        assertThat(dropIns).as("the code blocks of %s", file).isNotEmpty();
         Stream<Row> translations = ROW.matcher(page).results()
                 .map(row -> new Row(code(row.group(1)), code(row.group(2)), row.start() > refused));
         return Stream.concat(dropIns.stream(), translations);
@@ -122,7 +130,7 @@ class CompatibilityIT {
         return cell.replace("\\|", "|");
     }
 
-    static Stream<Row> refusedRows() throws IOException {
+    static Stream<Row> refusedRows() throws IOException, URISyntaxException {
         return rows().filter(Row::isRefused);
     }
 

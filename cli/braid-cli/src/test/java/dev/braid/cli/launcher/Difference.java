@@ -23,7 +23,7 @@ enum Difference {
 
     final Check check;
 
-    /** The text that describes these examples in the table in {@code docs/migrating/xargs-and-gnu-parallel.md}. */
+    /** The text that describes these examples in the table in {@code results/compatibility.md}. */
     final String description;
 
     Difference(Check check, String description) {

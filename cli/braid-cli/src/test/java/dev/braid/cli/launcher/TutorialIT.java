@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class TutorialIT {
 
-    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("migrating/xargs-and-gnu-parallel.md");
+    private static final Path PAGE = Shell.launcher().resolveSibling("cli").resolve("braid-cli/results/compatibility.md");
 
     /** The version that {@code tutorial-differences.txt} was written for. */
     private static final String VERSION = "GNU parallel 20221122";
@@ -112,7 +112,7 @@ class TutorialIT {
     }
 
     @Test
-    void the_example_counts_in_the_migration_guide_are_correct() throws Exception {
+    void the_example_counts_on_the_result_page_are_correct() throws Exception {
         Map<Difference, Long> listed = differences().values().stream().collect(Collectors.groupingBy(identity(), Collectors.counting()));
         int all = Tutorial.read().examples().size();
         String rows = Stream.of(Difference.values())
