@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that every relative link in the documentation points to an existing file, and every anchor to an existing heading. */
 class LinksTest {
 
-    private static final Path ROOT = Path.of("../..");
-
     private static final Pattern CODE = Pattern.compile("^ *```.*?^ *```$|^    .*?$|`[^`\n]+`", Pattern.MULTILINE | Pattern.DOTALL);
 
     /** Matches {@code [text](target)} and {@code [text]: target}. */
@@ -27,11 +26,13 @@ class LinksTest {
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> top = Files.list(ROOT);
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
-                Stream<Path> results = Files.list(ROOT.resolve("testing/braid-benchmarks/results"))) {
-            return Stream.of(top, docs, results).flatMap(pages -> pages).filter(file -> file.toString().endsWith(".md")).sorted().toList();
+        List<Path> pages = new ArrayList<>(Manual.pages());
+        for (String directory : List.of(".", "cli/braid-cli/results", "testing/braid-benchmarks/results", "testing/braid-clients")) {
+            try (Stream<Path> files = Files.list(Manual.ROOT.resolve(directory))) {
+                files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
+            }
         }
+        return pages;
     }
 
     @ParameterizedTest(name = "{0}")
