@@ -76,9 +76,11 @@ class SharedResourcesTest {
         String url = "jdbc:h2:file:" + directory.resolve("shop") + ";WRITE_DELAY=3600000;TRACE_LEVEL_FILE=0";
         try (var connection = DriverManager.getConnection(url); var statement = connection.createStatement()) {
             statement.execute("create table orders(name varchar)");
+            statement.execute("checkpoint sync"); // H2 writes pending changes on another thread, which no interrupt reaches
 
-            statement.execute("insert into orders values ('kept')");
             cancelBefore(WITHOUT_INTERRUPTS, () -> statement.execute("checkpoint sync"));
+            statement.execute("insert into orders values ('kept')");
+            statement.execute("checkpoint sync");
 
             cancelBefore(INTERRUPTING, () -> statement.execute("checkpoint sync"));
             statement.execute("insert into orders values ('committed, but lost')");
