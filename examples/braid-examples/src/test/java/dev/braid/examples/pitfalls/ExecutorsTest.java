@@ -92,14 +92,21 @@ class ExecutorsTest {
         List<CompletableFuture<Void>> futures = new ArrayList<>();
         CancelledTask.run(FanOut.limit(1), cancel -> {
             ExecutorService executor = FanOut.limit(10).executor();
-            futures.addAll(runAll(executor, this::request));
+            futures.addAll(submitAll(executor, this::request));
             cancel.run();
             close.accept(executor);
         });
         return futures;
     }
 
+    /** Waits for the futures, because waiting in {@code close()} freezes the virtual clock for a second of real time. */
     private static List<CompletableFuture<Void>> runAll(ExecutorService executor, Runnable command) {
+        List<CompletableFuture<Void>> futures = submitAll(executor, command);
+        futures.forEach(future -> future.exceptionally(_ -> null).join());
+        return futures;
+    }
+
+    private static List<CompletableFuture<Void>> submitAll(ExecutorService executor, Runnable command) {
         return Stream.generate(() -> CompletableFuture.runAsync(command, executor)).limit(COMMANDS).toList();
     }
 
