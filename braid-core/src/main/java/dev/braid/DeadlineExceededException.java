@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when a deadline passes before the work is done. The message reports how many tasks had finished, which tasks were still running
  * (for how long, and in which method), and how many had not started. For a pipeline, it reports how many elements had been read and
- * delivered, and what its stages were still running.
+ * delivered, and what its stages were still running. This is a message from {@code map}:
+ *
+ * <pre>{@code
+ * crawl: deadline of 30 s passed with 412 of 500 tasks done; still running: crawl/17 (https://example.org/a, 12.4 s, in
+ * java.net.Socket.read, called by com.acme.Page.load), crawl/203 (https://example.org/b, 3.1 s, in com.acme.Page.parse) and 6 more;
+ * 80 not started
+ * }</pre>
  */
 public final class DeadlineExceededException extends RuntimeException {
 

@@ -262,7 +262,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     interrupt status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
      *     Do not give such an executor to a library, which may deadlock by submitting while it holds a lock. If submissions are blocked for
      *     the {@linkplain #withGrace grace period} while no task finishes, a warning is logged. While the executor stays busy, another
-     *     stall is logged only if it lasts twice as long as the last one that was logged.
+     *     stall is logged only if it lasts twice as long as the last one that was logged. If tasks normally outlast the grace period,
+     *     increase it.
      * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, as it is in a cancelled task, it cancels them first.
      *     <b>Queued tasks then never run</b>, and a {@code CompletableFuture} that depends on one never completes. To let them finish,
      *     close the executor in a {@linkplain Context#shielded() shield}. An executor without tasks has no threads and need not be closed.
@@ -397,8 +398,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *
      * <p>One slow task can fill the window with later results, and so stall {@link #collect collect} or a pipeline's {@code parallel} stage
      * (head-of-line blocking). In a virtual-time simulation of 2,000 calls at {@code limit(16)}, where 2% take 2 s instead of 100 ms, both
-     * take 51.5 s, whereas {@code map} takes 16.8 s. The slow calls take 20 times as long, so it takes a window of 16 × 20 = 320 to match
-     * {@code map}.
+     * take 51.5 s, whereas {@code map} takes 16.8 s. To match {@code map}, set the window to the limit times the ratio of slow to typical
+     * latency, here 16 × 20 = 320.
      *
      * <p>Tasks that were claimed in a batch while the window was large still run. So set the window explicitly if many quick CPU-bound
      * tasks may be followed by slow ones with large results.
@@ -457,6 +458,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *
      * <p>Cancellation still aborts Braid's own blocking calls, including the wait for permits or a token. Other calls continue, so give
      * them their own timeouts, and call {@link Context#throwIfCancelled()} between them.
+     *
+     * <p>Nested calls do not inherit this option, so set it on every policy whose tasks use the resource.
      */
     FanOut withoutInterrupts();
 
@@ -563,8 +566,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * ahead as it takes to find a task that can start, so the input may be sorted by key. In other cases, or if you set a
      * {@linkplain #withWindow window}, at most a window of tasks is deferred, and no more are taken while it is full.
      *
-     * <p><b>If order per key matters, add {@link #handlingUnstarted}</b> for input from an iterator, a stream or a channel. Otherwise, an
-     * account's later events can be applied after an earlier one has failed.
+     * <p>When a run is cancelled, deferred elements from an iterator, a stream or a channel still reach the function. For example, an
+     * account's later events can be applied after an earlier one has failed. <b>Add {@link #handlingUnstarted} if order per key matters</b>
+     * or tasks are expensive.
      *
      * <p>In {@code collect} and {@code stream} with a concurrency limit, tasks that are deferred share the window with the buffered
      * results, because these results may be waiting for those tasks.
@@ -588,6 +592,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns a policy that gives each task a human-readable name, as in {@code withTaskNames(Order::id)}. The name identifies the task in
      * reports, and appears next to its index in messages about failures, timeouts, deadlines and stuck tasks. Messages show the first 80
      * characters, with control characters escaped. Thread names, span names and metric tags never contain the name.
+     *
+     * <p>For example, a failure has a suppressed exception such as {@code fetch: task 129 (order-7) failed; map was called here}, whose
+     * stack trace shows the call site.
      *
      * <p>By default, Braid shows the element (or its key, for a map) if it is a string, a number, a date, a path, a URI or an enum
      * constant. Other objects are not shown, because their text may contain secrets.

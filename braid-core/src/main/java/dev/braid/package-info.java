@@ -64,9 +64,10 @@
  * <h3>P3: No new work after cancellation</h3>
  *
  * <p>A cancelled run starts no more tasks, and takes nothing more from an iterator, stream or channel. A call in an already cancelled
- * context throws without running anything, even for an empty list. Elements that were already taken from such a source reach the function
- * or are lost, unless you use {@link dev.braid.FanOut#handlingUnstarted handlingUnstarted}. Elements that a stream has buffered for its own
- * {@code flatMap} are lost in either case.
+ * context throws without running anything, even for an empty list. Elements that were already taken from such a source go to the
+ * {@link dev.braid.FanOut#handlingUnstarted handlingUnstarted} action for their type. Without one, they reach the function in a cancelled
+ * context, but those that still need permits or a token are lost. Elements that a stream has buffered for its own {@code flatMap} are lost
+ * in either case.
  *
  * <h3>P4: Braid does not hang</h3>
  *
@@ -115,7 +116,7 @@
  *
  * <p>With a limit of n, at most n tasks run concurrently, and memory use beyond inputs and results is O(n + window). A
  * {@linkplain dev.braid.Hedge hedged} task can run two attempts at once, so hedging allows 2n concurrent calls of the function. Limits
- * apply per call, so nested runs cannot deadlock on them. There are three exceptions:
+ * apply per call, so nested runs cannot deadlock on them. The bounds have three exceptions:
  * <ul>
  * <li>If an input stream contains {@code flatMap}, the JDK {@linkplain dev.braid.TaskForms buffers each inner stream}, and cancellation
  *     cannot stop that.
