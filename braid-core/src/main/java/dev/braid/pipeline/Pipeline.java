@@ -66,7 +66,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Lost elements.</b> Reading from an iterator, channel or publisher consumes its elements. If the pipeline stops early, those that it
  * has read but not yet passed to a function are lost. {@link FanOut#handlingUnstarted} on a parallel stage's policy recovers the elements
- * that this stage has not started, but not those in other buffers.
+ * that this stage has not started, but not those in other buffers, or those whose tasks started and were then cancelled.
  *
  * <table class="striped">
  * <caption>Maximum number of lost elements</caption>
@@ -92,9 +92,11 @@ import java.util.stream.Stream;
  * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
- * <p>An element that is being retried has not failed yet. The suppressed exception gives the element's index among the stage's inputs,
- * counting from 0, and its {@linkplain FanOut#withTaskNames name}. The name comes from a parallel stage's own policy, and from the policy
- * of {@link #under} for other stages. After an interrupt, a cancellation or a missed deadline, the stages downstream receive nothing more.
+ * <p>An element fails only once it is no longer retried. It is identified by its index among the stage's inputs, counting from 0, and by
+ * its {@linkplain FanOut#withTaskNames name}. A parallel stage takes the name from its own policy, and other stages take it from the policy
+ * of {@link #under}.
+ *
+ * <p>If the run is interrupted, is cancelled or misses its deadline, the stages receive nothing more, not even results that were ready.
  *
  * <p>If the input of branches or groups fails, they first finish the elements that they have received, as if the input had ended. So
  * {@code concat} in a group goes on to its next pipeline, and a gatherer's finisher emits what it holds. Use {@link #collecting} for

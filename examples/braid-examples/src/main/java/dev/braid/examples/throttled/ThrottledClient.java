@@ -52,7 +52,7 @@ public final class ThrottledClient {
      * Returns the response, which may have any status except 429 and 503.
      *
      * @throws dev.braid.RetriesExhaustedException if the service is still busy after the last attempt
-     * @throws ExecutionException if the last attempt failed to get a response
+     * @throws ExecutionException if the last attempt failed with an I/O error, which is the cause
      */
     public HttpResponse<String> get(URI uri) throws ExecutionException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(uri).build();

@@ -22,9 +22,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ParallelFetchTest {
 
     private static final int SCHEDULES = 20;
+    private static final Path GO_PAGE = Path.of("../../docs/migrating/go.md");
 
     enum Form {
         CALL,
@@ -93,7 +96,7 @@ class ParallelFetchTest {
 
     @VirtualTimeTest(schedules = SCHEDULES)
     void the_program_prints_the_output_shown_in_the_go_migration_guide() throws Exception {
-        String shown = Snippet.of(Path.of("../../docs/migrating/go.md")).getFirst().printed();
+        String shown = Snippet.of(GO_PAGE).getFirst().printed();
 
         var printed = new ByteArrayOutputStream();
         PrintStream out = System.out;
@@ -107,6 +110,16 @@ class ParallelFetchTest {
         // Tasks that finish at the same time may be printed in any order.
         assertThat(printed.toString(StandardCharsets.UTF_8).lines())
                 .containsExactlyInAnyOrderElementsOf(shown.lines().toList());
+    }
+
+    @Test
+    void the_first_go_block_in_the_migration_guide_is_an_excerpt_of_the_go_program() throws IOException {
+        String page = Files.readString(GO_PAGE);
+        String fence = "```go\n";
+        int start = page.indexOf(fence) + fence.length();
+        String excerpt = page.substring(start, page.indexOf("```", start));
+
+        assertThat(excerpt).startsWith("func fetchAll(").isSubstringOf(Files.readString(Path.of("src/main/go/fetch.go")));
     }
 
     private SpanData runSpan() {
