@@ -12,4 +12,4 @@ hazelcast:
         enabled: false
       kubernetes:
         enabled: true
-        service-dns: shop-hazelcast.default.svc.cluster.local
+        service-dns: shop-hazelcast.default.svc.cluster.local   # replace "default" with your namespace

@@ -33,14 +33,15 @@ import org.jspecify.annotations.Nullable;
  * <h2>Serialization</h2>
  *
  * <p>The function, the elements and the results are serialized. Each task gets its own copy of its element, but the tasks on one member
- * share a copy of the function, so the objects that it captures must be thread-safe. Anything that cannot be serialized is rejected with an
- * {@link dev.braid.EngineException} that identifies the class and the field, if possible before anything is sent. If a member cannot
- * deserialize an element, the task moves to another member, and fails if none is left. As with any serialized record, a reference to an
- * {@code Optional} from within its own value arrives as null. A {@code Path} is sent as text, so a JVM needs a UTF-8 locale to receive
- * non-ASCII names.
+ * share a copy of the function, so the objects that it captures must be thread-safe. The caller receives copies of the results, and shares
+ * no memory with tasks. Anything that cannot be serialized is rejected with an {@link dev.braid.EngineException} that identifies the class
+ * and the field, if possible before anything is sent. If a member cannot deserialize an element, the task moves to another member, and
+ * fails if none is left. As with any serialized record, a reference to an {@code Optional} from within its own value arrives as null. A
+ * {@code Path} is sent as text, so a JVM needs a UTF-8 locale to receive non-ASCII names.
  *
  * <p>Prefer records if members may run different versions of your code. Their components can be added or removed, whereas almost any change
- * breaks an ordinary class without a {@code serialVersionUID}.
+ * breaks an ordinary class without a {@code serialVersionUID}. A member that lacks the function's classes, or uses another version of
+ * Braid's protocol, is skipped with a warning.
  *
  * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts it, and the
  * task then counts as cancelled. A cancelled call still waits for smaller results, and for all results if the policy
@@ -63,13 +64,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The policy applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in transit. Each
  * member runs at most one task per slot for each call; without a limit, only the slots count. Retries, permits, rate limits and observers
  * are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values must be declared with
- * {@link #withScopedValue}. The state that a propagator captures must be serializable.
+ * {@link #withScopedValue}. The state that a propagator captures must be serializable. An observer's serializable state, such as a trace
+ * context, is propagated too.
  *
  * <p>A deadline is sent as the remaining time, so clock skew does not matter. A task timeout is measured on the member.
  *
  * <p>A caller keeps up to 2,048 tasks or 32 MB in flight per member, but always at least one task per slot. Without a concurrency limit,
- * the default window is 8,192 results. Set a limit if elements or results are large. Because each call gets all of a member's slots, nested
- * calls cannot deadlock on them, but concurrent calls multiply the connections, memory and file handles that a member needs.
+ * the default window is 8,192 results. Set a limit if elements or results are large. The engine does not need a thread to wait for each
+ * task.
+ *
+ * <p>Because each call gets all of a member's slots, nested calls cannot deadlock on them, but concurrent calls multiply the connections,
+ * memory and file handles that a member needs.
  *
  * <h2>Rate limits</h2>
  *
@@ -92,8 +97,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Members report how many tasks they have from all callers. For each task, the caller compares the member to which it has sent the least
  * work with a random one, and picks the less busy of the two. A suppressed exception in each failure identifies the member.
  *
- * <p>Without a concurrency limit, as many tasks run as the members have slots. Slots may stay idle if tasks have {@linkplain #withAffinity
- * affinity} or avoid a failing member.
+ * <p>Slots may stay idle if tasks have {@linkplain #withAffinity affinity} or avoid a failing member.
  *
  * <p>A retry prefers a member that has not run the task yet. It waits for a slot there about as long as another attempt and its backoff
  * would take, or indefinitely if it needs all its remaining attempts to reach those members. The same applies when a local task is retried
@@ -130,10 +134,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Cancellation propagates to the tasks on the members, and the call returns when they have finished. If a member is unreachable, the
  * call waits for at most the member timeout of 12 seconds, or {@linkplain #withJoinTimeout less}. The member itself cancels the tasks when
- * its lease expires, after 10 seconds without contact with their caller. An element that was taken from an iterator just as the run was
- * cancelled may be lost.
+ * its lease expires, after 10 seconds without contact with their caller.
  *
- * <p>A member starts nothing once the cancellation reaches it, and <b>elements that were sent but not started are lost</b>. A task is
+ * <p>A member starts nothing once the cancellation reaches it, and <b>elements that were sent but not started are lost</b>, even with
+ * {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be lost too. A task is
  * classified as failed or cancelled when its response arrives. Members repeat interrupts as in a local call, and both the member and the
  * caller log stuck tasks.
  *

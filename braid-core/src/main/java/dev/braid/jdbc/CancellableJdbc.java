@@ -64,14 +64,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Braid cannot tell a {@code finally} block from a loop that has not noticed the interrupt, so it times each call site separately. A
  * call site's cleanup time starts when it is first used after the interrupt. Once Braid has stopped a statement, it rejects further
- * statements from the same call site. This stops the loop, and still lets a {@code finally} block run the same SQL. A loop can keep
- * committing transactions until then, so call {@link Context#throwIfCancelled} before each one.
+ * statements from the same call site. This stops the loop, and still lets a {@code finally} block run the same SQL. However, a loop of
+ * transactions can keep committing for the whole cleanup time, while a statement that was stopped once, such as an after-commit listener's
+ * insert, is rejected every time. So call {@link Context#throwIfCancelled} before each transaction.
  *
  * <h2>Transactions</h2>
  *
  * <p><b>A cancellation never proves that nothing was stored.</b> If it arrives during a transaction's last statement or later, either all
- * of the transaction is stored or none of it. The same holds for an auto-commit statement, but a batch, script or procedure keeps whatever
- * it has committed. Two rules protect a transaction that is cancelled earlier:
+ * of the transaction is stored or none of it. The same holds for an auto-commit statement, except on a table that cannot roll back. In
+ * auto-commit mode, a batch, script or procedure keeps whatever it has committed. Two rules protect a transaction that is cancelled
+ * earlier:
  *
  * <ul>
  *   <li><b>An open transaction is not cleanup.</b> If a transaction was open when the interrupt arrived, its statements are rejected with
@@ -173,6 +175,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>In SQLite, cancelling a statement also closes the other result sets of its connection.
  *   <li>While waiting for a lock, H2 ignores both the cancel request and the abort, so the wait is interrupted only after the cleanup time.
+ *   <li>An interrupt can close an H2 file database and <b>lose committed rows</b>, so use {@link dev.braid.FanOut#withoutInterrupts()}.
  *   <li>If a procedure returns with a transaction open in auto-commit mode, the wrapper notices only with MariaDB's driver.
  * </ul>
  *

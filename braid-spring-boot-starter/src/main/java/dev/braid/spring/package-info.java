@@ -14,6 +14,18 @@
  * <p>{@code ObjectProvider<FanOut>} and {@code Map<String, FanOut>} can be injected too. {@code FanOut} is a sealed interface and cannot be
  * proxied, so {@code @Lazy} on a policy, or an aspect that applies to one, fails at startup with a message that gives the alternative.
  *
+ * <h2>Permits and rate limits</h2>
+ *
+ * <p>A policy's {@code max-waiting} bounds the queue for each of its permit pools. An attempt that would exceed it fails immediately with a
+ * {@link dev.braid.QueueFullException}, so with 0, attempts never wait. Other policies that share the pool still wait.
+ *
+ * <p>A rate lets up to {@code burst} attempts start together after an idle period. With {@code sliding-window}, which cannot be combined
+ * with {@code burst}, it allows a period's whole quota at once. A policy's own {@code rate} is not a bean, so move it to
+ * {@code braid.rates} if you need to inject and pause it.
+ *
+ * <p>For a per-task cost, declare a {@code Rate} or {@code Permits} bean with {@code weighing}, and list its name in the policy's
+ * {@code rates} or {@code permits}.
+ *
  * <h2>Context propagation</h2>
  *
  * <p>With an injected policy or one derived from it, tasks inherit their caller's MDC, locale, Spring Security user and request attributes,
@@ -46,7 +58,7 @@
  * <p>A returned {@code Callable}, {@code StreamingResponseBody} or {@code WebAsyncTask} runs in the request's context, unless you configure
  * your own executor. WebSocket messages and {@code @Async} methods do not, because they outlive the request.
  *
- * <p>Threads that feed a {@code DeferredResult}, {@code SseEmitter} or future are not part of the request either, so their runs have no
+ * <p>Threads that feed a {@code DeferredResult}, {@code SseEmitter} or future are not part of the request either, so their runs lack its
  * deadline and are rejected during shutdown. Capture {@code Context.current()} in the controller, and call its {@code run} method on those
  * threads.
  *
@@ -155,8 +167,8 @@
  * requests.
  *
  * <p>Once shutdown starts, only active requests and background jobs may start runs. A job is an {@code @Async} or {@code @Scheduled}
- * method, or a task on a Spring executor bean or a policy's {@code executor()}. With WebFlux, any code that Reactor calls may start runs
- * while a request is active.
+ * method, or a task on a Spring executor bean or a policy's {@code executor()}. Other threads that a job uses, as with {@code supplyAsync},
+ * are not part of it. With WebFlux, any code that Reactor calls may start runs while a request is active.
  *
  * <p>Braid cancels the remaining runs when only {@code braid.shutdown.time-to-cancel} is left of the shutdown phase, or immediately with
  * {@code server.shutdown=immediate}. Tasks from other replicas get the same time to finish, and are rerun elsewhere if cancelled. A task

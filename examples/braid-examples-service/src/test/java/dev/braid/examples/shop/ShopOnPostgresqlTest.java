@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Tests the shop against a real PostgreSQL server, relying only on the starter's default query cancellation. */
+/**
+ * Tests the shop against a real PostgreSQL server, relying only on the starter's default query cancellation. The shop receives twice as
+ * many requests as it can serve, and one in 20 runs an endless query. For a longer run, pass {@code -Dbraid.shop.seconds=30}.
+ */
 class ShopOnPostgresqlTest {
 
     /** The shop's capacity in requests per second, given 8 permits and 200 ms per customer lookup. */
