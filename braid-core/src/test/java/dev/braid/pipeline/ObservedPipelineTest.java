@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +11,13 @@ import dev.braid.Observer;
 import dev.braid.Observer.StageCounts;
 import dev.braid.Outcome;
 import dev.braid.Retry;
+import dev.braid.channel.Channel;
 import dev.braid.support.Simulation;
+import java.io.ByteArrayInputStream;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -190,6 +195,36 @@ class ObservedPipelineTest {
 
         assertThat(recorder.pipelines.getFirst().read()).isEqualTo(8);
         assertThat(recorder.pipelines.getFirst().delivered()).isEqualTo(12);
+    }
+
+    static Stream<Arguments> sourcesOfTwoElements() {
+        Pipeline<Integer> generated = Pipeline.generate(emitter -> Pipeline.of(1, 2).forEach(emitter::emit));
+        Channel<Integer> channel = Channel.buffered(2);
+        assertThat(channel.trySend(1) && channel.trySend(2)).isTrue();
+        channel.close();
+        return Stream.of(
+                Arguments.of("collection", Pipeline.of(1, 2)),
+                Arguments.of("iterator", Pipeline.from(List.of(1, 2).iterator())),
+                Arguments.of("stream", Pipeline.from(Stream.of(1, 2))),
+                Arguments.of("fromStream", Pipeline.fromStream(() -> Stream.of(1, 2))),
+                Arguments.of("channel", Pipeline.from(channel)),
+                Arguments.of("publisher", Pipeline.from(Pipeline.of(1, 2).publisher())),
+                Arguments.of("lines", Pipeline.lines(new ByteArrayInputStream("1\n2\n".getBytes(UTF_8)))),
+                Arguments.of("unfold", Pipeline.unfold(0, n -> n < 2 ? Optional.of(new Unfolded<>(n, n + 1)) : Optional.empty())),
+                Arguments.of("generate", generated),
+                Arguments.of("generate with a buffer", generated.buffer(4)),
+                Arguments.of("generate inside using", Pipeline.using(StringWriter::new, _ -> generated)),
+                Arguments.of(
+                        "generate before and inside groupBy",
+                        generated.groupBy(n -> n, 2, (_, group) -> Pipeline.<Integer>generate(emitter -> group.forEach(emitter::emit)))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("sourcesOfTwoElements")
+    void each_element_of_a_source_counts_as_read_once(String name, Pipeline<?> source) throws Exception {
+        source.under(observed).count();
+
+        assertThat(recorder.pipelines.getFirst().read()).as(name).isEqualTo(2);
     }
 
     @Test

@@ -109,7 +109,7 @@ public final class OpeningContext {
         if (stage.unnamed().has(Trait.UNREPEATABLE)) {
             run.setUnrepeatable();
         }
-        if (position != null && position.ownsSources() && stage.inputs().isEmpty() && !stage.unnamed().has(Trait.READS_LATER)) {
+        if (position != null && position.ownsSources() && stage.inputs().isEmpty() && !stage.unnamed().has(Trait.WRAPS_SOURCES)) {
             run.addSource(counters);
         }
         if (inner == null) {

@@ -62,6 +62,9 @@ public interface Stage {
         /** The stage's function may read other pipelines during the run, including branches and groups that it was given. */
         READS_LATER,
 
+        /** The source emits the elements of an inner pipeline, whose own sources count them as read. */
+        WRAPS_SOURCES,
+
         /** The stage runs tasks under a policy. */
         PARALLEL,
 

@@ -42,7 +42,8 @@ public final class ResourcePull extends Pull {
             TaskCallable<?, ?> open,
             TaskFunction<Object, Stage, Exception> elementsOf,
             TaskConsumer<Object, Exception> closeAction) {
-        return StageDescription.source(label, (opening, _) -> new ResourcePull(opening, open, elementsOf, closeAction), Trait.READS_LATER);
+        return StageDescription.source(
+                label, (opening, _) -> new ResourcePull(opening, open, elementsOf, closeAction), Trait.READS_LATER, Trait.WRAPS_SOURCES);
     }
 
     @Override
