@@ -499,7 +499,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /**
      * Emits an element only if no newer one arrives within {@code quiet}. Always emits the final element. Failed elements do not count as
-     * newer elements, and are passed on as in {@link #sample}.
+     * newer elements, and are passed on as in {@link #sample}. To see them at once, put {@code dropFailed} before this stage.
      */
     public final Pipeline<T> debounce(Duration quiet) {
         return then(DebouncePull.of(last(), quiet));
