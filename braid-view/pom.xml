@@ -104,6 +104,11 @@
         </dependency>
         <dependency>
           <groupId>dev.braid</groupId>
+          <artifactId>braid-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.braid</groupId>
           <artifactId>braid-micrometer</artifactId>
           <scope>test</scope>
         </dependency>

@@ -21,6 +21,7 @@ class QuotesTest {
             "braid-opentelemetry",
             "braid-slf4j",
             "braid-spring-boot-starter",
+            "braid-view",
             "consumers/quarkus",
             "examples/braid-examples",
             "examples/braid-examples-service",
