@@ -209,10 +209,10 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             50%. It also rejects --line-buffer and -u, because output arrives when a job finishes. Large output waits
                             in the member's TMPDIR."""),
                     new Paragraph("""
-                            All runs of the command share a member's slots, so a job that finds a member full tries another. Each
+                            All braid run commands share a member's slots, so a job that finds a member full tries another. Each
                             library call gets a full set of slots of its own. Concurrency adapts as members join and leave.
-                            --task-timeout starts once a job has a slot. --rate and --delay also pace reruns after an outage, and jobs
-                            that waited for another run's slots."""),
+                            --task-timeout starts once a job has a slot. --rate and --delay also pace reruns after an outage, and the
+                            first start of a job that waited for another run's slots."""),
                     new Heading("Failover"),
                     new Paragraph("""
                             If a member is lost or paused, its jobs run elsewhere, so a job may run more than once. A paused member is

@@ -15,7 +15,10 @@ final class RunReference {
             new Heading("Script rules"),
             new Paragraph("""
                     The shell must be a POSIX shell, not fish or csh. Exported functions work only locally; on a cluster, include the
-                    definition, as in "$(declare -f work); work {}"."""),
+                    definition in the script:"""),
+            new Examples("""
+                    "$(declare -f work); work {}"
+                    """),
             new Paragraph("""
                     A first word is not a script if its only syntax is a placeholder, or if it expands to an existing program where
                     the job runs, as in './my tools/{}.sh'. Braid warns if such a word also starts with a command name."""),
@@ -27,11 +30,11 @@ final class RunReference {
                     A script has no positional parameters. Each placeholder refers to a read-only variable, and some positions have
                     rules of their own:"""),
             Definitions.of(
-                    new Definition("{} as an unquoted word", """
-                            yields one word for each column or input; elsewhere, they are joined with spaces"""),
+                    new Definition("{} as a whole, unquoted word", """
+                            yields one word for each column or input; in other positions, {} joins them with spaces"""),
                     new Definition("several inputs per job", """
                             {} in an argument yields one word for each, even in quotes; assignments and redirections join them"""),
-                    new Definition("a number", """
+                    new Definition("where a number is expected", """
                             the job fails without running unless the value is an integer. This applies to arithmetic, array indexes,
                             ranges such as {1..{}}, and numeric tests other than bash's [ and test"""),
                     new Definition("a variable name or an associative array key", """
@@ -72,14 +75,15 @@ final class RunReference {
                     names."""),
             new Heading("Grouping rules"),
             new Paragraph("""
-                    A job with several inputs fails and is retried as a whole. A command is rejected if further inputs would visibly
-                    become code, as in sh -c 'ls {}' or ssh {} uptime. With -n, --max-args and -m, text around {} is rejected for
-                    programs such as rm, unless you pass -q."""),
+                    A job with several inputs fails and is retried as a whole, and error messages give its range of lines. A command
+                    is rejected if the extra inputs would be run as code, as in sh -c 'ls {}' or ssh {} uptime, although braid cannot
+                    detect every such case. With -n, --max-args and -m, text around {} is rejected for programs such as rm, unless
+                    you pass -q."""),
             new Paragraph("""
                     A job gets fewer inputs if its command line would exceed 128 KB or the system's limit, which is assumed to be 1 MB
-                    on a cluster. With more than 64 slots, the size shrinks to save memory. If N is 16 or less, the inputs always stay
-                    together. With -X and -m, jobs start while the input is still being read, so their boundaries can vary between
-                    runs."""),
+                    on a cluster. With more than 64 slots, this limit is lowered to save memory. Groups of up to 16 inputs from -n,
+                    -N or -L always stay together. With -X and -m, full jobs start while the input is still being read, so the job
+                    boundaries in a long list can vary between runs."""),
             new Paragraph("""
                     With -n or -L, braid looks up to 64 KB ahead for lines that xargs would split, so jobs may already have run when
                     it finds one. Once the lines have proved to be file names, a missing file causes at most a warning, because a job
@@ -144,7 +148,7 @@ final class RunReference {
                     new Definition("an I/O error", """
                             its output could not be stored, or its block could not be read. The job may have run in part or in full""")),
             new Paragraph("""
-                    Such a job still counts as a failure, but its partial standard output is not printed. It is logged after all if it
+                    Such a job still counts as a failure, but its partial standard output is not printed. It is logged, however, if it
                     has printed output with --line-buffer or -u, or if another run has used its number in +FILE. Timeouts of running
                     jobs, missing or non-executable programs, rejected inputs, and jobs that lost three or more members are always
                     logged."""),
@@ -157,7 +161,7 @@ final class RunReference {
                     Jobs are matched by number, so the input must stay the same, although the command and -j may change. Saved output
                     is printed in order. What braid verifies depends on the kind of job:"""),
             Definitions.of(
-                    new Definition("one line per job", "a changed line is still skipped, with a warning for the first five"),
+                    new Definition("one line per job", "a changed line is still skipped, with a warning for the first five such lines"),
                     new Definition("several inputs per job, or --split-words", """
                             the job boundaries come from the log, and you can append inputs. A different grouping is rejected, and so
                             is a log without comments, such as GNU parallel's. If a skipped job's inputs have changed, the run stops
@@ -193,14 +197,14 @@ final class RunReference {
                             the program, or a file named in the command or after :::, unless it is an earlier output of the same kind""")),
             new Paragraph("""
                     Other files are overwritten, even if an input line refers to them. --results never overwrites the run's inputs or
-                    other outputs."""),
+                    other outputs. --dry-run does not check --joblog, --report or --trace."""),
             new Paragraph("""
                     If several jobs would replace the same regular file with tar, jar or sort -o, the run stops with status 1 before
-                    the first job starts (with --pipe, before the second). This check does not cover scripts, --cluster, a --wd with
-                    placeholders, or other programs."""),
+                    the first job starts (with --pipe or --pipe-part, before the second). This check does not cover scripts,
+                    --cluster, a --wd with placeholders, or other programs."""),
             new Paragraph("""
-                    The check for literal operators and placeholders also recognizes programs behind wrappers such as sudo and
-                    timeout."""));
+                    When braid checks whether a program such as rm would take a literal operator or placeholder for a file, it also
+                    looks behind wrappers such as sudo and timeout."""));
 
     private static final List<Part> RESOURCES = List.of(
             new Heading("Memory"),
@@ -268,7 +272,7 @@ final class RunReference {
                     bundled, such as xray, falls back to the default, with a warning if that changes the trace."""),
             new Paragraph("""
                     The export queues hold 16,384 entries by default. Standard output stays open until the final flush, and a signal
-                    during the flush terminates braid as usual. There is no trace after exit status 126 or 127."""),
+                    during the flush terminates braid as usual. There is no trace if COMMAND is missing or not executable."""),
             new Heading("Span attributes"),
             Definitions.of(
                     new Definition("braid.line.number", "the job number"),
@@ -280,7 +284,7 @@ final class RunReference {
                     new Definition("process.exit.code", """
                             the exit status of the job or run; replaced by braid.process.signal if a signal killed the job"""),
                     new Definition("error.type", """
-                            the exit status, the signal name or timeout. A run that a failed job stopped has that job's value"""),
+                            the exit status, the signal name or timeout. If a failed job stops the run, the run has the same value"""),
                     new Definition("braid.run.tasks.succeeded, .failed, .cancelled, .not_started", """
                             the counts from the summary; .not_started is set only if all input was read"""),
                     new Definition("braid.run.end", """
