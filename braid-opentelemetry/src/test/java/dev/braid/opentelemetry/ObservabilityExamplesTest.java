@@ -2,6 +2,7 @@ package dev.braid.opentelemetry;
 
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,11 +66,13 @@ class ObservabilityExamplesTest {
 
             Map<String, MetricData> byName = reader.collectAllMetrics().stream().collect(toMap(MetricData::getName, metric -> metric));
             assertThat(byName).containsKeys("braid.task.duration", "braid.permit.limit");
-            assertThat(byName.get("braid.task.duration").getHistogramData().getPoints()).singleElement().satisfies(point -> {
+            MetricData duration = requireNonNull(byName.get("braid.task.duration"));
+            assertThat(duration.getHistogramData().getPoints()).singleElement().satisfies(point -> {
                 assertThat(point.getAttributes().get(stringKey("braid.run.name"))).isEqualTo("crawl");
                 assertThat(point.getCount()).isEqualTo(2);
             });
-            assertThat(byName.get("braid.permit.limit").getLongSumData().getPoints()).singleElement().satisfies(point -> {
+            MetricData limit = requireNonNull(byName.get("braid.permit.limit"));
+            assertThat(limit.getLongSumData().getPoints()).singleElement().satisfies(point -> {
                 assertThat(point.getAttributes().get(stringKey("braid.permit.name"))).isEqualTo("connections");
                 assertThat(point.getValue()).isEqualTo(20);
             });
