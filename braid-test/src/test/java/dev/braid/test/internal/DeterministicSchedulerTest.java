@@ -2,6 +2,7 @@ package dev.braid.test.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class DeterministicSchedulerTest {
@@ -17,6 +18,28 @@ class DeterministicSchedulerTest {
         } while (scheduler.awaitTimed());
 
         assertThat(scheduler.liveThreads()).isEmpty();
+    }
+
+    @Test
+    void a_thread_that_outlives_the_run_never_waits_for_the_schedulers_monitor() {
+        var scheduler = new DeterministicScheduler(1);
+        Thread leaked = scheduler.unstarted("leaked", () -> scheduler.unstarted("child", () -> {}));
+        scheduler.retire();
+
+        synchronized (scheduler) {
+            leaked.start();
+            while (leaked.isAlive() && !waitsInScheduler(leaked)) {
+                Thread.yield();
+            }
+
+            assertThat(leaked.isAlive()).isFalse();
+        }
+        assertThat(scheduler.liveThreads()).extracting(Thread::getName).containsExactly("child");
+    }
+
+    private static boolean waitsInScheduler(Thread thread) {
+        return thread.getState() == Thread.State.BLOCKED && Arrays.stream(thread.getStackTrace()).limit(1)
+                .anyMatch(frame -> frame.getClassName().equals(DeterministicScheduler.class.getName()));
     }
 
     private static void sleepShortly(int times) {
