@@ -26,8 +26,28 @@ public interface Generator<T> {
          * Emits an element, blocking while the generator's output buffer is full. Any thread may call this method, until the generator
          * returns. Later elements are lost, so a generator that registers a callback must wait for its last call.
          *
-         * @throws InterruptedException if the pipeline needs no more elements. Only the generator and its tasks get this exception. On any
-         *     other thread the element is dropped instead, so stop such threads in the generator's {@code finally} block
+         * <p>Once the pipeline needs no more elements, this method drops them. It throws in the generator and its tasks, but not on other
+         * threads, which may be shared, so stop your own threads in the generator's {@code finally} block. To give it time, each call on
+         * such a thread pauses for 2 ms, until the generator returns or 100 ms have passed. <b>If unsubscribing takes longer, a producer
+         * can drain its queue and lose every message.</b> To lose only the buffered ones, check for the stop before taking each message:
+         *
+         * <pre>{@code
+         * Context generator = Context.current(); // on the generator's thread
+         * Future<?> producer = executor.submit(() -> {
+         *     while (!generator.isCancelled()) {
+         *         emitter.emit(queue.take());
+         *     }
+         *     return null;
+         * });
+         * try {
+         *     producer.get();
+         * } finally {
+         *     producer.cancel(true);
+         * }
+         * }</pre>
+         *
+         * @throws InterruptedException if the calling thread is interrupted while it waits or after the pipeline has stopped, or if the
+         *     generator or one of its tasks emits after the stop
          */
         void emit(T element) throws InterruptedException;
     }

@@ -1,7 +1,11 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.Context;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Interrupts;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -12,7 +16,9 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Emits the elements of a generator, which runs in its own task. */
 public final class GeneratorPull extends Pull {
@@ -44,22 +50,39 @@ public final class GeneratorPull extends Pull {
     private void feed(LaneMerger.Feeder generator, LaneMerger.Output output) throws Exception {
         var shared = new SharedOutput(output);
         try (Context.Registration _ = CurrentContext.node().onCancelled(() -> {
-            shared.stopped = true;
+            shared.onCancelled();
             merger.closeLanes();
         })) {
             generator.feed(shared);
+        } finally {
+            shared.onReturned();
         }
     }
 
-    /** Lets several threads emit, as callbacks often do. Braid cannot interrupt them, so closing the lane releases those that wait. */
+    /**
+     * Lets several threads emit, as callbacks often do. Braid cannot interrupt them, so closing the lane releases those that wait.
+     *
+     * <p>Without backpressure, such a thread would drain its queue before the generator has unsubscribed. Blocking it is no better, because
+     * unsubscribing may need that very thread. So each dropped element costs a short pause, for a limited time.
+     */
     private static final class SharedOutput implements LaneMerger.Output {
 
+        private static final long PAUSE_NANOS = 2_000_000;
+        private static final long THROTTLE_NANOS = 100_000_000;
+
         private final LaneMerger.Output lane;
+        private final Host host = CurrentContext.host();
 
         /** Held by the thread that emits, because a lane allows one writer at a time. */
         private final ReentrantLock writing = new ReentrantLock();
 
-        /** Whether the generator's task was cancelled; written by the cancelling thread. */
+        /** Completes when the generator has returned or thrown. */
+        private final CompletableFuture<@Nullable Void> returned = new CompletableFuture<>();
+
+        /** When the generator's task was cancelled; written before {@link #stopped}. */
+        private long cancelledAt;
+
+        /** Whether the generator was cancelled or has returned; written by the cancelling thread and the generator's. */
         private volatile boolean stopped;
 
         SharedOutput(LaneMerger.Output lane) {
@@ -76,9 +99,30 @@ public final class GeneratorPull extends Pull {
             } finally {
                 writing.unlock();
             }
+            if (stopped) {
+                stopOrThrottleCaller();
+            }
+        }
+
+        void onCancelled() {
+            cancelledAt = host.nanoTime();
+            stopped = true;
+        }
+
+        void onReturned() {
+            returned.complete(null);
+            stopped = true;
+        }
+
+        private void stopOrThrottleCaller() throws InterruptedException {
             // An unrelated thread, such as a shared event dispatcher, would take the exception as a request to stop.
-            if (stopped && Context.current().isCancelled()) {
+            if (Context.current().isCancelled() || Interrupts.interrupted()) {
                 throw new InterruptedException("the pipeline needs no more elements");
+            }
+            if (!returned.isDone() && host.nanoTime() - cancelledAt < THROTTLE_NANOS) {
+                var pause = new Waiter(new ContextNode(CurrentContext.host()));
+                var _ = returned.thenRun(pause::signal);
+                pause.awaitNanos(PAUSE_NANOS);
             }
         }
     }
