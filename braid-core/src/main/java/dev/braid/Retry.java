@@ -89,9 +89,9 @@ public final class Retry {
     // The delay
 
     /**
-     * Returns a copy of this rule with a fixed delay before each retry.
+     * Returns a copy of this rule with a fixed delay before each retry. Zero means no delay.
      *
-     * @throws IllegalArgumentException if {@code delay} is not positive
+     * @throws IllegalArgumentException if {@code delay} is negative
      */
     public Retry backoff(Duration delay) {
         return backoff(delay, 1);
@@ -99,9 +99,9 @@ public final class Retry {
 
     /**
      * Returns a copy of this rule with uncapped exponential backoff. The delay starts at {@code first} and is multiplied by {@code factor}
-     * for each subsequent retry.
+     * for each subsequent retry. If {@code first} is zero, no retry is delayed.
      *
-     * @throws IllegalArgumentException if {@code first} is not positive, or {@code factor} is less than 1 or not finite
+     * @throws IllegalArgumentException if {@code first} is negative, or {@code factor} is less than 1 or not finite
      */
     public Retry backoff(Duration first, double factor) {
         return exponential(first, factor, Durations.MAX_NANOS);
@@ -110,7 +110,7 @@ public final class Retry {
     /**
      * Like {@link #backoff(Duration, double)}, but caps the delay at {@code longest}.
      *
-     * @throws IllegalArgumentException if {@code first} is not positive or exceeds {@code longest}, or {@code factor} is less than 1 or not
+     * @throws IllegalArgumentException if {@code first} is negative or exceeds {@code longest}, or {@code factor} is less than 1 or not
      *     finite
      */
     public Retry backoff(Duration first, double factor, Duration longest) {
@@ -118,12 +118,14 @@ public final class Retry {
     }
 
     private Retry exponential(Duration first, double factor, long longestNanos) {
-        Durations.requirePositive(first, "delay", "Retry.backoff");
+        if (Objects.requireNonNull(first, "delay").isNegative()) {
+            throw new IllegalArgumentException("Retry.backoff(" + first + "): the delay must not be negative; use zero for no delay");
+        }
         if (!(factor >= 1 && factor < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException(
                     "Retry.backoff(" + first + ", " + factor + "): the factor must be finite and at least 1");
         }
-        return new Retry(rule.with(new Backoff.Exponential(Durations.nanos(first), factor, longestNanos)));
+        return new Retry(rule.with(first.isZero() ? Backoff.NONE : new Backoff.Exponential(Durations.nanos(first), factor, longestNanos)));
     }
 
     /**

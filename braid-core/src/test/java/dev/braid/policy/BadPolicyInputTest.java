@@ -75,9 +75,6 @@ class BadPolicyInputTest {
                 new DurationMethod("FanOut.withHedge", ONE::withHedge),
                 new DurationMethod("Hedge.after", delay -> ONE.withHedge(Hedge.after(delay))),
                 new DurationMethod("Hedge.afterP95", delay -> ONE.withHedge(Hedge.afterP95(delay))),
-                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay))),
-                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay, 1e300))),
-                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay, 2, HUGE.get(1)))),
                 new DurationMethod("Retry.decorrelated", delay -> ONE.withRetry(RETRY.decorrelated(delay, HUGE.get(1)))),
                 new DurationMethod("Rate.of", period -> ONE.withRate(Rate.of(1, period))),
                 new DurationMethod("Rate.of", period -> ONE.withRate(Rate.of(Integer.MAX_VALUE, period).burst(Integer.MAX_VALUE))),
@@ -102,8 +99,25 @@ class BadPolicyInputTest {
         }
     }
 
+    static Stream<DurationMethod> backoffMethods() {
+        return Stream.of(
+                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay))),
+                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay, 1e300))),
+                new DurationMethod("Retry.backoff", delay -> ONE.withRetry(RETRY.backoff(delay, 2, HUGE.get(1)))));
+    }
+
     @ParameterizedTest
-    @MethodSource("durationMethods")
+    @MethodSource("backoffMethods")
+    void a_negative_backoff_is_rejected_with_its_value(DurationMethod method) {
+        for (Duration negative : List.of(Duration.ofNanos(-1), ofSeconds(Long.MIN_VALUE))) {
+            assertThatThrownBy(() -> method.policy.apply(negative))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessage("Retry.backoff(" + negative + "): the delay must not be negative; use zero for no delay");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource({"durationMethods", "backoffMethods"})
     void P4_the_longest_durations_are_accepted(DurationMethod method) throws Exception {
         for (Duration huge : HUGE) {
             FanOut policy = method.policy.apply(huge);

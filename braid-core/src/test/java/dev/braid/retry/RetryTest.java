@@ -104,6 +104,20 @@ class RetryTest {
     }
 
     @Test
+    void a_backoff_of_zero_means_no_delay() throws Exception {
+        Retry slow = Retry.times(3).backoff(ofSeconds(9)).jitter(0.5);
+        Duration zero = Duration.ZERO;
+
+        for (Retry retry : List.of(
+                slow.backoff(zero), slow.backoff(zero, 2), slow.backoff(zero, 2, zero), slow.backoff(zero, 2, ofSeconds(1)))) {
+            attempts.set(0);
+            assertThat(host.call(() -> with(retry).map(List.of(1), failing(3)))).containsExactly(4);
+            assertThat(retry).hasToString("3 retries, jitter 0.5");
+        }
+        assertThat(host.waits()).isEmpty();
+    }
+
+    @Test
     void fixed_backoff_is_constant() throws Exception {
         host.call(() -> with(Retry.times(3).backoff(ofMillis(50))).map(List.of(1), failing(3)));
 
@@ -629,7 +643,6 @@ class RetryTest {
             assertThatThrownBy(() -> Retry.times(times)).hasMessageStartingWith("Retry.times(" + times + "): ");
         }
         for (Duration delay : List.of(Duration.ZERO, ofSeconds(-1))) {
-            assertThatThrownBy(() -> retry.backoff(delay)).hasMessageStartingWith("Retry.backoff(" + delay + "): ");
             assertThatThrownBy(() -> retry.decorrelated(delay, ofSeconds(1)))
                     .hasMessageStartingWith("Retry.decorrelated(" + delay + "): ");
         }
