@@ -124,7 +124,7 @@ public record RetryRule(
     /** Returns the pause after {@code attempt}, which is retried. */
     long pauseNanos(Outcome<? extends @Nullable Object> attempt, long previous, RandomGenerator random) {
         Optional<Duration> requested = requestedDelay(attempt);
-        long pause = requested.map(RetryRule::nanos).orElseGet(() -> backoff.nanos(attempt.attempts(), previous, random));
+        long pause = requested.map(Durations::nanos).orElseGet(() -> backoff.nanos(attempt.attempts(), previous, random));
         if (jitter == 0) {
             return pause;
         }
@@ -143,10 +143,6 @@ public record RetryRule(
             }
             case Outcome.Cancelled<?> _ -> Optional.empty();
         };
-    }
-
-    private static long nanos(Duration delay) {
-        return delay.isPositive() ? Durations.nanos(delay) : 0;
     }
 
     @Override

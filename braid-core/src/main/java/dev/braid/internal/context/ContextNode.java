@@ -264,7 +264,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     /** Converts {@code instant} to the clock used for deadlines. An instant in the past becomes the current time. */
     public final long nanosAt(Instant instant) {
         Duration left = Duration.between(host().now(), instant);
-        return host().nanoTime() + (left.isNegative() ? 0 : Durations.nanos(left));
+        return host().nanoTime() + Durations.nanos(left);
     }
 
     /** Returns the sooner of two deadlines; either may be {@link #NO_DEADLINE}. */

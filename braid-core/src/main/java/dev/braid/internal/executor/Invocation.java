@@ -46,7 +46,7 @@ final class Invocation<V extends @Nullable Object> {
         this.executor = executor;
         this.policy = policy;
         this.timed = nanos != NO_LIMIT;
-        this.due = System.nanoTime() + nanos;
+        this.due = System.nanoTime() + Math.max(0, nanos); // with a negative timeout, the time left could overflow
         this.futures = new ArrayList<>(tasks.size());
         for (Callable<V> task : tasks) {
             futures.add(new InvokedFuture(Objects.requireNonNull(task, "task")));

@@ -21,7 +21,7 @@ public final class Interrupts {
         long start = System.nanoTime();
         while (true) {
             try {
-                return wait.await(nanos - (System.nanoTime() - start));
+                return wait.await(Math.max(0, nanos) - (System.nanoTime() - start)); // a negative timeout could overflow
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 if (interrupted()) {

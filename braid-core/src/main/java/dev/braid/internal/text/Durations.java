@@ -15,8 +15,11 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Returns the duration in nanoseconds, at most {@link #MAX_NANOS}. */
+    /** Returns the duration in nanoseconds, clamped between 0 and {@link #MAX_NANOS}. */
     public static long nanos(Duration duration) {
+        if (duration.isNegative()) {
+            return 0;
+        }
         return duration.compareTo(MAX) < 0 ? duration.toNanos() : MAX_NANOS;
     }
 

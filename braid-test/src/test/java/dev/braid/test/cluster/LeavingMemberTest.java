@@ -14,6 +14,7 @@ import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A member that leaves in good order while it has tasks. */
@@ -41,6 +42,21 @@ class LeavingMemberTest {
 
         leaving.join();
         assertThat(Journal.entries()).hasSize(20);
+        Context.sleep(ofSeconds(1)); // for late messages
+    }
+
+    @VirtualTimeTest
+    void a_drain_with_the_most_negative_timeout_does_not_wait() throws Exception {
+        var engine = new LossyEngine(0, 0);
+        var returnedAt = new CompletableFuture<Duration>();
+        BackgroundThread.startAfter(ofMillis(300), () -> {
+            engine.server("a").drain(ofSeconds(Long.MIN_VALUE));
+            returnedAt.complete(VirtualTime.elapsed());
+        });
+
+        assertThat(CALLS.on(engine).map(NUMBERS, LeavingMemberTest::work)).isEqualTo(NUMBERS);
+
+        assertThat(returnedAt).isCompletedWithValue(ofMillis(300));
         Context.sleep(ofSeconds(1)); // for late messages
     }
 
