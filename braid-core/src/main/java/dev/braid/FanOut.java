@@ -83,6 +83,12 @@ import org.jspecify.annotations.Nullable;
  * Threads are started on demand and reused within a run. They do not inherit thread-locals, but each task runs with the caller's context
  * class loader. Everything a task does <i>happens-before</i> the call returns.
  *
+ * <p>In {@code stream}, {@code collect}, parallel stages, and runs over an iterator or stream, idle threads wait for the next task instead
+ * of exiting. A {@link java.io.PipedInputStream}, which SSH clients use, depends on that: it fails its writer once its last reader has
+ * exited, and <b>the input may then appear to end early</b>. This is not a guarantee. A run keeps at most 1,024 idle threads, the JVM
+ * keeps at most 256 idle platform threads, and {@link #threadPerTask()} keeps none. In those cases, and without a concurrency limit, read
+ * the pipe with {@code Pipeline.lines(in).buffer(n)}, which uses a single thread.
+ *
  * <p><b>Failures.</b> Fail-fast methods rethrow the first failure unchanged, with the type that the function declares. Only {@code stream}
  * wraps checked exceptions in a {@link FanOutException}. {@linkplain Throwable#getSuppressed() Suppressed} exceptions record the call site,
  * {@linkplain #withTaskNames which tasks} failed, any later failures, and failures during the cleanup of cancelled tasks. Use
@@ -225,7 +231,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
      *     and deadline, because the task may outlive that thread's work. See {@link Propagator#captureDetached()}.
      * <li><b>Thread-locals.</b> Threads are reused, so a task can see a thread-local, such as the current user, that another submitter's
-     *     task left behind. Use {@link #threadPerTask()} to prevent that.
+     *     task left behind. Use {@link #threadPerTask()} to prevent that. Do not rely on reuse to cache a resource: a thread exits as soon
+     *     as it finds no task to run. With an observer, a timeout or deadline, retries, hedging, permits or a rate limit, every task gets a
+     *     new thread.
      * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. Cancelling a future before its
      *     task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
      *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them. It
@@ -428,7 +436,12 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     FanOut withCleanUpTime(Duration time);
 
-    /** Returns a policy that runs each task on a new thread, so that thread-locals cannot leak from one task to the next. */
+    /**
+     * Returns a policy that runs each task on a new thread, so that thread-locals cannot leak from one task to the next.
+     *
+     * <p>These threads also read the input, and a {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Put a
+     * buffer first, or <b>the run may succeed with only part of the input</b>: {@code Pipeline.lines(in).buffer(16).parallel(…)}.
+     */
     FanOut threadPerTask();
 
     /**

@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  * iterator to {@link FanOut#forEach(java.util.Iterator, TaskConsumer) forEach}, which pulls elements as threads become free. Finished forks
  * take no memory unless you keep references to them.
  *
- * <p>The rules for threads, termination and interrupts described in {@link FanOut} also apply to scopes.
+ * <p>The rules for threads, termination and interrupts described in {@link FanOut} also apply to scopes. A scope reuses threads only
+ * while it is busy: a thread exits as soon as it finds no fork to run. With {@link FanOut#threadPerTask() threadPerTask()} or hedging,
+ * every fork gets a new thread.
  *
  * @param <X> the type of exception that tasks may throw in addition to {@link InterruptedException}. To allow checked exceptions, declare
  *     the type of the lambda parameter as shown above

@@ -122,8 +122,8 @@ class ArchitectureTest {
                 "CancelPropagation.start", "CancellationEnforcer.run", "ContextEnd.of", "ContextState.applyOverdueCancellation",
                 "DriverCall.deferInterrupt", "Exceptions.cancelled");
         List<String> join = List.of(
-                "CarrierTurns.await", "ComputingThreads.run", "FullHeap.trySchedule", "Joiners.add", "PipelineSubscription.onRunClosed",
-                "Scheduler.checkProgress", "Scheduler.run", "SubscriberInbox.onNext", "SystemHost.tryExecute",
+                "CarrierTurns.await", "FullHeap.trySchedule", "IdleThreads.add", "Joiners.add", "PipelineSubscription.onRunClosed",
+                "PlatformDelegate.start", "Scheduler.checkProgress", "Scheduler.run", "SubscriberInbox.onNext", "SystemHost.tryExecute",
                 "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "ResultOwner.track", "Segment.tryRunOnEnd",

@@ -119,7 +119,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
     }
 
     private void addLeaks(List<AssertionError> problems) {
-        int threads = host.liveThreads().size();
+        int threads = host.busyThreads().size();
         if (threads > 0) {
             problems.add(errorAtCall(Texts.count(threads, "thread") + " leaked, still waiting after the block finished:\n" + host.stacks()));
         }

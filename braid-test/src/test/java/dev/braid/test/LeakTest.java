@@ -2,11 +2,13 @@ package dev.braid.test;
 
 import static dev.braid.test.BraidAssertions.assertNothingLeaks;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -58,6 +60,21 @@ class LeakTest {
                 .hasMessageContaining("2 threads leaked")
                 .hasMessageContaining("strand/1")
                 .hasMessageContaining("strand/2");
+    }
+
+    @Test
+    void the_idle_workers_of_a_stalled_stream_are_not_reported_as_leaked() throws Exception {
+        OpenStream open = VirtualTime.call(() -> stallStream(POLICY));
+
+        assertThat(open.reader()).hasNext();
+    }
+
+    @Test
+    void a_deadlock_report_omits_idle_workers() {
+        assertThatThrownBy(() -> VirtualTime.run(
+                        () -> Pipeline.range(0, 100).parallel(POLICY, task -> task).forEach(_ -> new CountDownLatch(1).await())))
+                .hasMessageContaining("CountDownLatch.await")
+                .hasMessageNotContaining("strand");
     }
 
     @Test
@@ -128,6 +145,17 @@ class LeakTest {
     }
 
     @Test
+    void in_real_time_idle_workers_are_not_reported_as_leaked() {
+        for (FanOut policy : List.of(POLICY, POLICY.forComputing())) {
+            var open = new AtomicReference<OpenStream>();
+
+            assertThatCode(() -> assertNothingLeaks(() -> open.set(stallStream(policy)))).doesNotThrowAnyException();
+
+            open.get().stream().close();
+        }
+    }
+
+    @Test
     void in_real_time_exceptions_of_the_block_are_thrown_unchanged() {
         assertThatThrownBy(() -> assertNothingLeaks(() -> {
                     Context.current().withTimeout(Duration.ofHours(1)).onCancel(cause -> {});
@@ -163,6 +191,18 @@ class LeakTest {
 
     /** A stream whose threads wait forever. Keeps the iterator reachable: Braid cancels the run of a stream whose iterator is garbage. */
     private record OpenStream(Stream<Integer> stream, Iterator<Integer> reader) {}
+
+    /** Returns a stream whose window fills up. Its tasks take long enough for CPU-bound workers to move to platform threads. */
+    private static OpenStream stallStream(FanOut policy) throws InterruptedException {
+        Stream<Integer> stream = policy.withWindow(4).stream(Stream.generate(() -> 2), millis -> {
+            Context.sleep(Duration.ofMillis(millis));
+            return millis;
+        });
+        Iterator<Integer> reader = stream.iterator();
+        assertThat(reader).hasNext();
+        Context.sleep(Duration.ofMillis(10)); // virtual time stops when the block returns
+        return new OpenStream(stream, reader);
+    }
 
     private static OpenStream openStream() {
         Iterator<Integer> endless = Stream.iterate(0, i -> i + 1).iterator();

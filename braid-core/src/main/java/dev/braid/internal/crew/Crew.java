@@ -1,10 +1,12 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.TimeSlice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,14 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>: a thread that leaves a source, a reader that makes room in a
  * window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of the two always sees the
  * other.
+ *
+ * <p><b>Idle threads.</b> A thread that leaves normally exits. But threads leave whenever a window is full or an iterator is in use, and a
+ * {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore {@linkplain #keepThreads keep}
+ * their threads: one that leaves parks in {@link IdleThreads}, and is woken in place of a new spare. Until then it has no {@link Worker}
+ * and is not counted in the state, so cancellation, the join and reports ignore it. A thread adds itself <em>before</em> it leaves. The
+ * crew cannot have closed by then, so the thread that closes it finds and wakes every idle thread. Nor can a new thread take the free slot
+ * first, so the number of threads stays within the limit. Neither a timeout nor keeping only the thread that claimed last would do: behind
+ * a {@link java.io.BufferedReader}, any thread may be the last that has read the pipe.
  */
 public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
@@ -87,6 +97,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** The room for results, or null; written before the crew starts. */
     private @Nullable ClaimBound room;
 
+    /** Null if threads exit when they leave; written before the crew starts. */
+    private @Nullable IdleThreads idleThreads;
+
     /** Creates a crew that has not started. Its threads get the class loader of the calling thread. */
     public Crew(Source source, Work work, CrewSettings settings, Roster roster) {
         this.roster = roster;
@@ -101,6 +114,13 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Tells the crew what bounds its source. */
     public void boundBy(ClaimBound room) {
         this.room = room;
+    }
+
+    /** Makes threads that leave park until they are needed again or the crew closes, if the settings allow it. Called before the start. */
+    public void keepThreads() {
+        if (!settings.threadPerTask() && settings.host().allowsIdleThreads()) {
+            idleThreads = new IdleThreads();
+        }
     }
 
     /** Starts work. Does not block; without any tasks the crew is closed when this returns. */
@@ -278,7 +298,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     private boolean startThread() {
         try {
-            settings.threads().newThread(this).start();
+            if (idleThreads == null || !idleThreads.wakeOne()) {
+                settings.threads().newThread(this).start();
+            }
             settings.host().mayYield(); // the new thread may be the first to start a task
             return true;
         } catch (Throwable t) {
@@ -302,37 +324,47 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Runs in each thread of the crew. */
     @Override
     public void run() {
+        PlatformDelegate platform = null;
+        try {
+            boolean isSpare = true;
+            while (isSpare && arrive()) {
+                try {
+                    if (!isFinished()) {
+                        Worker worker = reuse();
+                        try {
+                            var loop = new WorkerLoop(this, worker);
+                            if (settings.computing()) {
+                                platform = platform == null ? new PlatformDelegate(work.name(), this::keepsThreads) : platform;
+                                loop.compute(platform);
+                            } else {
+                                loop.attach().run(loop);
+                            }
+                        } finally {
+                            release(worker);
+                        }
+                    }
+                } catch (Throwable t) {
+                    work.onThreadFailed(t); // only lack of memory gets here: fail the run rather than lose a task
+                } finally {
+                    isSpare = leaveUntilWoken();
+                }
+            }
+        } finally {
+            if (platform != null) {
+                platform.dismiss();
+            }
+        }
+    }
+
+    /** Turns the calling spare into an active thread; returns false if the crew has closed. */
+    private boolean arrive() {
         while (absentWorkers.count() > 0 && !isClosed()) {
             settings.host().giveWay(20_000); // threads that yielded their carrier come first
         }
         if (settings.computing() && active(state) > 0) {
             awaitShortRun(); // otherwise a platform thread would be started even for a short run
         }
-        if (!activate()) {
-            return;
-        }
-        try {
-            if (!isFinished()) {
-                Worker worker = reuse();
-                try {
-                    var loop = new WorkerLoop(this, worker);
-                    if (settings.computing()) {
-                        loop.compute();
-                    } else {
-                        loop.attach().run(loop);
-                    }
-                } finally {
-                    worker.detach();
-                    if (!isFinished()) {
-                        roster.release(worker);
-                    }
-                }
-            }
-        } catch (Throwable t) {
-            work.onThreadFailed(t); // only lack of memory gets here: fail the run rather than lose a task
-        } finally {
-            leave();
-        }
+        return activate();
     }
 
     /** Waits a few microseconds without a timer, then a little longer, for a short run to finish. */
@@ -470,6 +502,28 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return roster.add(worker);
     }
 
+    private void release(Worker worker) {
+        worker.detach();
+        if (!isFinished()) {
+            roster.release(worker);
+        }
+    }
+
+    private boolean keepsThreads() {
+        return idleThreads != null && !isFinished();
+    }
+
+    /** Leaves the crew, and parks until this thread is a spare again or the crew closes. Returns false if the thread must exit instead. */
+    private boolean leaveUntilWoken() {
+        IdleThreads.IdleEntry entry = keepsThreads() ? Objects.requireNonNull(idleThreads).add() : null;
+        leave();
+        if (entry == null) {
+            return false;
+        }
+        entry.await();
+        return true;
+    }
+
     private void leave() {
         long now = state;
         if (active(now) == 1 && source.exhausted() && STATE.compareAndSet(this, now, now - ONE_ACTIVE | CLOSED)) {
@@ -511,6 +565,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         claimer.stop();
         work.onClosed();
         roster.joiners.wake();
+        if (idleThreads != null) {
+            idleThreads.wakeAll();
+        }
     }
 
     private static int active(long state) {

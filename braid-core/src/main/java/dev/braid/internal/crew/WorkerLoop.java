@@ -2,6 +2,7 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.TimeSlice;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ public final class WorkerLoop implements Runnable {
     private final Worker worker;
     private final String runName;
 
+    /** Null unless the tasks are CPU-bound. */
+    private @Nullable PlatformDelegate platform;
+
     /** Null until the second claim, because most threads that block do so in their first task. */
     private @Nullable TimeSlice slice;
 
@@ -55,8 +59,9 @@ public final class WorkerLoop implements Runnable {
     }
 
     /** Runs a loop of CPU-bound tasks on a thread of the host's choice, and returns when it has finished. */
-    void compute() {
-        crew.host().compute(runName, this::runOnCurrentThread);
+    void compute(PlatformDelegate platform) {
+        this.platform = platform;
+        crew.host().compute(platform, this::runOnCurrentThread);
     }
 
     private void runOnCurrentThread() {
@@ -188,7 +193,7 @@ public final class WorkerLoop implements Runnable {
             return false;
         }
         mayMigrate = false; // if no platform thread is available now, this loop does not ask again
-        return crew.host().computeElsewhere(runName, this::runOnCurrentThread);
+        return crew.host().computeElsewhere(Objects.requireNonNull(platform), this::runOnCurrentThread);
     }
 
     /** Returns the time since the last reading. */

@@ -158,7 +158,7 @@ public final class Window implements ClaimBound {
             return;
         }
         if (hasShortTasks() && (readerNeedsCarrier || !Thread.currentThread().isVirtual())) {
-            Thread.yield(); // cheaper than exiting and being replaced
+            Thread.yield(); // cheaper than leaving the crew and being woken
             if (room(tasks.claimed()) > 0) {
                 return;
             }

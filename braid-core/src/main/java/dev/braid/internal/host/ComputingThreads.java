@@ -2,7 +2,6 @@ package dev.braid.internal.host;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComputingThreads {
 
-    /** The limit on platform threads. Work beyond it, such as deep recursion, runs on virtual ones. */
+    /** The limit on platform threads that compute. Work beyond it, such as deep recursion, runs on virtual ones. */
     private static final int MAX_PLATFORM_THREADS = 256;
 
     static final int CARRIERS =
@@ -34,10 +33,10 @@ final class ComputingThreads {
     /**
      * Runs {@code part} in the calling thread, which is virtual, if that gets a slot; otherwise on a platform thread, if one can be had.
      */
-    static void run(String name, Runnable part) {
+    static void run(PlatformDelegate delegate, Runnable part) {
         Thread thread = Thread.currentThread();
         int slot = takeSlot(thread);
-        if (slot < 0 && runOnPlatform(name, part)) {
+        if (slot < 0 && runOnPlatform(delegate, part)) {
             return;
         }
         try {
@@ -61,64 +60,12 @@ final class ComputingThreads {
         return -1;
     }
 
-    /** Runs {@code part} on a new platform thread and waits for its end; returns false if no thread can be had. */
-    static boolean runOnPlatform(String name, Runnable part) {
+    /** Runs {@code part} on the delegate's platform thread and waits for its end; returns false if no thread can be had. */
+    static boolean runOnPlatform(PlatformDelegate delegate, Runnable part) {
         try {
-            return PLATFORM_THREADS.incrementAndGet() <= MAX_PLATFORM_THREADS && new PlatformCall(part).run(name);
+            return PLATFORM_THREADS.incrementAndGet() <= MAX_PLATFORM_THREADS && delegate.call(part);
         } finally {
             PLATFORM_THREADS.decrementAndGet();
-        }
-    }
-
-    /** A call that a virtual thread has a platform thread make, and waits for. */
-    private static final class PlatformCall implements Runnable {
-
-        private final Runnable part;
-        private final Thread waiting = Thread.currentThread();
-
-        /** The exception of {@code part}, if any; written by the platform thread before {@link #done}. */
-        private @Nullable Throwable thrown;
-
-        /** Whether {@code part} has ended; written by the platform thread. */
-        private volatile boolean done;
-
-        PlatformCall(Runnable part) {
-            this.part = part;
-        }
-
-        boolean run(String name) {
-            try {
-                Thread.ofPlatform()
-                        .daemon()
-                        .inheritInheritableThreadLocals(false)
-                        .name(name)
-                        .start(this);
-            } catch (OutOfMemoryError e) {
-                return false; // the system has no more threads
-            }
-            while (!done) {
-                LockSupport.park(this);
-                Thread.interrupted(); // an interrupt would keep this thread from parking; the tasks run in the other thread
-            }
-            if (thrown instanceof Error error) {
-                throw error;
-            }
-            if (thrown != null) {
-                throw new IllegalStateException(name + ": a platform thread failed", thrown);
-            }
-            return true;
-        }
-
-        @Override
-        public void run() {
-            try {
-                part.run();
-            } catch (Throwable t) {
-                thrown = t;
-            } finally {
-                done = true;
-                LockSupport.unpark(waiting);
-            }
         }
     }
 }

@@ -30,6 +30,9 @@ public interface Host extends Executor {
         boolean hasTask();
     }
 
+    /** The park blocker of a run's thread that waits for a task. Reports of leaks and deadlocks omit such threads. */
+    interface IdleWait {}
+
     /** Returns the host on which the calling code runs. */
     static Host ofCaller() {
         return Cancellation.CALLER.isBound() ? Cancellation.CALLER.get().host() : CURRENT.orElse(SystemHost.INSTANCE);
@@ -54,6 +57,11 @@ public interface Host extends Executor {
      */
     ThreadFactory threads(String name);
 
+    /** Returns whether a run's thread may park until there is another task; false in tests that run such threads' work on their own. */
+    default boolean allowsIdleThreads() {
+        return true;
+    }
+
     /** Returns the source of randomness for the calling thread, which must not keep it. */
     default RandomGenerator random() {
         return ThreadLocalRandom.current();
@@ -73,12 +81,12 @@ public interface Host extends Executor {
      * leave too few carriers for other threads, on a platform thread. In virtual time all threads are alike, and it runs in the calling
      * one.
      */
-    default void compute(String name, Runnable part) {
+    default void compute(PlatformDelegate platform, Runnable part) {
         part.run();
     }
 
     /** Runs {@code part} on a thread that needs no carrier and waits for it to finish; returns false if no such thread is available. */
-    default boolean computeElsewhere(String name, Runnable part) {
+    default boolean computeElsewhere(PlatformDelegate platform, Runnable part) {
         return false;
     }
 

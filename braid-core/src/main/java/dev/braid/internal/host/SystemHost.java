@@ -114,13 +114,13 @@ public final class SystemHost implements Host {
     }
 
     @Override
-    public void compute(String name, Runnable part) {
-        ComputingThreads.run(name, part);
+    public void compute(PlatformDelegate platform, Runnable part) {
+        ComputingThreads.run(platform, part);
     }
 
     @Override
-    public boolean computeElsewhere(String name, Runnable part) {
-        return ComputingThreads.runOnPlatform(name, part);
+    public boolean computeElsewhere(PlatformDelegate platform, Runnable part) {
+        return ComputingThreads.runOnPlatform(platform, part);
     }
 
     /** A platform thread yields instead of parking if the time is short, because the operating system schedules it. */

@@ -149,6 +149,10 @@ public final class LocalRun<A extends @Nullable Object> {
             ((ElementSource) tasks).boundBy(window);
             crew.boundBy(window);
         }
+        boolean readsIterator = tasks instanceof ElementSource && tasks.size().isEmpty(); // a cluster wraps the iterator's source
+        if (window != null || readsIterator) {
+            crew.keepThreads();
+        }
         context.setPartialResult(fanIn.container());
     }
 

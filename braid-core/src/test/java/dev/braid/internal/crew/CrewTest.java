@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
+import dev.braid.support.Simulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -478,5 +479,34 @@ class CrewTest {
             assertThat(thread.isAlive()).as("the worker waits and does not leave").isTrue();
             LockSupport.parkNanos(10_000);
         }
+    }
+
+    @Test
+    void P4_a_thread_that_wakes_itself_after_a_failed_claim_lets_other_threads_run() {
+        Simulation.inManySchedules(simulation -> {
+            var otherRan = new AtomicBoolean();
+            var claims = new AtomicInteger();
+            var work = new NoWork() {
+                @Override
+                public Claim claim(Worker worker, int maxTasks) {
+                    if (claims.incrementAndGet() == 1) {
+                        simulation.runConcurrently(() -> otherRan.set(true));
+                    }
+                    return Claim.NOT_NOW;
+                }
+
+                @Override
+                public boolean exhausted() {
+                    return otherRan.get() || claims.get() == 1_000;
+                }
+            };
+            Crew crew = Crews.of(work, Crews.settings(Host.ofCaller().threads(""), 1)); // one carrier, and a host that never yields
+            crew.keepThreads();
+
+            crew.start();
+            crew.join();
+
+            assertThat(claims).hasValueLessThan(1_000);
+        });
     }
 }

@@ -1,15 +1,22 @@
 package dev.braid.test.internal;
 
+import dev.braid.internal.host.Host;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.locks.LockSupport;
 
-/** Describes threads as text. */
+/** Describes threads for reports. */
 final class Threads {
 
     private static final int MAX_THREADS = 20;
     private static final int MAX_FRAMES = 40;
 
     private Threads() {}
+
+    /** Returns whether the thread belongs to a run that has no task for it. */
+    static boolean isIdle(Thread thread) {
+        return LockSupport.getBlocker(thread) instanceof Host.IdleWait;
+    }
 
     /** Returns the thread's name and its innermost stack frame outside of the JDK. */
     static String where(Thread thread) {

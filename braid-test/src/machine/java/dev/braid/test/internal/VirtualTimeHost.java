@@ -223,14 +223,19 @@ public final class VirtualTimeHost implements Host {
         return scheduler.liveThreads();
     }
 
+    /** Returns the threads that have not ended, except for idle workers. */
+    public List<Thread> busyThreads() {
+        return liveThreads().stream().filter(thread -> !Threads.isIdle(thread)).toList();
+    }
+
     /** Returns the exceptions that timers, callbacks and callers have thrown. */
     public List<Throwable> uncaught() {
         return uncaught;
     }
 
-    /** Returns the states and stacks of the threads that have not ended. */
+    /** Returns the states and stacks of the {@linkplain #busyThreads busy threads}. */
     public String stacks() {
-        return Threads.stacks(liveThreads());
+        return Threads.stacks(busyThreads());
     }
 
     /** Returns the first thread that was seen to wait in real time, and where. */

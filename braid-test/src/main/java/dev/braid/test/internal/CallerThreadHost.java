@@ -1,6 +1,7 @@
 package dev.braid.test.internal;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.host.TimerChain;
@@ -72,6 +73,11 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
     }
 
     @Override
+    public boolean allowsIdleThreads() {
+        return false;
+    }
+
+    @Override
     public ThreadFactory threads(String name) {
         return carriers.get().threads();
     }
@@ -94,12 +100,12 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
 
     /** Runs the part in the calling thread. */
     @Override
-    public void compute(String name, Runnable part) {
+    public void compute(PlatformDelegate platform, Runnable part) {
         part.run();
     }
 
     @Override
-    public boolean computeElsewhere(String name, Runnable part) {
+    public boolean computeElsewhere(PlatformDelegate platform, Runnable part) {
         return false;
     }
 

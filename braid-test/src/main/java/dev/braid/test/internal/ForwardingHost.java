@@ -1,6 +1,7 @@
 package dev.braid.test.internal;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.Timer;
 import java.time.Instant;
 import java.util.concurrent.ThreadFactory;
@@ -41,6 +42,11 @@ public abstract class ForwardingHost implements Host {
     }
 
     @Override
+    public boolean allowsIdleThreads() {
+        return delegate.allowsIdleThreads();
+    }
+
+    @Override
     public ThreadFactory threads(String name) {
         return delegate.threads(name);
     }
@@ -51,13 +57,13 @@ public abstract class ForwardingHost implements Host {
     }
 
     @Override
-    public void compute(String name, Runnable part) {
-        delegate.compute(name, part);
+    public void compute(PlatformDelegate platform, Runnable part) {
+        delegate.compute(platform, part);
     }
 
     @Override
-    public boolean computeElsewhere(String name, Runnable part) {
-        return delegate.computeElsewhere(name, part);
+    public boolean computeElsewhere(PlatformDelegate platform, Runnable part) {
+        return delegate.computeElsewhere(platform, part);
     }
 
     @Override

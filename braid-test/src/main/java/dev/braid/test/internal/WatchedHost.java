@@ -42,16 +42,17 @@ public final class WatchedHost extends ForwardingHost {
      */
     public String describeLeaks() {
         boolean interrupted = Thread.interrupted();
-        for (int pauses = 0; pauses < MAX_PAUSES && !(liveThreads().isEmpty() && callbacks.isEmpty()); pauses++) {
+        List<Thread> busyThreads = busyThreads(); // not read again after the loop, because an idle worker may wake up to exit
+        for (int pauses = 0; pauses < MAX_PAUSES && !(busyThreads.isEmpty() && callbacks.isEmpty()); pauses++) {
             delegate().giveWay(PAUSE_NANOS);
+            busyThreads = busyThreads();
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        List<Thread> liveThreads = liveThreads();
         StringJoiner text = new StringJoiner("\n");
-        if (!liveThreads.isEmpty()) {
-            text.add("threads: " + liveThreads.size()).add(Threads.stacks(liveThreads));
+        if (!busyThreads.isEmpty()) {
+            text.add("threads: " + busyThreads.size()).add(Threads.stacks(busyThreads));
         }
         if (!timers.isEmpty()) {
             text.add("timers that were not cancelled: " + timers.size()
@@ -63,8 +64,8 @@ public final class WatchedHost extends ForwardingHost {
         return text.toString();
     }
 
-    private List<Thread> liveThreads() {
-        return threads.stream().filter(Thread::isAlive).toList();
+    private List<Thread> busyThreads() {
+        return threads.stream().filter(thread -> thread.isAlive() && !Threads.isIdle(thread)).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.braid.test.cluster;
 
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
@@ -12,6 +13,7 @@ import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.RemoteFunction;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.InvocationTargetException;
@@ -194,5 +196,18 @@ class ClusterFormsTest {
             case Map<?, ?> map -> map.entrySet().stream().map(each -> List.of(each.getKey(), comparable(each.getValue()))).toList();
             default -> result;
         };
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void the_threads_that_read_an_iterator_stay_alive_until_its_end() throws Exception {
+        List<Thread> readers = new ArrayList<>();
+        Stream<Integer> slow = Stream.generate(() -> {
+            assertThatCode(() -> Context.sleep(ofMillis(100))).doesNotThrowAnyException();
+            readers.add(Thread.currentThread());
+            assertThat(readers).allMatch(Thread::isAlive);
+            return 1;
+        });
+
+        assertThat(FanOut.unlimited().on(TestCluster.of("a")).map(slow.limit(20), number -> number)).hasSize(20);
     }
 }

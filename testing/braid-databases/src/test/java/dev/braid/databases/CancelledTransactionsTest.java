@@ -11,6 +11,7 @@ import dev.braid.Scope;
 import dev.braid.TaskCallable;
 import dev.braid.databases.Ledger.AtGate;
 import dev.braid.databases.Ledger.Product;
+import dev.braid.internal.host.Host;
 import dev.braid.jdbc.CancellableJdbc;
 import dev.braid.support.ManualHost;
 import java.nio.file.Path;
@@ -21,10 +22,13 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
@@ -575,6 +579,36 @@ class CancelledTransactionsTest {
 
         assertIsReclaimed(connection);
         assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void an_idle_worker_does_not_keep_the_connection_that_its_timed_out_task_left_open() throws Exception {
+        var clock = new ManualHost();
+        var borrowed = new CompletableFuture<Connection>();
+        FanOut policy = FanOut.limit(1).withWindow(1).withTaskTimeout(Duration.ofSeconds(1));
+        try (Stream<Thread> results = clock.call(() -> policy.stream(List.of("read", "leak", "unstarted"), task -> {
+            if (task.equals("leak")) {
+                Connection connection = source.getConnection();
+                Statement statement = connection.createStatement();
+                connection.setAutoCommit(false);
+                statement.execute(ledger.insert(1));
+                clock.advance(Duration.ofSeconds(1));
+                borrowed.complete(connection);
+                assertFailsWith(REJECTED, () -> statement.execute(ledger.insert(2)));
+            }
+            return Thread.currentThread();
+        }))) {
+            Iterator<Thread> reader = results.iterator();
+            Thread worker = reader.next();
+            try (Connection connection = borrowed.join()) {
+                Polling.await(() -> !worker.isAlive() || LockSupport.getBlocker(worker) instanceof Host.IdleWait);
+
+                clock.advance(Duration.ofSeconds(2));
+
+                assertThat(connection.isClosed()).isTrue();
+                assertThat(reader).toIterable().containsExactly(worker, worker);
+            }
+        }
     }
 
     @Test

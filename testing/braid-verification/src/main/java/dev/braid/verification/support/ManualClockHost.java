@@ -87,6 +87,11 @@ public final class ManualClockHost implements Host {
     }
 
     @Override
+    public boolean allowsIdleThreads() {
+        return false;
+    }
+
+    @Override
     public ThreadFactory threads(String name) {
         return task -> {
             threadBodies.add(task);

@@ -44,6 +44,11 @@ public final class ThreadlessHost implements Host {
     }
 
     @Override
+    public boolean allowsIdleThreads() {
+        return false;
+    }
+
+    @Override
     public ThreadFactory threads(String name) {
         return task -> {
             threadBody = task;

@@ -1,0 +1,111 @@
+package dev.braid.threads;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
+
+import dev.braid.FanOut;
+import dev.braid.TaskFunction;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Simulation;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A {@link PipedInputStream} fails its writer once the thread that read it last has exited. A writer that then closes the pipe, as SSH
+ * clients do, makes the run succeed with part of its input.
+ */
+class PipedInputTest {
+
+    private static final int PACKETS = 20;
+    private static final int LINES_PER_PACKET = 3;
+    private static final int LINES = PACKETS * LINES_PER_PACKET;
+    private static final FanOut CALLS = FanOut.limit(4).withWindow(4);
+
+    /** Counts the lines of its input, more slowly than they arrive. */
+    private interface Import extends TaskFunction<InputStream, Number, Exception> {}
+
+    static Stream<Named<Import>> imports() {
+        return Stream.of(
+                named("parallel", in -> count(Pipeline.lines(in).parallel(CALLS, String::strip))),
+                named("two stages", in -> count(Pipeline.lines(in).parallel(CALLS, String::strip).parallel(CALLS, String::strip))),
+                named("no limit", in -> count(Pipeline.lines(in).parallel(FanOut.unlimited().withWindow(4), String::strip))),
+                named("stream", in -> count(Pipeline.from(CALLS.stream(lines(in), String::strip).iterator()))),
+                named("collect", in -> CALLS.collect(lines(in), line -> line.equals("0") ? store(line) : line, Collectors.counting())),
+                named("per-key limit", in -> CALLS.withLimitPer(_ -> "key", 1).map(lines(in), PipedInputTest::store).size()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("imports")
+    void a_run_that_waits_for_room_reads_all_of_a_pipe(Import slowImport) {
+        Simulation.inManySchedules(simulation -> assertThat(slowImport.apply(download(simulation)).intValue()).isEqualTo(LINES));
+    }
+
+    @Test
+    void with_a_thread_per_task_a_buffer_reads_all_of_a_pipe() {
+        Simulation.inManySchedules(simulation -> {
+            Pipeline<String> buffered = Pipeline.lines(download(simulation)).buffer(2);
+
+            assertThat(count(buffered.parallel(CALLS.threadPerTask(), String::strip))).isEqualTo(LINES);
+        });
+    }
+
+    private static long count(Pipeline<String> lines) throws InterruptedException {
+        return lines.map(PipedInputTest::store).count();
+    }
+
+    private static String store(String line) throws InterruptedException {
+        Simulation.sleep(5);
+        return line;
+    }
+
+    private static Stream<String> lines(InputStream in) {
+        return new BufferedReader(new InputStreamReader(in, UTF_8)).lines();
+    }
+
+    /** Returns a pipe that receives one packet per second. */
+    private static InputStream download(Simulation simulation) throws IOException {
+        var pipe = new VirtualTimePipe();
+        var out = new PipedOutputStream(pipe);
+        simulation.runConcurrently(() -> {
+            try (out) {
+                for (int packet = 0; packet < PACKETS; packet++) {
+                    out.write("0\n1\n2\n".getBytes(UTF_8));
+                    pipe.packets.release();
+                    Simulation.sleep(1);
+                }
+            } finally {
+                pipe.packets.release(PACKETS);
+            }
+        });
+        return pipe;
+    }
+
+    /** Reads one packet at a time, and waits for it first, because the JDK's own wait would take real time. */
+    private static final class VirtualTimePipe extends PipedInputStream {
+        private final Semaphore packets = new Semaphore(0);
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // the writer needs the monitor during the wait
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            try {
+                packets.acquire();
+            } catch (InterruptedException e) {
+                throw new InterruptedIOException(e.toString());
+            }
+            return super.read(buffer, offset, Math.min(length, 2 * LINES_PER_PACKET));
+        }
+    }
+}

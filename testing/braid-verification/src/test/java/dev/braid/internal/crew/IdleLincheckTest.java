@@ -1,0 +1,43 @@
+package dev.braid.internal.crew;
+
+import dev.braid.verification.Linearizability;
+import org.jetbrains.lincheck.datastructures.Operation;
+import org.junit.jupiter.api.Test;
+
+/** The stack of a crew's idle threads. */
+class IdleLincheckTest {
+
+    @Test
+    void each_idle_thread_is_woken_exactly_once() {
+        Linearizability.check(Threads.class, ThreadsSpec.class);
+    }
+
+    public static class Threads {
+        private final IdleThreads idle = new IdleThreads();
+
+        @Operation
+        public boolean add() {
+            return idle.add() != null;
+        }
+
+        @Operation
+        public boolean wakeOne() {
+            return idle.wakeOne();
+        }
+    }
+
+    public static class ThreadsSpec {
+        private int idle;
+
+        public boolean add() {
+            idle++;
+            return true;
+        }
+
+        public boolean wakeOne() {
+            boolean found = idle > 0;
+            idle = Math.max(0, idle - 1);
+            return found;
+        }
+    }
+}
