@@ -60,6 +60,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class CancellationRollbackTest {
 
     private static final int DEBIT = -100;
+    private static final int REFUND = 100;
     private static final int STATUS = 1;
 
     private static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1)).withGrace(Duration.ofDays(1));
@@ -123,6 +124,16 @@ class CancellationRollbackTest {
 
         @Transactional(noRollbackFor = Throwable.class)
         public void alwaysCommitting(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(rollbackFor = InterruptedException.class)
+        public void jdbcWithRollbackRule(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(noRollbackFor = InterruptedException.class)
+        public void withNoRollbackRule(TaskRunnable<Exception> block) throws Exception {
             block.run();
         }
 
@@ -464,6 +475,55 @@ class CancellationRollbackTest {
         }).doesNotThrowAnyException();
 
         assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    // Compensating writes
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no rule", "rollbackFor", "noRollbackFor on a method that joins"})
+    void a_refund_in_a_separate_transaction_is_stored_without_its_debit(String rule) {
+        TaskRunnable<Exception> transfer = () -> debitAndCleanUp(this::refund);
+
+        runCancelled(() -> {
+            switch (rule) {
+                case "no rule" -> transactions.required(transfer);
+                case "rollbackFor" -> transactions.jdbcWithRollbackRule(transfer);
+                default -> transactions.required(() -> transactions.withNoRollbackRule(transfer));
+            }
+        });
+
+        assertThat(bookings()).containsExactly(REFUND);
+    }
+
+    @ParameterizedTest(name = "the interrupt status is restored: {0}")
+    @ValueSource(booleans = {false, true})
+    void noRollbackFor_stores_the_debit_with_its_refund(boolean restored) {
+        runCancelled(() -> transactions.withNoRollbackRule(() -> debitAndCleanUp(() -> {
+            if (restored) {
+                Thread.currentThread().interrupt();
+            }
+            refund();
+        })));
+
+        assertThat(bookings()).containsExactly(DEBIT, REFUND);
+    }
+
+    @Test
+    void a_stopped_statement_stores_neither_debit_nor_refund_despite_noRollbackFor() {
+        TaskRunnable<Exception> transfer = () -> debitAndCleanUp(() -> {
+            Thread.currentThread().interrupt(); // as if the cancellation had arrived between two statements
+            book(STATUS);
+        });
+
+        assertThatThrownBy(() -> request.run(() -> PATIENT.run(
+                () -> transactions.withNoRollbackRule(() -> onInterrupt(transfer, this::refund)))))
+                .isInstanceOf(CancelledException.class);
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    private void refund() throws Exception {
+        transactions.requiresNew(() -> book(REFUND));
     }
 
     private void runCancelled(TaskRunnable<Exception> task) {
