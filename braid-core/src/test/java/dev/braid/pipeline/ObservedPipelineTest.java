@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Observer.StageCounts;
 import dev.braid.Outcome;
+import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.channel.Channel;
 import dev.braid.support.Simulation;
@@ -153,7 +154,9 @@ class ObservedPipelineTest {
 
     @Test
     void tolerated_failures_and_exhausted_retries_of_an_unobserved_stage_are_failed_elements() throws Exception {
-        FanOut store = STORE.toleratingAll().withRetry(Retry.times(0).onResult(Long.valueOf(3)::equals));
+        FanOut store = STORE.toleratingAll()
+                .withPermits(Permits.adaptive(1, 2))
+                .withRetry(Retry.times(0).onResult(Long.valueOf(3)::equals));
 
         assertThat(rows().parallel(store, row -> failAt(2, row)).under(observed).toList()).containsExactly(0L, 1L, 3L);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Permits;
 import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
@@ -84,7 +85,7 @@ class MicrometerObservationsTest {
 
     @Test
     void exhausted_retries_are_an_error_of_their_task_only() throws InterruptedException {
-        crawl.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> status);
+        crawl.withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> status);
 
         assertThat(named("crawl task").getFirst().getError()).isInstanceOf(RetriesExhaustedException.class);
         assertThat(named("crawl").getFirst().getError()).isNull();

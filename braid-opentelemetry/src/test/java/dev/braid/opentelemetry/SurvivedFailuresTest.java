@@ -3,6 +3,7 @@ package dev.braid.opentelemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
+import dev.braid.Permits;
 import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
@@ -48,7 +49,10 @@ class SurvivedFailuresTest {
     void a_task_that_exhausts_its_retries_gets_a_span_beyond_the_sample_and_can_be_classified() throws InterruptedException {
         Tracing classifying = tracing.withTaskSpans(2).withErrorTypes(failure ->
                 failure instanceof RetriesExhaustedException busy ? String.valueOf(busy.lastResult()) : "other");
-        FanOut stock = FanOut.limit(1).withName("stock").withRetry(Retry.times(1).onResult(Integer.valueOf(503)::equals));
+        FanOut stock = FanOut.limit(1)
+                .withName("stock")
+                .withPermits(Permits.adaptive(1, 2))
+                .withRetry(Retry.times(1).onResult(Integer.valueOf(503)::equals));
 
         stock.withObserver(classifying).map(IntStream.range(0, 1_000).boxed().toList(), status -> status);
 
@@ -61,7 +65,7 @@ class SurvivedFailuresTest {
 
     @Test
     void exhausted_tasks_are_counted_without_task_spans() throws InterruptedException {
-        FanOut stock = FanOut.limit(1).withName("stock").withRetry(Retry.times(0).onResult(_ -> true));
+        FanOut stock = FanOut.limit(1).withName("stock").withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(0).onResult(_ -> true));
 
         stock.withObserver(tracing.withoutTaskSpans()).map(List.of(1, 2), status -> status);
 

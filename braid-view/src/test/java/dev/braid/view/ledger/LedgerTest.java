@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
+import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
@@ -65,14 +66,15 @@ class LedgerTest {
 
     static Stream<Arguments> table() {
         FanOut tolerant = WORK.toleratingAll();
+        FanOut adaptive = WORK.withRetry(RETRY).withPermits(Permits.adaptive(4, 8)); // so that the last result is tested too
         Script outage = (row, attempt) -> row % 8 == 1 || (row % 8 == 2 && attempt < 3) ? RETURN_BUSY : RETURN;
         return Stream.of(
                         scenario("no failures", WORK, new Tally(40, 0, 0, 0, 0), (_, _) -> RETURN),
                         scenario("tolerated failures", tolerant, new Tally(35, 0, 5, 0, 0), (row, _) -> row % 8 == 1 ? THROW : RETURN),
                         scenario("retried exceptions", tolerant.withRetry(RETRY), new Tally(30, 0, 10, 0, 0),
                                 (row, attempt) -> attempt <= row % 4 ? THROW : RETURN),
-                        scenario("exhausted retries", WORK.withRetry(RETRY), new Tally(35, 5, 0, 0, 0), outage),
-                        scenario("total outage", WORK.withRetry(RETRY), new Tally(0, 40, 0, 0, 0), (_, _) -> RETURN_BUSY),
+                        scenario("exhausted retries", adaptive, new Tally(35, 5, 0, 0, 0), outage),
+                        scenario("total outage", adaptive, new Tally(0, 40, 0, 0, 0), (_, _) -> RETURN_BUSY),
                         Named.of("failing when exhausted",
                                 new Scenario(tolerant.withRetry(STRICT_RETRY), true, new Tally(35, 0, 5, 0, 0), outage)),
                         scenario("hedges", WORK.withHedge(ofSeconds(2)), new Tally(40, 0, 0, 0, 0),

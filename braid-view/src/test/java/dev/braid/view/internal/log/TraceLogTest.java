@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
+import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.view.internal.model.Recorder;
@@ -92,7 +93,7 @@ class TraceLogTest {
 
         Pipeline.of("503", "two", "three")
                 .map(Integer::valueOf)
-                .parallel(traced.withRetry(Retry.times(0).onResult(_ -> true)), status -> status)
+                .parallel(traced.withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(0).onResult(_ -> true)), status -> status)
                 .dropFailed(_ -> {})
                 .under(traced)
                 .count();
