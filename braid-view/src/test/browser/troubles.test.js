@@ -47,12 +47,17 @@ test('a pipeline report lists failed elements and links to the tasks that exhaus
   const page = await report('lossy');
   await awaitText(page, '#outcome', 'Completed, 5 failed, 2 with retries exhausted');
   await awaitText(page, '#summary', /^400 elements read, 395 results delivered; 395 tasks in .*: 393 succeeded, 2 with retries exhausted;/);
-  await awaitText(page, '#retries', '2 tasks were retried; 0 eventually succeeded.');
+  await awaitText(page, '#retries', '2 tasks were retried; 0 finished without a reported failure.');
   await awaitText(page, '#failures .samples', 'map: element 85 (85) failed');
   await page.click('#stages-table a');
   await page.click('#states [data-only=exhausted]');
   await awaitText(page, '#tasks output', '1–2 of 2');
   await awaitText(page, '#tasks-table', 'retries exhausted after 3 attempts: returned 503');
+});
+
+test('a last result that the retry rule never tested is not presented as a recovery', async () => {
+  const page = await report('unchecked');
+  await awaitText(page, '#retries > p', /^1 task was retried; 1 finished without a reported failure\.$/);
 });
 
 test('the command of a failed task can be copied', async () => {

@@ -114,8 +114,8 @@ import java.nio.file.Path;
  * <tr><td>{@code times}</td><td>Alternating duration buckets and counts, for tasks in blocks. Bucket <i>b</i> starts at 2^(<i>b</i>/8)
  *     µs.</td></tr>
  * <tr><td>{@code failures}</td><td>Alternating cause IDs and counts, for tasks in blocks</td></tr>
- * <tr><td>{@code retries}</td><td>Numbers of tasks in blocks that were retried, succeeded after a retry, were hedged, and were won by the
- *     hedge</td></tr>
+ * <tr><td>{@code retries}</td><td>Numbers of tasks in blocks that were retried, finished without a reported failure after a retry, were
+ *     hedged, and were won by the hedge</td></tr>
  * </table>
  *
  * <p>Unknown and empty values are omitted, as are {@code text} and {@code detail} if they match the cause's. Names and {@code queued}

@@ -181,6 +181,7 @@ class BrowserTest {
                 .under(policy.withName("crawl"))
                 .count());
         record("lossy", BrowserTest::importRows);
+        record("unchecked", policy -> policy.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> work(status, 10)));
         Set<String> tried = ConcurrentHashMap.newKeySet();
         List<String> pages = Stream.of("news", "shop", "wiki").flatMap(site -> names("https://" + site + ".example/%d", 10).stream()).toList();
         record("retried", policy -> policy.withRetry(Retry.times(1)).forEach(pages, page -> {
@@ -207,10 +208,11 @@ class BrowserTest {
     /** Imports 400 rows and loses 7 of them: 5 are malformed, and 2 exhaust their retries because the service stays busy. */
     private static void importRows(FanOut policy) throws InterruptedException {
         Retry whileBusy = Retry.times(2).onResult(Integer.valueOf(503)::equals);
+        FanOut enrich = policy.withName("enrich").withPermits(Permits.adaptive(8, 16)).withRetry(whileBusy);
         Pipeline.range(0, 400)
                 .map(row -> Integer.valueOf(row % 80 == 5 ? "<b>n/a</b>" : row.toString()))
                 .named("parse")
-                .parallel(policy.withName("enrich").withRetry(whileBusy), row -> work(row % 200 == 7 ? 503 : row, 10))
+                .parallel(enrich, row -> work(row % 200 == 7 ? 503 : row, 10))
                 .dropFailed(_ -> {})
                 .under(policy.withName("import"))
                 .count();

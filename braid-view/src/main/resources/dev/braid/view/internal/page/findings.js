@@ -75,7 +75,8 @@ function showAttempts(runs, retries) {
   const { retried, retriedWell, hedged, hedgeWon } = attemptCounts(runs);
   const tasksWere = count => plural(count, 'task was', 'tasks were');
   const sentences = [];
-  if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} eventually succeeded.`);
+  // These tasks may not have recovered, because Retry.onResult does not normally test the result of the last attempt.
+  if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} finished without a reported failure.`);
   if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge won ${plural(hedgeWon, 'time')}.`);
   if (runs.some(run => run.mergedRetries[0])) sentences.push('The causes below cover only individually recorded tasks.');
   byId('attempts').hidden = !sentences.length;
