@@ -253,6 +253,10 @@ public interface Observer {
          * Called just before {@link #ended} if the task returns a result that {@link Retry#onResult} rejected but could not retry. Its
          * outcome is a success, although it has failed by the policy's own standard. With {@link Retry#failWhenExhausted}, the task fails
          * instead and this method is not called.
+         *
+         * <p>This happens if the retry budget or the deadline prevents a retry, or if a policy with
+         * {@linkplain Permits#adaptive adaptive permits} has no retries left. Other policies return the result of the last permitted
+         * attempt untested, so it is reported as an ordinary success.
          */
         default void exhausted(RetriesExhaustedException reason) {}
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. It is thrown if the rule has
  * {@link Retry#failWhenExhausted}. Otherwise the task returns that result, and only {@linkplain Observer.OfTask#exhausted observers}
- * receive this exception.
+ * receive this exception, provided that the result was tested.
  *
  * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows the status of an {@code HttpResponse}, but
  * no result that could contain a secret.

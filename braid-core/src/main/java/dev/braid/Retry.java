@@ -284,11 +284,13 @@ public final class Retry {
      * exhausted, the last result is returned normally, unless you add {@link #failWhenExhausted}. If the predicate throws, the task fails
      * with that exception and is not retried.
      *
-     * <p>The result of the last permitted attempt is tested only if something needs the verdict: {@code failWhenExhausted},
-     * {@linkplain Permits#adaptive adaptive permits}, which count a matching result as a failure, or an
-     * {@linkplain Observer.OfTask#exhausted observer}. If only an observer needs it and the predicate throws, the result is returned, and
-     * the run's first such exception is logged. Because a matching result may still be returned, the predicate should neither close nor
-     * consume it. Use {@link FanOut#closingDiscarded} to close it, and read a streamed body in the task.
+     * <p>The result of the last permitted attempt is tested only with {@code failWhenExhausted} or
+     * {@linkplain Permits#adaptive adaptive permits}, which count a matching result as a failure. Otherwise it is returned untested, and
+     * observers see an ordinary success.
+     *
+     * <p>A matching result may still be returned: with adaptive permits, or if the {@linkplain #within budget} or the deadline prevents a
+     * retry. The predicate should therefore neither close nor consume it. Use {@link FanOut#closingDiscarded} to close it, and read a
+     * streamed body in the task.
      */
     public Retry onResult(Predicate<@Nullable Object> predicate) {
         Objects.requireNonNull(predicate, "predicate");

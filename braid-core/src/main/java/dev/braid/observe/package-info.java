@@ -37,8 +37,7 @@
  * <li>An unfinished, unclosed stream was garbage-collected, and its tasks were cancelled. Repeats with the same name are summarized once a
  *     minute.
  * <li>A task threw an {@code Error} that the call did not propagate.
- * <li>An {@code onCancel} action, a retry listener or a handler for discarded results threw, or an {@code onResult} predicate threw for a
- *     result that only an observer asked about.
+ * <li>An {@code onCancel} action, a retry listener or a handler for discarded results threw.
  * <li>A pipeline failed after its terminal signal, or its subscriber threw.
  * <li>A JDBC statement could not be cancelled.
  * <li>A cluster lost a busy member, a member was excluded from a call, or a member lost its caller.

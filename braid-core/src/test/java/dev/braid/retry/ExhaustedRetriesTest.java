@@ -13,9 +13,9 @@ import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
+import dev.braid.RetryBudget;
 import dev.braid.TaskCallable;
 import dev.braid.pipeline.Pipeline;
-import dev.braid.support.LogRecorder;
 import dev.braid.support.Simulation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -32,7 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,9 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExhaustedRetriesTest {
 
     private static final Retry WHILE_BUSY = Retry.times(2).onResult(result -> result instanceof Reply reply && reply.status == 503);
-
-    @RegisterExtension
-    final LogRecorder log = new LogRecorder();
 
     private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -110,7 +106,7 @@ class ExhaustedRetriesTest {
     // By default
 
     @Test
-    void without_an_observer_the_predicate_does_not_see_the_last_result() throws Exception {
+    void the_predicate_does_not_see_the_last_result() throws Exception {
         List<Object> tested = new ArrayList<>();
 
         Reply last = FanOut.limit(1).withRetry(Retry.times(1).onResult(tested::add)).call(replying(503));
@@ -121,8 +117,10 @@ class ExhaustedRetriesTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void an_observer_learns_that_the_returned_result_was_rejected(Form form) throws Throwable {
-        Object last = form.call(FanOut.limit(1).withRetry(WHILE_BUSY).withObserver(observer), replying(503));
+    void with_adaptive_permits_an_observer_learns_that_the_returned_result_was_rejected(Form form) throws Throwable {
+        FanOut policy = FanOut.limit(1).withPermits(Permits.adaptive(1, 2)).withRetry(WHILE_BUSY).withObserver(observer);
+
+        Object last = form.call(policy, replying(503));
 
         assertThat(last).isEqualTo(new Reply(503, 3));
         assertThat(events).containsExactly("exhausted by " + last, "Success");
@@ -137,26 +135,20 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void a_predicate_that_throws_for_an_observer_is_logged_and_the_result_is_returned() throws Exception {
-        Retry retry = Retry.times(0).onResult(_ -> {
-            throw new AssertionError("the body is closed");
-        });
+    void an_observer_does_not_make_the_predicate_consume_the_returned_body() throws Exception {
+        Retry retry = Retry.times(2).onResult(result -> result instanceof ByteArrayInputStream body && body.readAllBytes().length > 0);
 
-        Reply last = FanOut.limit(1).withName("stock").withRetry(retry).withObserver(observer).call(replying(503));
+        var last = FanOut.limit(1).withRetry(retry).withObserver(observer).call(() -> new ByteArrayInputStream(new byte[5]));
 
-        assertThat(last).isEqualTo(new Reply(503, 1));
+        assertThat(last.readAllBytes()).hasSize(5);
         assertThat(events).containsExactly("Success");
-        assertThat(log.messages()).singleElement().asString().contains("Retry.onResult", "stock/0");
     }
 
     @Test
-    void a_predicate_that_throws_for_an_observer_is_logged_once_per_run() throws Exception {
-        Retry retry = Retry.times(0).onResult(_ -> {
-            throw new IllegalStateException("the body is closed");
-        });
+    void spending_the_budget_counts_as_exhausted() throws Exception {
+        FanOut.limit(1).withRetry(WHILE_BUSY.within(RetryBudget.of(0, 1))).withObserver(observer).call(replying(503));
 
-        assertThat(FanOut.limit(1).withRetry(retry).withObserver(observer).map(List.of(1, 2, 3), row -> row)).containsExactly(1, 2, 3);
-        assertThat(log.messages()).hasSize(1);
+        assertThat(events).containsExactly("exhausted by " + new Reply(503, 2), "Success");
     }
 
     @Test

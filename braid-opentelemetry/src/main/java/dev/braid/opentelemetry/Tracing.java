@@ -38,8 +38,8 @@ import java.util.function.LongSupplier;
  * <tr><td>{@code braid.run.tasks}</td><td>Run</td><td>Number of tasks, if known</td></tr>
  * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}, {@code .not_started}</td><td>Run</td><td>Task counts,
  *     including tasks without spans</td></tr>
- * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the succeeded tasks exhausted their {@code onResult} retries,
- *     if any</td></tr>
+ * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the succeeded tasks returned a result that
+ *     {@code onResult} {@linkplain dev.braid.Observer.OfTask#exhausted tested and rejected}, if any</td></tr>
  * <tr><td>{@code braid.stage.failures.NAME}</td><td>Pipeline</td><td>Number of failed elements in the stage {@code NAME}</td></tr>
  * <tr><td>{@code braid.run.tasks.traced}</td><td>Run</td><td>Number of tasks with spans</td></tr>
  * <tr><td>{@code braid.run.end}</td><td>Run</td><td>{@code completed}, {@code satisfied} (had enough results), {@code failed},

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,6 @@ public final class RetryLayer extends WorkerFunction {
     private final RetryListener listener;
     private final ContextSnapshot snapshot;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
-    private final AtomicBoolean hasLoggedPredicate = new AtomicBoolean();
 
     /** Creates the layer for one run; {@code snapshot} has the values that it propagates, which the rule's listeners see too. */
     RetryLayer(
@@ -84,7 +82,7 @@ public final class RetryLayer extends WorkerFunction {
         for (int number = 1; ; number++) {
             Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
             if (worker.mustStop() || number > retry.times()) {
-                return isLastResultRejected(worker, attempt, earlier)
+                return needsVerdict(worker, attempt) && isRejected(worker, attempt, earlier)
                         ? giveUp(worker, attempt, earlier, null)
                         : accept(worker, attempt, earlier);
             }
@@ -142,24 +140,15 @@ public final class RetryLayer extends WorkerFunction {
         return rejected;
     }
 
-    /** Asks the rule about a result that cannot be retried, but only if anyone needs the verdict: the predicate may have side effects. */
-    private boolean isLastResultRejected(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier) {
+    /**
+     * Returns whether the policy acts on the rule's verdict about a result that cannot be retried. An observer is no reason to ask, because
+     * the predicate may consume the result that the caller receives.
+     */
+    private boolean needsVerdict(TaskWorker worker, Outcome<@Nullable Object> last) {
         if (retry.results() == null || !(last instanceof Outcome.Success<?>)) {
             return false;
         }
-        if (retry.failsWhenExhausted() || (!worker.mustStop() && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
-            return isRejected(worker, last, earlier);
-        }
-        try {
-            return !worker.mustStop() && worker.run().reportsExhaustion() && retry.isRetried(last);
-        } catch (Throwable thrown) { // adding an observer must not fail a task
-            if (hasLoggedPredicate.compareAndSet(false, true)) {
-                String task = worker.plan().taskName(worker.index());
-                String text = "the Retry.onResult predicate failed for the last result of " + task + "; returning it (logged once per run)";
-                BraidLog.log(Level.WARNING, text, thrown);
-            }
-            return false;
-        }
+        return retry.failsWhenExhausted() || (!worker.mustStop() && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()));
     }
 
     /** Finishes a task with an outcome that the rule has not rejected. */
