@@ -93,7 +93,7 @@ record Probe(
                     policy -> policy.withGrace(ofSeconds(1))),
             new Probe("interruptingBlock", Workload.STUBBORN, TIMED, FanOut::interruptingBlock));
 
-    private Probe(String option, Workload workload, FanOut base, TaskFunction<FanOut, FanOut, Exception> setOption) {
+    Probe(String option, Workload workload, FanOut base, TaskFunction<FanOut, FanOut, Exception> setOption) {
         this(option, workload, base, setOption, TaskRunnable::run);
     }
 

@@ -11,11 +11,13 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,7 +38,9 @@ final class Trial {
         /** Each task takes a few seconds and fails. */
         ALL_FAIL,
         /** Each task survives two interrupts before it returns a result. */
-        STUBBORN
+        STUBBORN,
+        /** Each task takes about a second, but no two finish together. Odd tasks fail at first, and a result identifies its attempt. */
+        FLAKY
     }
 
     /** The user's type of element. It is a {@link Callable}, so that it can be submitted to an executor. */
@@ -44,7 +48,7 @@ final class Trial {
 
         @Override
         public Result call() throws Exception {
-            return current().perform(this);
+            return current().workload == Workload.FLAKY ? current().performFlaky(this) : current().perform(this);
         }
     }
 
@@ -53,11 +57,14 @@ final class Trial {
         @Override
         public void close() {
             note("closed " + number);
+            recordCall("close " + this);
         }
     }
 
     static final ScopedValue<String> USER = ScopedValue.newInstance();
     static final List<Item> ITEMS = List.of(new Item(0), new Item(1), new Item(2), new Item(3));
+
+    private static final List<Integer> FLAKY_MILLIS = List.of(431, 613, 937, 1_129);
 
     /** Static, because the members of a cluster get copies of everything else. Trials run one after the other. */
     private static final AtomicReference<@Nullable Trial> CURRENT = new AtomicReference<>();
@@ -65,6 +72,8 @@ final class Trial {
     private final Workload workload;
     private final Set<String> notes = new ConcurrentSkipListSet<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final Map<Item, Integer> attempts = new ConcurrentHashMap<>();
 
     private Trial(Workload workload) {
         this.workload = workload;
@@ -72,7 +81,16 @@ final class Trial {
 
     /** Runs a form under the policy that {@code policy} creates, and returns what happened. */
     static Set<String> run(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
-        var trial = new Trial(probe.workload());
+        return play(probe.workload(), form, probe, policy).notes;
+    }
+
+    /** Runs flaky tasks in a form, and returns the calls of user code and what the caller received. They are sorted, with duplicates. */
+    static List<String> callsOf(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+        return play(Workload.FLAKY, form, probe, policy).calls.stream().sorted().toList();
+    }
+
+    private static Trial play(Workload workload, Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+        var trial = new Trial(workload);
         CURRENT.set(trial);
         VirtualTime.withSeed(1).run(() -> {
             FanOut created = policy.call();
@@ -84,9 +102,10 @@ final class Trial {
                 note("returned");
             } catch (Exception e) {
                 noteFailure("threw", e instanceof ExecutionException ? Objects.requireNonNull(e.getCause()) : e);
+                receive(e);
             }
         });
-        return trial.notes;
+        return trial;
     }
 
     static Trial current() {
@@ -100,6 +119,15 @@ final class Trial {
 
     static void note(String event) {
         current().notes.add(event + " at " + VirtualTime.elapsed().toSeconds());
+    }
+
+    static void recordCall(String call) {
+        current().calls.add(call);
+    }
+
+    /** Records a result or an exception that reached the caller of a form. */
+    static void receive(Object result) {
+        recordCall("receive " + result);
     }
 
     static void noteFailure(String event, Throwable failure) {
@@ -137,8 +165,19 @@ final class Trial {
                 waitForInterrupt(ofSeconds(20));
                 waitForInterrupt(ofSeconds(20));
             }
+            case FLAKY -> throw new AssertionError("flaky tasks take no notes");
         }
         return new Result(item.number);
+    }
+
+    private Result performFlaky(Item item) throws Exception {
+        recordCall("call " + item);
+        int attempt = attempts.merge(item, 1, Integer::sum);
+        Context.sleep(Duration.ofMillis(FLAKY_MILLIS.get(item.number)));
+        if (item.number % 2 == 1 && attempt == 1) {
+            throw new IOException("task " + item.number);
+        }
+        return new Result(10 * item.number + attempt);
     }
 
     private static void waitForInterrupt(Duration time) {
