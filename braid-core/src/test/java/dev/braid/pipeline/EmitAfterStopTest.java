@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
+import dev.braid.internal.host.Host;
+import dev.braid.support.LeapingHost;
 import dev.braid.support.Simulation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -110,6 +112,40 @@ class EmitAfterStopTest {
             });
 
             assertThat(stopped.join()).isInstanceOf(InterruptedException.class);
+        });
+    }
+
+    @Test
+    void P4_an_interrupt_aborts_a_producers_pause() {
+        Simulation.inManySchedules(simulation -> {
+            var stopped = new CompletableFuture<Throwable>();
+
+            takeFirst(out -> {
+                Thread producer = Host.ofCaller().threads("").newThread(() -> stopped.complete(catchThrowable(() -> emitBacklog(out))));
+                producer.start();
+                awaitStopAndSleep(1);
+                producer.interrupt();
+                stopped.join();
+            });
+
+            assertThat(stopped.join()).isInstanceOf(InterruptedException.class);
+            assertThat(simulation.nanos()).isEqualTo(ofMillis(1).toNanos());
+        });
+    }
+
+    @Test
+    void a_producer_that_does_not_use_the_pipelines_clock_is_not_paused() {
+        Simulation.inManySchedules(simulation -> {
+            var otherClock = new LeapingHost();
+            var delivered = new CompletableFuture<Throwable>();
+
+            takeFirst(out -> {
+                simulation.runConcurrently(() -> delivered.complete(catchThrowable(() -> otherClock.run(() -> emitBacklog(out)))));
+                delivered.join();
+            });
+
+            assertThat(delivered.join()).isNull();
+            assertThat(otherClock.waits()).isEmpty();
         });
     }
 

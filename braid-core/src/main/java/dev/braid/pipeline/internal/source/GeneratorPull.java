@@ -119,8 +119,9 @@ public final class GeneratorPull extends Pull {
             if (Context.current().isCancelled() || Interrupts.interrupted()) {
                 throw new InterruptedException("the pipeline needs no more elements");
             }
-            if (!returned.isDone() && host.nanoTime() - cancelledAt < THROTTLE_NANOS) {
-                var pause = new Waiter(new ContextNode(CurrentContext.host()));
+            boolean sharesClock = CurrentContext.host() == host; // real pauses would never use up a test's virtual time
+            if (sharesClock && !returned.isDone() && host.nanoTime() - cancelledAt < THROTTLE_NANOS) {
+                var pause = new Waiter(new ContextNode(host));
                 var _ = returned.thenRun(pause::signal);
                 pause.awaitNanos(PAUSE_NANOS);
             }
