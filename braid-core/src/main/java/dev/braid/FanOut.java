@@ -84,10 +84,13 @@ import org.jspecify.annotations.Nullable;
  * class loader. Everything a task does <i>happens-before</i> the call returns.
  *
  * <p>In {@code stream}, {@code collect}, parallel stages, and runs over an iterator or stream, idle threads wait for the next task instead
- * of exiting. A {@link java.io.PipedInputStream}, which SSH clients use, depends on that: it fails its writer once its last reader has
- * exited, and <b>the input may then appear to end early</b>. This is not a guarantee. A run keeps at most 1,024 idle threads, the JVM
- * keeps at most 256 idle platform threads, and {@link #threadPerTask()} keeps none. In those cases, and without a concurrency limit, read
- * the pipe with {@code Pipeline.lines(in).buffer(n)}, which uses a single thread.
+ * of exiting. This is not a guarantee. Each run or stage keeps at most 1,024 idle threads, and the JVM at most 256 idle platform threads.
+ * None are kept with {@link #threadPerTask()}, or by a stage that only reads a {@code groupBy} group.
+ *
+ * <p><b>Pipes.</b> A {@link java.io.PipedInputStream}, which SSH clients use, fails its writer once its last reader has exited, and <b>the
+ * input may then appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole pipe.
+ * Before {@code balance}, with {@code threadPerTask()}, or if you may exceed the bounds above, read it on a single thread with
+ * {@code Pipeline.lines(in).buffer(n)}.
  *
  * <p><b>Failures.</b> Fail-fast methods rethrow the first failure unchanged, with the type that the function declares. Only {@code stream}
  * wraps checked exceptions in a {@link FanOutException}. {@linkplain Throwable#getSuppressed() Suppressed} exceptions record the call site,

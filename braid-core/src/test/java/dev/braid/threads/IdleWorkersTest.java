@@ -82,6 +82,28 @@ class IdleWorkersTest {
     }
 
     @Test
+    void P8_a_quiet_group_keeps_only_the_thread_that_waits_for_its_next_element() {
+        Simulation.inFewSchedules(_ -> {
+            Set<Thread> threads = ConcurrentHashMap.newKeySet();
+            Pipeline<Integer> bursts = Pipeline.generate(out -> {
+                for (int element = 0; element < 40; element++) {
+                    out.emit(element);
+                }
+                sleep(60);
+                assertThat(threads).filteredOn(Thread::isAlive).hasSizeLessThanOrEqualTo(10);
+            });
+
+            long count = bursts.groupBy(element -> element / 4, 10, (_, group) -> group.map(_ -> 1).parallel(FOUR, seconds -> {
+                threads.add(Thread.currentThread());
+                sleep(seconds);
+                return seconds;
+            })).count();
+
+            assertThat(count).isEqualTo(40);
+        });
+    }
+
+    @Test
     void an_idle_worker_holds_no_permit() {
         Simulation.inManySchedules(_ -> {
             Permits permits = Permits.of(1);

@@ -35,13 +35,15 @@ class PipedInputTest {
     private static final FanOut CALLS = FanOut.limit(4).withWindow(4);
 
     /** Counts the lines of its input, more slowly than they arrive. */
-    private interface Import extends TaskFunction<InputStream, Number, Exception> {}
+    interface Import extends TaskFunction<InputStream, Number, Exception> {}
 
     static Stream<Named<Import>> imports() {
         return Stream.of(
                 named("parallel", in -> count(Pipeline.lines(in).parallel(CALLS, String::strip))),
                 named("two stages", in -> count(Pipeline.lines(in).parallel(CALLS, String::strip).parallel(CALLS, String::strip))),
                 named("no limit", in -> count(Pipeline.lines(in).parallel(FanOut.unlimited().withWindow(4), String::strip))),
+                named("inside a group", in -> count(Pipeline.of(in).groupBy(_ -> "key", 1,
+                        (_, group) -> group.flatMap(pipe -> Pipeline.lines(pipe)).parallel(CALLS, String::strip)))),
                 named("stream", in -> count(Pipeline.from(CALLS.stream(lines(in), String::strip).iterator()))),
                 named("collect", in -> CALLS.collect(lines(in), line -> line.equals("0") ? store(line) : line, Collectors.counting())),
                 named("per-key limit", in -> CALLS.withLimitPer(_ -> "key", 1).map(lines(in), PipedInputTest::store).size()));

@@ -77,6 +77,9 @@ public final class LocalRun<A extends @Nullable Object> {
     /** Null unless the run is a parallel stage of an observed pipeline. Written before the run starts. */
     private @Nullable StageListener stage;
 
+    /** Whether idle threads wait for the next task instead of exiting. Written before the run starts. */
+    private boolean keepsThreads;
+
     /** Whether the owner reports the run's end to observers. Written before the run is shared. */
     private boolean ownerReportsEnd;
 
@@ -150,9 +153,7 @@ public final class LocalRun<A extends @Nullable Object> {
             crew.boundBy(window);
         }
         boolean readsIterator = tasks instanceof ElementSource && tasks.size().isEmpty(); // a cluster wraps the iterator's source
-        if (window != null || readsIterator) {
-            crew.keepThreads();
-        }
+        keepsThreads = window != null || readsIterator;
         context.setPartialResult(fanIn.container());
     }
 
@@ -221,6 +222,12 @@ public final class LocalRun<A extends @Nullable Object> {
         return this;
     }
 
+    /** Prepares a run whose threads exit as soon as they find no task, even if it has a window or an iterator. */
+    public LocalRun<A> withoutIdleThreads() {
+        keepsThreads = false;
+        return this;
+    }
+
     /**
      * Starts the run. Never throws: if the run cannot start, it fails and this method returns false. It is then joined like any other run.
      */
@@ -235,6 +242,9 @@ public final class LocalRun<A extends @Nullable Object> {
             OptionalLong size = source.size();
             if (size.isPresent()) {
                 fanIn.onTaskCountKnown(size.getAsLong());
+            }
+            if (keepsThreads) {
+                crew.keepThreads();
             }
             context.link();
             crew.start();

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the run, if its policy has none
  * @param tasks returns the next element from upstream, null at the end; called by one thread at a time; may block
  * @param limit limits how many tasks are taken at a time, besides the policy
+ * @param keepsThreads whether idle threads wait for the next task instead of exiting
  * @param ordered whether results are taken in the order of the tasks, or as completed
  * @param key tasks with equal keys run one after the other, in their order; null for no such rule
  * @param arrival creates the element that the reader takes for an ended task; null if it takes the result and a failure ends the run
@@ -33,6 +34,7 @@ public record ParallelStageSpec(
         String name,
         Upstream tasks,
         SourceLimit limit,
+        boolean keepsThreads,
         TaskFunction<Object, Object, Exception> function,
         boolean ordered,
         @Nullable Function<Object, ? extends @Nullable Object> key,

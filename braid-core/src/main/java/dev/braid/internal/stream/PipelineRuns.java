@@ -181,9 +181,10 @@ public final class PipelineRuns {
             if (observation != null && timer != null) {
                 observation.setStageWaits(timer);
             }
-            return LocalRun.<Object, Object, @Nullable Object>observedAs(handled, "", parent, limited, function, fanIn, observation)
+            var run = LocalRun.<Object, Object, @Nullable Object>observedAs(handled, "", parent, limited, function, fanIn, observation)
                     .asStage(stage.monitor() == null ? null : stage.monitor().listenerBesides(plan.run().observers()))
                     .whenTasksEnd(stage.ended());
+            return stage.keepsThreads() ? run : run.withoutIdleThreads();
         };
         return new ParallelRun(stage, plan.label(), factory, fanIn, source, timer);
     }

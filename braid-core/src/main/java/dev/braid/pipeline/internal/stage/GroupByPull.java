@@ -112,6 +112,15 @@ public final class GroupByPull extends Pull {
                 Trait.FILLED_BY_TASK);
     }
 
+    /** Returns whether {@code last} gets all its elements from a group, and opens no source of its own. */
+    static boolean readsOnlyGroup(Stage last) {
+        Stage stage = last.unnamed();
+        while (stage.inputs().size() == 1 && !stage.has(Trait.READS_LATER)) {
+            stage = stage.inputs().getFirst().unnamed();
+        }
+        return stage instanceof Group;
+    }
+
     private record Grouping(TaskFunction<Object, Object, Exception> key, int maxOpen, GroupPipelineFactory pipelineFactory) {}
 
     /** An open group, which is the source of its pipeline. */

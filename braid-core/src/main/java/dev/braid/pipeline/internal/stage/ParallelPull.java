@@ -71,6 +71,7 @@ public final class ParallelPull extends Pull {
                 name,
                 tasks,
                 prepared.limit(),
+                !GroupByPull.readsOnlyGroup(stage.input), // otherwise every open group would keep the threads of its largest burst
                 element -> StageResults.apply(prepared.function(), element, name),
                 stage.order == Order.INPUT,
                 stage.key == null ? null : element -> key(stage.key, element),
