@@ -31,11 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Idle threads.</b> A thread that leaves normally exits. But threads leave whenever a window is full or an iterator is in use, and a
  * {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore {@linkplain #keepThreads keep}
- * their threads: one that leaves parks in {@link IdleThreads}, and is woken in place of a new spare. Until then it has no {@link Worker}
- * and is not counted in the state, so cancellation, the join and reports ignore it. A thread adds itself <em>before</em> it leaves. The
- * crew cannot have closed by then, so the thread that closes it finds and wakes every idle thread. Nor can a new thread take the free slot
- * first, so the number of threads stays within the limit. Neither a timeout nor keeping only the thread that claimed last would do: behind
- * a {@link java.io.BufferedReader}, any thread may be the last that has read the pipe.
+ * their threads: one that leaves parks in {@link IdleThreads}, until a new spare wakes it and exits in its place. Meanwhile it has no
+ * {@link Worker} and is not counted in the state, so cancellation, the join and reports ignore it. A thread adds itself <em>before</em> it
+ * leaves. The crew cannot have closed by then, so the thread that closes it finds and wakes every idle thread. Nor can a new thread take
+ * the free slot first, so no more threads stay than the limit allows.
+ *
+ * <p>Neither a timeout nor keeping only the thread that claimed last would do: behind a {@link java.io.BufferedReader}, any thread may be
+ * the last that has read the pipe. Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken
+ * thread on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and never release its carrier.
  */
 public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
@@ -298,9 +301,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     private boolean startThread() {
         try {
-            if (idleThreads == null || !idleThreads.wakeOne()) {
-                settings.threads().newThread(this).start();
-            }
+            settings.threads().newThread(this).start();
             settings.host().mayYield(); // the new thread may be the first to start a task
             return true;
         } catch (Throwable t) {
@@ -324,6 +325,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Runs in each thread of the crew. */
     @Override
     public void run() {
+        if (idleThreads != null && idleThreads.wakeOne()) {
+            return; // that thread is the spare now
+        }
         PlatformDelegate platform = null;
         try {
             boolean isSpare = true;

@@ -27,9 +27,6 @@ final class IdleThreads {
 
         /** Parks the entry's thread until it is woken. */
         void await() {
-            if (woken) {
-                Thread.yield(); // a thread that wakes itself again and again could starve the one that its claim depends on
-            }
             while (!woken) {
                 LockSupport.park(this);
                 Thread.interrupted(); // an interrupt can only be meant for a task that has finished
@@ -59,9 +56,7 @@ final class IdleThreads {
         for (IdleEntry entry = top.get(); entry != null; entry = top.get()) {
             if (top.compareAndSet(entry, entry.below)) {
                 entry.woken = true;
-                if (entry.thread != Thread.currentThread()) {
-                    LockSupport.unpark(entry.thread);
-                }
+                LockSupport.unpark(entry.thread);
                 return true;
             }
         }

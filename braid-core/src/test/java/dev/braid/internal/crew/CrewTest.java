@@ -482,7 +482,7 @@ class CrewTest {
     }
 
     @Test
-    void P4_a_thread_that_wakes_itself_after_a_failed_claim_lets_other_threads_run() {
+    void P4_a_kept_thread_whose_claims_fail_lets_other_threads_run() {
         Simulation.inManySchedules(simulation -> {
             var otherRan = new AtomicBoolean();
             var claims = new AtomicInteger();

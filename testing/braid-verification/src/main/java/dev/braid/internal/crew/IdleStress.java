@@ -19,7 +19,7 @@ public final class IdleStress {
     /** The thread that finds the window full also runs the next task (P4). */
     @JCStressTest
     @Outcome(id = "2, 1", expect = ACCEPTABLE, desc = "one thread ran both tasks")
-    @Outcome(expect = FORBIDDEN, desc = "a task was lost, or another thread was started")
+    @Outcome(expect = FORBIDDEN, desc = "a task was lost, or another thread ran it")
     @State
     public static class IdleAgainstRoom {
         private final StalledCrew crew = new StalledCrew();
@@ -38,7 +38,7 @@ public final class IdleStress {
         @Arbiter
         public void arbiter(JI_Result r) {
             r.r1 = crew.claimed();
-            r.r2 = crew.startedThreads();
+            r.r2 = crew.claimingThreads();
         }
     }
 

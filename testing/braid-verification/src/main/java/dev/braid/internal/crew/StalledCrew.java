@@ -1,6 +1,8 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.SystemHost;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A crew that keeps its one thread, which is the caller of {@link #runThread}. Its second task is not claimable until {@link #makeRoom}. */
@@ -11,6 +13,7 @@ final class StalledCrew extends NoWork {
 
     private final AtomicInteger threads = new AtomicInteger();
     private final AtomicInteger claimed = new AtomicInteger();
+    private final Set<Thread> claimers = ConcurrentHashMap.newKeySet();
     private final Crew crew;
 
     /** How many tasks may be claimed in total; written by {@link #makeRoom}. */
@@ -28,7 +31,7 @@ final class StalledCrew extends NoWork {
 
     private Thread newThread() {
         if (threads.incrementAndGet() > 1) {
-            stop(); // nothing would run this thread, so release the first one
+            runThread(); // a later thread only has to wake the first one, so its starter can stand in for it
         }
         return UNSTARTED_THREAD;
     }
@@ -56,8 +59,8 @@ final class StalledCrew extends NoWork {
         crew.closeIfDone();
     }
 
-    int startedThreads() {
-        return threads.get();
+    int claimingThreads() {
+        return claimers.size();
     }
 
     boolean isClosed() {
@@ -69,6 +72,7 @@ final class StalledCrew extends NoWork {
         if (available() == 0) {
             return exhausted() ? Claim.NONE : Claim.NOT_NOW;
         }
+        claimers.add(Thread.currentThread());
         worker.assign(claimed.getAndIncrement(), "task");
         return Claim.TASK;
     }
