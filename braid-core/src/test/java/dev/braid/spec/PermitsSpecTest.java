@@ -181,7 +181,7 @@ class PermitsSpecTest {
         int result = policy.withRetry(retry).withObserver(observer).call(() -> 7);
 
         assertThat(result).isEqualTo(7);
-        assertThat(asked).as("two results, two ends of attempts").hasValue(22);
+        assertThat(asked).as("one result, two ends of attempts").hasValue(21);
     }
 
     @Test
