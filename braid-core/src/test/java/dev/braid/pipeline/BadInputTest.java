@@ -103,7 +103,7 @@ class BadInputTest {
                 bad("using", "open", () -> Pipeline.<AutoCloseable, Integer>using(null, _ -> PIPELINE)),
                 bad("using", "elements", () -> Pipeline.<AutoCloseable, Integer>using(() -> () -> {}, null)),
                 bad("using", "close", () -> Pipeline.using(() -> "it", _ -> PIPELINE, null)),
-                bad("under", "policy", () -> PIPELINE.under(null)),
+                bad("under", "policy", () -> PIPELINE.under((FanOut) null)),
                 bad("map", "function", () -> PIPELINE.map(null)),
                 bad("filter", "predicate", () -> PIPELINE.filter(null)),
                 bad("flatMap", "function", () -> PIPELINE.flatMap(null)),
