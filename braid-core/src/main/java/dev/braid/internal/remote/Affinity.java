@@ -2,6 +2,7 @@ package dev.braid.internal.remote;
 
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
@@ -61,7 +62,13 @@ final class Affinity {
 
     private @Nullable Object keyOf(Object element) {
         Function<Object, ? extends @Nullable Object> key = run.options.affinity();
-        return key == null ? null : key.apply(element);
+        try {
+            return key == null ? null : key.apply(element);
+        } catch (ClassCastException e) {
+            String text = "a task did not run, because the key function of withAffinity does not accept the element's type";
+            BraidLog.warnOnce(Objects.requireNonNull(key), text, e);
+            throw e;
+        }
     }
 
     private @Nullable String ownerOfKey(@Nullable Object key) {

@@ -42,7 +42,9 @@ public final class StackFrames {
 
     static String placeOutsideBraid(StackTraceElement[] stack, List<StackTraceElement[]> others) {
         boolean isInBraid = relevantFrames(stack).stream().limit(1).allMatch(StackFrames::isBraidInternal)
-                && Arrays.stream(stack).noneMatch(StackFrames::isUserFrame);
+                && Arrays.stream(stack)
+                        .takeWhile(frame -> !frame.getClassName().equals(CallerTask.class.getName())) // the rest called the sink
+                        .noneMatch(StackFrames::isUserFrame);
         return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.stream.CallerRun;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ public final class DeferredSignal {
         try {
             next = pull.call();
         } catch (Throwable t) {
-            if (StageFailures.isCancelled()) {
+            if (CallerRun.isCancelledAfter(t)) {
                 throw t;
             }
             deferred = t;

@@ -25,11 +25,6 @@ public final class StageFailures {
         throw sneakyThrow(thrown);
     }
 
-    /** Whether the calling code is cancelled. Any exception that it then throws counts as a consequence of that, not as a failure. */
-    public static boolean isCancelled() {
-        return Context.current().isCancelled();
-    }
-
     /** Whether {@code thrown} only reports that the calling code is cancelled. */
     public static boolean isCausedByCancel(Throwable thrown) {
         return (thrown instanceof InterruptedException

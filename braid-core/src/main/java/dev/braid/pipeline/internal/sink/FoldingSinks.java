@@ -31,8 +31,8 @@ public final class FoldingSinks {
     }
 
     /** Calls {@code consumer} with each element. */
-    public static @Nullable Object forEach(Pull pull, TaskConsumer<Object, Exception> consumer) throws Exception {
-        ElementFailures failures = ElementFailures.ofSink("forEach", pull);
+    public static @Nullable Object forEach(Pull pull, TaskConsumer<Object, Exception> consumer, String form) throws Exception {
+        ElementFailures failures = ElementFailures.ofSink(form, pull);
         pull.pushTo(element -> {
             try {
                 consumer.accept(Ownership.receive(element));

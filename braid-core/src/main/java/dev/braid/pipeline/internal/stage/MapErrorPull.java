@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.internal.stream.CallerRun;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Ownership;
@@ -32,7 +33,7 @@ public final class MapErrorPull extends FusedPull {
         try {
             next = upstream.next();
         } catch (Throwable t) {
-            throw StageFailures.isCancelled() ? StageFailures.sneakyThrow(t) : StageFailures.sneakyThrow(mapFailure(t));
+            throw CallerRun.isCancelledAfter(t) ? StageFailures.sneakyThrow(t) : StageFailures.sneakyThrow(mapFailure(t));
         }
         if (next == Signal.END) {
             return next;

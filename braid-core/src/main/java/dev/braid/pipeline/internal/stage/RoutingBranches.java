@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
+import dev.braid.internal.stream.CallerRun;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.Branches;
 import dev.braid.pipeline.internal.graph.ElementFailures;
@@ -135,7 +136,7 @@ final class RoutingBranches implements Branches {
                 }
             }
         } catch (Throwable t) {
-            if (StageFailures.isCancelled()) {
+            if (CallerRun.isCancelledAfter(t)) {
                 throw t;
             }
             pending = t;
