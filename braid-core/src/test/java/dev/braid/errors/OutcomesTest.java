@@ -51,6 +51,17 @@ class OutcomesTest {
     // One outcome
 
     @Test
+    void orElseGet_uses_the_fallback_only_for_a_failed_or_cancelled_task() {
+        List<Outcome<String>> outcomes = List.of(
+                new Outcome.Success<>("page"),
+                new Outcome.Success<>(null),
+                new Outcome.Failure<>(new IOException("offline")),
+                new Outcome.Cancelled<>(new IOException("too late"), Optional.of(new InterruptedException())));
+
+        assertThat(outcomes).map(outcome -> outcome.orElseGet(Throwable::getMessage)).containsExactly("page", null, "offline", "too late");
+    }
+
+    @Test
     void getOrThrow_returns_the_value_even_null() {
         assertThat(success("page").getOrThrow()).isEqualTo("page");
         assertThat(new Outcome.Success<@Nullable String>(null).getOrThrow()).isNull();

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,24 @@ class MapKeysTest {
         tasks.forEach((key, task) -> assertThat(results.get(key)).isEqualTo(resultOf(task)));
         assertThatThrownBy(() -> results.remove(null)).isInstanceOf(UnsupportedOperationException.class);
         return results;
+    }
+
+    @Test
+    void keyed_input_gives_results_by_element_in_input_order_and_runs_duplicates_once() throws Exception {
+        var calls = new AtomicInteger();
+
+        Map<String, Integer> lengths = FanOut.limit(2).map(FanOut.keyed(List.of("ccc", "", "a", "ccc")), word -> {
+            calls.incrementAndGet();
+            return word.isEmpty() ? null : word.length();
+        });
+
+        assertThat(lengths).hasToString("{ccc=3, =null, a=1}");
+        assertThat(calls).hasValue(3);
+    }
+
+    @Test
+    void keyed_rejects_a_null_element() {
+        assertThatThrownBy(() -> FanOut.keyed(Arrays.asList("a", null))).hasMessageStartingWith("FanOut.keyed: an element is null");
     }
 
     @Test

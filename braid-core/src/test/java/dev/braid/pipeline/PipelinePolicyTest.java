@@ -227,6 +227,19 @@ class PipelinePolicyTest {
     }
 
     @Test
+    void under_with_a_function_adds_options_whereas_a_policy_replaces_them() throws Exception {
+        Pipeline<String> pipeline = Pipeline.of(1)
+                .under(FanOut.unlimited().withScopedValues(USER))
+                .map(_ -> USER.orElse("nobody") + ", deadline " + Context.current().deadline().isPresent())
+                .under(policy -> policy.withTimeout(Duration.ofDays(1)))
+                .under(policy -> policy.withName("export"));
+        var asAda = ScopedValue.where(USER, "Ada");
+
+        assertThat(asAda.call(pipeline::toList)).containsExactly("Ada, deadline true");
+        assertThat(asAda.call(pipeline.under(FanOut.unlimited())::toList)).containsExactly("nobody, deadline false");
+    }
+
+    @Test
     void P11_a_parallel_stage_carries_only_the_values_that_its_own_policy_names() throws Exception {
         var bound = new AtomicInteger();
 

@@ -65,6 +65,15 @@ class AffinityTest {
         assertThat(CALLS.on(cluster).withAffinity(key -> key).map(keys, AffinityTest::workASecond)).containsOnly("b");
     }
 
+    @VirtualTimeTest(schedules = 1)
+    void a_key_function_for_another_element_type_is_logged_once() throws Exception {
+        var mismatched = CALLS.toleratingAll().on(Members.ofSlots(2, "a")).withAffinity(String::length);
+
+        List<String> lines = LogLines.record(() -> assertThat(mismatched.map(numbers(3), AffinityTest::workASecond)).isEmpty());
+
+        assertThat(lines).singleElement().asString().contains("withAffinity does not accept the element's type");
+    }
+
     /** On a slow link the time shows how many bytes were sent. */
     @VirtualTimeTest(schedules = 5)
     void tasks_that_wait_for_a_busy_owner_are_not_sent_again_and_again() throws Exception {
