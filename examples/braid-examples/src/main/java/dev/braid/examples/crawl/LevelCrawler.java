@@ -63,9 +63,7 @@ public final class LevelCrawler {
         SortedMap<URI, Outcome<Page>> visited = new TreeMap<>();
         Set<URI> level = Set.of(start);
         for (int left = levels; left > 0 && !level.isEmpty(); left--) {
-            Map<URI, URI> pages = new TreeMap<>();
-            level.forEach(page -> pages.put(page, page));
-            visited.putAll(visitor.visit(pages));
+            visited.putAll(visitor.visit(FanOut.keyed(level)));
             level = newLinks(visited, start.getHost());
         }
         return visited;

@@ -70,11 +70,7 @@ public final class Signals {
         Thread caller = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             close.run();
-            try {
-                caller.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // not expected, because no other code has a reference to this thread
-            }
+            Context.runUnchecked(caller::join);
         }));
     }
 

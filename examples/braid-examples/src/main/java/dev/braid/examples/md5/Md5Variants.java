@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,30 +47,17 @@ public final class Md5Variants {
 
     /** Reads all files at once. Suitable only for small trees, because all files may be open at the same time. */
     static Map<Path, String> parallel(Path root) throws IOException, InterruptedException {
-        return byPath(FileTree.list(root), PARALLEL);
+        return PARALLEL.map(FanOut.keyed(FileTree.list(root)), Md5::of);
     }
 
     /** Reads up to 20 files at a time. */
     static Map<Path, String> bounded(Path root) throws IOException, InterruptedException {
-        return byPath(FileTree.list(root), BOUNDED);
+        return BOUNDED.map(FanOut.keyed(FileTree.list(root)), Md5::of);
     }
 
     /** Reads the files on the members of a cluster, which must find them under the same paths. */
     static Map<Path, String> onCluster(Engine cluster, Path root) throws IOException, InterruptedException {
-        List<Path> files = FileTree.list(root);
-        return byPath(files, PARALLEL.on(cluster).map(files, Md5::of));
-    }
-
-    private static Map<Path, String> byPath(List<Path> files, FanOut policy) throws IOException, InterruptedException {
-        return byPath(files, policy.map(files, Md5::of));
-    }
-
-    private static Map<Path, String> byPath(List<Path> files, List<String> sums) {
-        Map<Path, String> byPath = new LinkedHashMap<>();
-        for (int i = 0; i < files.size(); i++) {
-            byPath.put(files.get(i), sums.get(i));
-        }
-        return byPath;
+        return PARALLEL.on(cluster).map(FanOut.keyed(FileTree.list(root)), Md5::of);
     }
 
     private static Map<Path, String> onCluster(String address, Path root) throws IOException, InterruptedException {
