@@ -115,6 +115,9 @@
  * <p>A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback, so declare {@code noRollbackFor} if that write
  * relies on the commit. The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
  *
+ * <p>{@link dev.braid.Context#callUnchecked} and {@code runUnchecked} throw a {@link dev.braid.CancelledException} instead of an
+ * {@code InterruptedException}. It is unchecked, so Spring rolls back unless {@code noRollbackFor} lists it too.
+ *
  * <h2>Error responses</h2>
  *
  * <p>The properties under {@code braid.web.errors} map Braid's exceptions to HTTP statuses, and an invalid timeout header results in a 400.

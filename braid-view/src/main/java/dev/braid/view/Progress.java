@@ -38,9 +38,9 @@ import java.util.List;
  *
  * <p>The line is truncated to fit the terminal, and control characters in task names have no effect.
  *
- * <p>If this observer is in the policy passed to {@link dev.braid.pipeline.Pipeline#under}, the line shows how many elements the pipeline
- * has read and delivered, and the counts of each stage that runs tasks or has failures. To see a stage's long-running tasks too, add the
- * same instance to its policy.
+ * <p>If you add this observer to a {@link dev.braid.pipeline.Pipeline} with {@code under(p -> p.withObserver(progress))}, the line shows
+ * how many elements the pipeline has read and delivered, and the counts of each stage that runs tasks or has failures. To see a stage's
+ * long-running tasks too, add the same instance to its policy.
  *
  * <p>An instance can be shared by any number of policies. If several runs are active, the oldest is shown.
  */

@@ -27,6 +27,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -37,6 +38,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 class SnippetsTest {
 
     private static final Path README = Manual.ROOT.resolve("README.md");
+    private static final Path GUIDE = Manual.ROOT.resolve("docs/guide.md");
+    private static final Pattern CALL_IN_TABLE = Pattern.compile("\\| `(policy\\.[^`]+)`");
 
     /** Matches programs that use a Braid timeout or hedge. They run in virtual time so that a slow machine cannot change their output. */
     private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);
@@ -66,13 +69,15 @@ class SnippetsTest {
         }
     }
 
-    @Test
-    void the_first_readme_snippet_returns_the_fetched_pages_in_order() throws Throwable {
-        Snippet call = Snippet.of(README).getFirst();
+    @ParameterizedTest(name = "in a method that throws {1}")
+    @CsvSource({"0, 'IOException, InterruptedException'", "1, IOException"})
+    void the_first_readme_snippets_return_the_fetched_pages_in_order(int index, String exceptions) throws Throwable {
+        Snippet call = Snippet.of(README).get(index);
         String program = """
+                import dev.braid.Context;
                 import dev.braid.FanOut;
 
-                void main() throws IOException, InterruptedException {
+                void main() throws %s {
                     List<String> urls = List.of("/a", "/b");
                     %s
                     IO.print(pages);
@@ -81,16 +86,67 @@ class SnippetsTest {
                 String fetch(String url) throws IOException {
                     return "page " + url;
                 }
-                """.formatted(call.code());
+                """.formatted(exceptions, call.code());
 
         a_snippet_compiles_and_behaves_as_documented(new Snippet(call.name(), program, "[page /a, page /b]"));
+    }
+
+    @Test
+    void each_call_in_the_guides_table_compiles_and_behaves_as_documented() throws Throwable {
+        Object[] calls = CALL_IN_TABLE.matcher(Files.readString(GUIDE)).results().map(row -> row.group(1)).toArray();
+        assertThat(calls).hasSize(6);
+        String program = """
+                import dev.braid.FanOut;
+
+                final FanOut policy = FanOut.limit(2);
+                final Set<Integer> stored = new ConcurrentSkipListSet<>();
+
+                void main() throws Exception {
+                    Integer[] array = {1, 2};
+                    int n = 2;
+                    Iterable<Integer> iterable = List.of(3, 4)::iterator;
+                    List<Integer> ids = List.of(1, 2);
+                    IO.println(%s);
+                    IO.println(%s);
+                    IO.println(%s);
+                    %s;
+                    IO.println(stored);
+                    IO.println(%s);
+                    printFailure(List.of(1));
+                    printFailure(List.of(2));
+                }
+
+                void printFailure(List<Integer> ids) throws Exception {
+                    try {
+                        %s;
+                    } catch (IOException | TimeoutException e) {
+                        IO.println(e.getClass().getSimpleName());
+                    }
+                }
+
+                String load(int id) { return "row " + id; }
+                void store(int id) { stored.add(id); }
+                String findOrNull(int id) { return id == 1 ? null : load(id); }
+                int read(int id) throws IOException { if (id == 1) throw new IOException(); return id; }
+                String query(int id) throws TimeoutException { throw new TimeoutException(); }
+                """.formatted(calls);
+
+        a_snippet_compiles_and_behaves_as_documented(new Snippet("the guide's table", program, """
+                [row 1, row 2]
+                [row 0, row 1]
+                [row 3, row 4]
+                [1, 2]
+                [null, row 2]
+                IOException
+                TimeoutException
+                """));
     }
 
     @Test
     void every_example_in_the_guide_is_a_program_that_needs_only_the_core() throws Exception {
         Path core = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
-        assertThat(Snippet.of(Manual.ROOT.resolve("docs/guide.md")))
+        assertThat(Snippet.of(GUIDE))
                 .isNotEmpty()
                 .allMatch(Snippet::isProgram)
                 .allSatisfy(snippet -> compile(snippet, "--class-path", core.toString()));

@@ -2,17 +2,20 @@ package dev.braid.examples.pitfalls;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Tests the pitfalls of cleanup in a cancelled task. */
+/** Tests the pitfalls of cleanup after a cancellation or an interrupt. */
 class CleanupTest {
 
     private static final FanOut POLICY = FanOut.limit(1);
@@ -55,6 +58,32 @@ class CleanupTest {
 
         assertThat(producer.flushed).isTrue();
         assertThat(VirtualTime.elapsed()).isEqualTo(SlowProducer.FLUSH_TIME);
+    }
+
+    @Test
+    void cleanup_after_an_unchecked_call_needs_a_shield_in_a_task() throws Exception {
+        assertThat(CancelledTask.run(POLICY, CleanupTest::assertOnlyShieldedCleanupSucceeds)).isEmpty();
+    }
+
+    @Test
+    void cleanup_after_an_unchecked_call_needs_a_shield_outside_a_task() throws Exception {
+        try {
+            assertOnlyShieldedCleanupSucceeds(Thread.currentThread()::interrupt);
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    private static void assertOnlyShieldedCleanupSucceeds(Runnable interrupt) throws Exception {
+        try (var locks = Loopback.connect()) {
+            interrupt.run();
+            assertThatThrownBy(() -> Context.runUnchecked(new CountDownLatch(1)::await)).isInstanceOf(CancelledException.class);
+
+            Context.runUnchecked(() -> Context.shielded().run(() -> locks.send("shielded")));
+            assertThatThrownBy(() -> locks.send("unshielded")).isInstanceOf(IOException.class);
+
+            assertThat(Context.shielded().call(locks::hangUp)).isEqualTo("shielded");
+        }
     }
 
     private static void cancelReadAndCleanUp(TaskRunnable<Exception> cleanup) throws Exception {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -65,6 +66,34 @@ class PipelinesTest {
     }
 
     @Test
+    void forEachOnCaller_has_the_thread_locals_and_the_locks_of_its_caller() throws Exception {
+        List<String> seen = new ArrayList<>();
+        TENANT.set("acme");
+
+        synchronized (this) {
+            Pipeline.of(1).parallel(POLICY, row -> row).forEachOnCaller(_ -> seen.add(threadState()));
+        }
+
+        assertThat(seen).containsExactly("acme, locked");
+    }
+
+    @Test
+    void a_buffer_lets_cancellation_abort_a_socket_read_for_a_caller_on_a_platform_thread() throws Exception {
+        try (var connection = Loopback.connect()) {
+            var input = new WatchedInput(connection.peer().getInputStream(), 0); // a plain socket, without a channel
+            CancellableContext request = Context.current().withCancel();
+            var call = new FutureTask<>(() -> catchThrowable(
+                    () -> request.run(() -> Pipeline.lines(input).buffer(16).forEachOnCaller(_ -> {}))));
+            Thread.ofPlatform().start(call);
+
+            input.awaitReader();
+            request.cancel();
+
+            assertThat(call.get()).isInstanceOf(CancelledException.class);
+        }
+    }
+
+    @Test
     void a_stream_is_consumed_on_the_callers_thread_but_its_source_is_not_read_there() {
         List<String> seen = new ArrayList<>();
         TENANT.set("acme");
@@ -89,10 +118,11 @@ class PipelinesTest {
             case "flatMap" -> Pipeline.of(1).flatMap(id -> query.apply(Pipeline.of(id)));
             default -> Pipeline.of(1).groupBy(id -> id, 4, (_, group) -> query.apply(group));
         };
+        Pipeline<String> propagating = pipeline.under(p -> p.withPropagator(Propagator.of(TENANT))).under(p -> p.withScopedValues(user));
         TENANT.set("acme");
 
         assertThat(ScopedValue.where(user, "ada").call(pipeline::toList)).containsExactly("nobody/nobody");
-        assertThat(ScopedValue.where(user, "ada").call(pipeline.under(policy)::toList)).containsExactly("acme/ada");
+        assertThat(ScopedValue.where(user, "ada").call(propagating::toList)).containsExactly("acme/ada");
     }
 
     @Test
@@ -146,7 +176,7 @@ class PipelinesTest {
                             () -> Context.current().onCancel(_ -> shutDownInput(connection.local())), _ -> Pipeline.lines(input))
                     .parallel(POLICY, input::afterReadAhead)
                     .takeWhile(PipelinesTest::isData)
-                    .under(POLICY.withoutInterrupts())
+                    .under(FanOut::withoutInterrupts)
                     .toList();
             connection.send(lines.toString());
 
