@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Objects;
@@ -98,6 +99,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      *
      * @throws IllegalArgumentException if the name is blank
      */
+    @CheckReturnValue
     public Channel<T> withName(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
             throw new IllegalArgumentException("Channel.withName(\"" + name + "\"): the name must not be blank");

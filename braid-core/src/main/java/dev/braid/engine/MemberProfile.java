@@ -1,5 +1,6 @@
 package dev.braid.engine;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,7 @@ public final class MemberProfile {
      *
      * @throws IllegalArgumentException if the tag is blank
      */
+    @CheckReturnValue
     public MemberProfile withTag(String tag) {
         SortedSet<String> all = new TreeSet<>(tags);
         all.add(requireName(tag, "MemberProfile.withTag"));
@@ -60,6 +62,7 @@ public final class MemberProfile {
      *
      * @throws IllegalArgumentException if the name is blank, or {@code total} is less than 1
      */
+    @CheckReturnValue
     public MemberProfile withResource(String name, long total) {
         SortedMap<String, Long> all = new TreeMap<>(resources);
         all.put(requireName(name, "MemberProfile.withResource"), requireAmount(name, total, "MemberProfile.withResource"));

@@ -1,5 +1,6 @@
 package dev.braid.engine;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.internal.form.Forms;
@@ -170,6 +171,7 @@ public final class RemoteFanOut {
      *
      * @param key returns the constant that holds the {@link ScopedValue}; it is called on the caller and on the members
      */
+    @CheckReturnValue
     public RemoteFanOut withScopedValue(ScopedValueKey key) {
         return with(forms.options().withScopedValue(Objects.requireNonNull(key, "key")));
     }
@@ -180,6 +182,7 @@ public final class RemoteFanOut {
      *
      * @throws IllegalArgumentException if the tag is blank
      */
+    @CheckReturnValue
     public RemoteFanOut withTag(String tag) {
         return with(forms.options().withTag(MemberProfile.requireName(tag, "RemoteFanOut.withTag")));
     }
@@ -198,6 +201,7 @@ public final class RemoteFanOut {
      *
      * @throws IllegalArgumentException if the name is blank, or {@code amount} is less than 1
      */
+    @CheckReturnValue
     public RemoteFanOut withResource(String name, long amount) {
         String method = "RemoteFanOut.withResource";
         return with(forms.options().withResource(MemberProfile.requireName(name, method), MemberProfile.requireAmount(name, amount, method)));
@@ -215,6 +219,7 @@ public final class RemoteFanOut {
      *
      * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
      */
+    @CheckReturnValue
     public RemoteFanOut withSharedLimit(String name, int limit) {
         String method = "RemoteFanOut.withSharedLimit";
         MemberProfile.requireAmount(MemberProfile.requireName(name, method), limit, method);
@@ -240,6 +245,7 @@ public final class RemoteFanOut {
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // a task of another type fails
+    @CheckReturnValue
     public <T> RemoteFanOut withAffinity(Function<? super T, ? extends @Nullable Object> key) {
         return with(forms.options().withAffinity((Function<Object, ? extends @Nullable Object>) Objects.requireNonNull(key, "key")));
     }
@@ -252,6 +258,7 @@ public final class RemoteFanOut {
      * @param timeout how long to wait for a task after cancelling it; zero returns immediately
      * @throws IllegalArgumentException if {@code timeout} is negative
      */
+    @CheckReturnValue
     public RemoteFanOut withJoinTimeout(Duration timeout) {
         if (Objects.requireNonNull(timeout, "timeout").isNegative()) {
             throw new IllegalArgumentException(

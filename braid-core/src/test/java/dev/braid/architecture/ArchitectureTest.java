@@ -8,8 +8,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -46,7 +48,7 @@ class ArchitectureTest {
 
     // Annotations for the compiler, which nothing needs at runtime.
     private static final String NULLNESS = "org.jspecify.annotations..";
-    private static final String LOCKS = "com.google.errorprone.annotations.concurrent";
+    private static final String ERROR_PRONE = "com.google.errorprone.annotations..";
 
     @Test
     void packages_have_no_cycles() {
@@ -74,7 +76,7 @@ class ArchitectureTest {
         Stream<String> api = BELOW_THE_API.contains(layer)
                 ? Stream.empty()
                 : layer.equals("remote") ? Stream.of("dev.braid", ENGINE) : Stream.of("dev.braid");
-        Stream<String> jdk = Stream.of("java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS);
+        Stream<String> jdk = Stream.of("java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, ERROR_PRONE);
 
         classes()
                 .that()
@@ -146,7 +148,31 @@ class ArchitectureTest {
     @Test
     void users_need_no_lock_annotations_to_compile() {
         assertThat(CORE.stream().filter(ArchitectureTest::isSeenByUsers).flatMap(type -> type.getMembers().stream()))
-                .noneMatch(member -> member.isAnnotatedWith(LOCKS + ".GuardedBy"));
+                .noneMatch(member -> member.isAnnotatedWith("com.google.errorprone.annotations.concurrent.GuardedBy"));
+    }
+
+    /** A method that returns its own type returns a modified copy, unless it is listed here. */
+    @Test
+    void every_option_and_stage_is_marked_with_CheckReturnValue() {
+        assertThat(CORE.stream()
+                        .filter(ArchitectureTest::isPublicApi)
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                        .filter(method -> !method.getModifiers().contains(JavaModifier.STATIC))
+                        .filter(method -> method.getRawReturnType().isAssignableTo(method.getOwner().getName()))
+                        .filter(method -> !mustUseResult(method))
+                        .map(method -> method.getOwner().getSimpleName() + "." + method.getName()))
+                .containsOnly("TaskServer.restart");
+    }
+
+    @Test
+    void no_blocking_method_is_marked_with_CheckReturnValue() {
+        assertThat(CORE.stream().flatMap(type -> type.getMethods().stream()).filter(ArchitectureTest::mustUseResult))
+                .noneMatch(method -> method.getThrowsClause().containsType(InterruptedException.class));
+    }
+
+    private static boolean mustUseResult(JavaMethod method) {
+        return method.isAnnotatedWith(CheckReturnValue.class) || method.getOwner().isAnnotatedWith(CheckReturnValue.class);
     }
 
     private static boolean isSeenByUsers(JavaClass type) {
@@ -181,7 +207,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("dev.braid.channel")
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", NULLNESS, LOCKS)
+                .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", NULLNESS, ERROR_PRONE)
                         .or(belongToAnyOf(Cancellation.class, Host.class, Interrupts.class, TimedPark.class))
                         .or(belongToAnyOf(Spinner.class, CacheLinePadding.class)))
                 .check(CORE);
@@ -207,7 +233,7 @@ class ArchitectureTest {
                         "dev.braid.internal.stream",
                         "dev.braid.internal.remote",
                         "java..",
-                        NULLNESS, LOCKS)
+                        NULLNESS, ERROR_PRONE)
                 .check(CORE);
     }
 
@@ -237,7 +263,7 @@ class ArchitectureTest {
                         "dev.braid.internal.run",
                         "java..",
                         "javax.management..",
-                        NULLNESS, LOCKS)
+                        NULLNESS, ERROR_PRONE)
                 .check(CORE);
     }
 
@@ -248,7 +274,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("dev.braid.observe")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("dev.braid..", "java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS)
+                .resideInAnyPackage("dev.braid..", "java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, ERROR_PRONE)
                 .check(CORE);
     }
 
