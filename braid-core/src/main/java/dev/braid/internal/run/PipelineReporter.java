@@ -10,6 +10,9 @@ public interface PipelineReporter {
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 
+    /** Returns how many elements of an unrepeatable source the finished parallel stages have dropped. */
+    long dropped();
+
     /** Records the state of the pipeline now, just before its deadline cancels it. Runs no user code. */
     DeadlineProgress reportAtDeadline(RunProgress run, Supplier<String> deadline, Host host);
 }

@@ -226,7 +226,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         } else if (before.ended) {
             logUndelivered(thrown);
         } else {
-            lastSignal.send(toSignaledFailure(thrown));
+            lastSignal.send(run.termination().noteDropped(toSignaledFailure(thrown)));
         }
         if (thrown != null) {
             throw StageFailures.sneakyThrow(thrown); // observers see the failure of the run

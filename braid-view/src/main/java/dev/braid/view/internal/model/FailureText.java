@@ -47,8 +47,9 @@ public final class FailureText {
     public static String note(Throwable thrown) {
         return Stream.of(thrown.getSuppressed())
                 .filter(suppressed -> kind(suppressed).endsWith(".FailureNote"))
-                .reduce((_, later) -> later)
                 .map(FailureText::message)
+                .filter(note -> !note.matches("[^;]* dropped [^;]*; use handlingUnstarted .*")) // it does not say what failed
+                .reduce((_, later) -> later)
                 .orElse("");
     }
 
