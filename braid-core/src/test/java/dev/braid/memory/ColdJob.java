@@ -51,6 +51,8 @@ public enum ColdJob {
         }
     }),
     PIPELINE_FOR_EACH(step -> Pipeline.from(rows()).forEach(step::apply)),
+    PIPELINE_FOR_EACH_IN_PARALLEL(step -> Pipeline.from(rows()).forEach(policy(), step::apply)),
+    PIPELINE_FOR_EACH_ON_CALLER(step -> Pipeline.from(rows()).forEachOnCaller(step::apply)),
     PIPELINE_TO_LIST(step -> parallel(step).toList()),
     PIPELINE_COUNT(step -> Pipeline.from(rows()).parallelUnordered(policy(), step).count()),
     PIPELINE_COLLECT(step -> parallel(step).collect(counting())),

@@ -71,6 +71,7 @@ class NamedElementTest {
                 call("partition", () -> letters().partition(letter -> rejectB(letter), Pipeline::merge).count()),
                 call("groupBy", () -> letters().groupBy(letter -> rejectB(letter), 9, (_, group) -> group).count()),
                 call("forEach", () -> letters().forEach(letter -> rejectB(letter))),
+                call("forEachOnCaller", () -> letters().forEachOnCaller(letter -> rejectB(letter))),
                 call("collect", () -> letters().collect(collector())),
                 call("fold", () -> letters().fold(true, (_, letter) -> rejectB(letter))),
                 call("reduce", () -> letters().reduce((all, letter) -> rejectB(letter) ? all : letter)),

@@ -39,6 +39,10 @@ class PipelineDeadlineTest {
         return Stream.of(
                 Named.of("toList", pages -> pages.under(TIMED).toList()),
                 Named.of("stream", pages -> pages.under(TIMED).stream().toList()),
+                Named.of("forEachOnCaller", pages -> {
+                    pages.under(TIMED).forEachOnCaller(_ -> {});
+                    return "done";
+                }),
                 Named.of("behind a buffer", pages -> pages.buffer(2).map(page -> page).under(TIMED).count()));
     }
 
@@ -54,6 +58,14 @@ class PipelineDeadlineTest {
             assertThat(exceeded.running()).containsExactly("fetch/7");
             assertThat(exceeded.waiting()).isEmpty();
         });
+    }
+
+    @Test
+    void P9_the_message_names_the_task_that_a_parallel_sink_was_waiting_for() {
+        Simulation.inFewSchedules(_ -> assertThatThrownBy(
+                        () -> Pipeline.range(0, 10).under(TIMED).forEach(FETCH, PipelineDeadlineTest::hangAtSeven))
+                .hasMessage("crawl: deadline of 5 s passed with 10 elements read and 9 results delivered; "
+                        + "stage fetch had 9 tasks done, still running: fetch/7 (7, 5 s, " + PLACE + ")"));
     }
 
     @Test

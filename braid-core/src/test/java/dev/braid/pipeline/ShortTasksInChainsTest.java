@@ -140,6 +140,11 @@ class ShortTasksInChainsTest {
                     pipeline.forEach(all::add);
                     return all;
                 },
+                pipeline -> {
+                    List<Long> all = new ArrayList<>();
+                    pipeline.forEachOnCaller(all::add);
+                    return all;
+                },
                 pipeline -> pipeline.fold(new ArrayList<Long>(), (all, x) -> {
                     all.add(x);
                     return all;

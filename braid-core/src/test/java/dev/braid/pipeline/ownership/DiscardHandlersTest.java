@@ -1,10 +1,12 @@
 package dev.braid.pipeline.ownership;
 
+import static dev.braid.support.Simulation.inFewSchedules;
 import static dev.braid.support.Simulation.inManySchedules;
 import static dev.braid.support.Simulation.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Permits;
@@ -401,5 +403,33 @@ class DiscardHandlersTest {
                         })
                         .toList())
                 .hasStackTraceContaining("distinct: element 0 (a.jpg) failed"));
+    }
+
+    @Test
+    void a_parallel_sink_does_not_close_the_results_that_its_consumer_accepted() {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+
+            Pipeline.of(1, 2).parallel(PLAIN, calls::open).forEach(PLAIN.closingDiscarded(), each -> calls.all.add("store " + each));
+
+            assertThat(calls.all).containsExactly("store c1", "store c2");
+        });
+    }
+
+    @Test
+    void a_parallel_sink_has_no_results_for_any_handler_even_if_its_tasks_return_after_a_failure() {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Integer> seconds = Pipeline.of(1, 2, 3).under(calls.handler("pipeline"));
+
+            assertThatThrownBy(() -> seconds.forEach(calls.handler("sink").withLimit(3), each -> {
+                Context.shielded().run(() -> sleep(each));
+                if (each == 2) {
+                    throw new IllegalStateException("disk full");
+                }
+            })).hasMessage("disk full");
+
+            assertThat(calls.all).isEmpty();
+        });
     }
 }

@@ -143,6 +143,15 @@ final class Ledger {
         }
     }
 
+    /** The handler of a parallel sink, which has no results of its own. Like a stage's handler, it covers nested stages, except for IDs. */
+    synchronized void discardInSink(Object result) {
+        switch (result) {
+            case Row row -> row.close();
+            case List<?> _, Outcome<?> _ -> {} // became a result when a nested parallel stage returned it
+            default -> faults.add("the sink's handler got " + result);
+        }
+    }
+
     /** Returns a number that grows with each call, for functions that treat some elements differently. */
     synchronized int nextCall() {
         return ++calls;

@@ -4,6 +4,7 @@ import static dev.braid.pipeline.ownership.Ledger.USED;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.channel.Channel;
 import dev.braid.channel.ChannelClosedException;
@@ -28,11 +29,20 @@ record SinkShape(String name, Call call) {
         void run(Line line, Pipeline<Object> pipeline) throws Exception;
     }
 
+    private static final FanOut TWO = FanOut.limit(2);
+
     static final SinkShape FOR_EACH = new SinkShape("forEach", (line, in) -> in.forEach(line::receive));
 
     static List<SinkShape> all() {
         return List.of(
                 FOR_EACH,
+                new SinkShape("forEachOnCaller", (line, in) -> in.forEachOnCaller(line::receive)),
+                new SinkShape("forEachOnCaller that throws", (line, in) -> in.forEachOnCaller(each -> storeOrThrow(line, each))),
+                new SinkShape("forEach in parallel", (line, in) -> in.forEach(withHandler(line), each -> store(line, each))),
+                new SinkShape("forEach in parallel that throws", (line, in) -> in.forEach(TWO, each -> storeOrThrow(line, each))),
+                new SinkShape("forEach in parallel with a hedge and retries, tolerating", (line, in) -> in.forEach(
+                        withHandler(line).withHedge(Duration.ofMillis(1)).withRetry(Retry.times(1)).toleratingAll(),
+                        each -> storeOrThrow(line, each))),
                 new SinkShape("toList", (line, in) -> line.receive(in.toList())),
                 new SinkShape("first", (line, in) -> in.first().ifPresent(line::receive)),
                 new SinkShape("count", (line, in) -> in.peek(each -> line.ledger().count(line.table(), each)).count()),
@@ -51,6 +61,22 @@ record SinkShape(String name, Call call) {
                 new SinkShape("stream", (line, in) -> read(line, in.stream(), Long.MAX_VALUE)),
                 new SinkShape("stream that is closed early", (line, in) -> read(line, in.stream(), 2)),
                 new SinkShape("publisher", SinkShape::subscribe));
+    }
+
+    private static FanOut withHandler(Line line) {
+        return TWO.handlingDiscarded(Object.class, line.ledger()::discardInSink);
+    }
+
+    private static void store(Line line, Object element) throws InterruptedException {
+        line.receive(element);
+        line.work();
+    }
+
+    private static void storeOrThrow(Line line, Object element) throws InterruptedException {
+        store(line, element);
+        if (line.sometimes()) {
+            throw new Injected("cannot store");
+        }
     }
 
     private static void reduce(Line line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes) throws InterruptedException {

@@ -29,6 +29,7 @@ final class RunMonitor {
     private int open;
     private int requests;
     private boolean sinkReturned;
+    private @Nullable Thread interruptedCaller;
 
     RunMonitor(VirtualTimeHost host) {
         this.host = host;
@@ -80,6 +81,9 @@ final class RunMonitor {
                     try {
                         host.sleep(time);
                     } catch (InterruptedException e) {
+                        if (Thread.currentThread() == interruptedCaller) {
+                            Thread.currentThread().interrupt(); // forEachOnCaller has no other way to learn of the interrupt
+                        }
                         throw new InjectedFailure("translated");
                     }
                 }
@@ -93,6 +97,11 @@ final class RunMonitor {
         if (maxCalls > limit) {
             addViolation("P8 " + maxCalls + " calls of f" + fn.id() + " at once, of " + limit);
         }
+    }
+
+    void interruptCaller(Thread caller) {
+        interruptedCaller = caller;
+        caller.interrupt();
     }
 
     void countRequest() {

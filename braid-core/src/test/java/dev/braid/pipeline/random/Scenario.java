@@ -16,6 +16,8 @@ record Scenario(Graph graph, Sink sink, Cancellation cancellation, long schedule
         enum Form {
             TO_LIST,
             FOR_EACH,
+            FOR_EACH_PARALLEL,
+            FOR_EACH_ON_CALLER,
             COLLECT,
             REDUCE,
             REDUCE_PARALLEL,

@@ -77,7 +77,7 @@ final class ScenarioRunner {
                 if (!returned && cancellation.by() == Cancellation.By.PARENT) {
                     parent.cancel();
                 } else if (!returned) {
-                    caller.interrupt();
+                    monitor.interruptCaller(caller);
                 }
             }).start();
         }

@@ -43,8 +43,8 @@ final class SinkRunner {
     /** Whether elements before a failure can be observed. */
     boolean showsElementsBeforeFailure() {
         return switch (sink.form()) {
-            case FOR_EACH, FOLD, ANY, ALL, INTO, STREAM, PUBLISHER -> true;
-            case TO_LIST, COLLECT, REDUCE, REDUCE_PARALLEL, COUNT, FIRST -> false;
+            case FOR_EACH, FOR_EACH_ON_CALLER, FOLD, ANY, ALL, INTO, STREAM, PUBLISHER -> true;
+            case TO_LIST, FOR_EACH_PARALLEL, COLLECT, REDUCE, REDUCE_PARALLEL, COUNT, FIRST -> false;
         };
     }
 
@@ -60,8 +60,8 @@ final class SinkRunner {
     /** Returns the part of the flow into this sink that it must receive. */
     Flow expected(Flow in) {
         return switch (sink.form()) {
-            case TO_LIST, COLLECT, REDUCE, REDUCE_PARALLEL, COUNT, INTO -> in;
-            case FOR_EACH, FOLD -> ReferenceModel.consumed(in, sink.fn());
+            case TO_LIST, FOR_EACH_PARALLEL, COLLECT, REDUCE, REDUCE_PARALLEL, COUNT, INTO -> in;
+            case FOR_EACH, FOR_EACH_ON_CALLER, FOLD -> ReferenceModel.consumed(in, sink.fn());
             case FIRST -> ReferenceModel.taking(in, 1);
             case ANY, ALL -> ReferenceModel.tested(in, sink.fn());
             case STREAM, PUBLISHER -> sink.n() == Integer.MAX_VALUE ? in : ReferenceModel.taking(in, sink.n());
@@ -78,6 +78,11 @@ final class SinkRunner {
             case TO_LIST -> pipeline.toList().forEach(this::receive);
             case COLLECT -> pipeline.collect(Collectors.toList()).forEach(this::receive);
             case FOR_EACH -> pipeline.forEach(element -> {
+                monitor.call(fn, element.copy());
+                receive(element);
+            });
+            case FOR_EACH_PARALLEL -> pipeline.forEach(FanOut.limit(1), this::receive); // one at a time, to keep the order
+            case FOR_EACH_ON_CALLER -> pipeline.forEachOnCaller(element -> {
                 monitor.call(fn, element.copy());
                 receive(element);
             });

@@ -1,5 +1,6 @@
 package dev.braid.retention;
 
+import static dev.braid.retention.Elements.DISCARDING;
 import static dev.braid.retention.Elements.FOUR;
 import static dev.braid.retention.Elements.withFailuresAndHandler;
 
@@ -21,6 +22,8 @@ final class SinkPrograms {
     static List<Program> all() {
         return Stream.of(
                         flat("forEach", in -> in.forEach(_ -> {})),
+                        flat("forEach in parallel", in -> in.forEach(DISCARDING.toleratingAll(), Elements::failEveryFourth)),
+                        flat("forEachOnCaller", in -> in.forEachOnCaller(_ -> {})),
                         sink("toList", true, Pipeline::toList),
                         flat("collect", in -> in.collect(Collectors.counting())),
                         flat("reduce", in -> in.reduce((_, second) -> second)),
