@@ -49,8 +49,10 @@ record Form(String name, TaskConsumer<FanOut, Exception> call) {
             new Form("scopeRun", policy -> policy.scopeRun((Scope<Exception> scope) -> forkAll(scope))),
             new Form("parts", Form::parts),
             new Form("executor", Form::executor),
-            new Form("under", Form::under),
+            new Form("under", policy -> receive(afterDroppedResult(Pipeline.from(ITEMS).map(Item::call)).under(policy).toList())),
+            new Form("forEachOnCaller", Form::forEachOnCaller),
             new Form("parallel", policy -> receive(Pipeline.from(ITEMS).parallel(policy, Item::call).toList())),
+            new Form("Pipeline.forEach", policy -> Pipeline.from(ITEMS).forEach(policy, Item::call)),
             new Form("on", policy -> receive(policy.on(TestCluster.ofSlots(2, "member")).map(Trial.itemsForCluster(), Item::call))));
 
     void run(FanOut policy) throws Exception {
@@ -97,10 +99,16 @@ record Form(String name, TaskConsumer<FanOut, Exception> call) {
         }
     }
 
-    /** Runs the items in a plain stage, after a parallel stage whose result is dropped. */
-    private static void under(FanOut policy) throws InterruptedException {
+    /** Runs the items in the sink. The caller already has its own values, so a stage on another thread shows what is propagated. */
+    private static void forEachOnCaller(FanOut policy) throws InterruptedException {
+        Pipeline<Item> items = Pipeline.from(ITEMS).peek(_ -> Trial.note("read as " + Trial.USER.orElse("none"))).buffer(ITEMS.size());
+        afterDroppedResult(items).under(policy).forEachOnCaller(Item::call);
+    }
+
+    /** Prepends a parallel stage whose result is dropped, so that the pipeline has something to discard. */
+    private static <T> Pipeline<T> afterDroppedResult(Pipeline<T> elements) {
         Pipeline<Result> dropped = Pipeline.range(0, 1).parallel(FanOut.unlimited(), _ -> new Result(-1)).drop(1);
-        receive(dropped.concat(Pipeline.from(ITEMS).map(Item::call)).under(policy).toList());
+        return dropped.<T>flatMapAll(_ -> List.of()).concat(elements);
     }
 
     private static void executor(FanOut policy) throws Exception {

@@ -38,14 +38,17 @@ class OptionsAndFormsTest {
     private record Cell(String option, String form) {}
 
     private static final Map<String, Effect> MARKS = Map.of("✓", Effect.APPLIES, "–", Effect.NONE, "✗", Effect.REJECTED);
-    private static final Pattern NAME = Pattern.compile("`(\\w+)`");
+    private static final Pattern NAME = Pattern.compile("`([\\w.]+)`");
     private static final Map<Cell, Effect> TABLE = readTable();
 
     /** The methods of {@code FanOut} that are neither options nor forms. */
-    private static final Set<String> QUERIES = Set.of("running", "joinRuns");
+    private static final Set<String> QUERIES = Set.of("running", "joinRuns", "keyed");
 
     /** The same as {@code limit} and {@code forComputing}, with a limit that depends on the machine. */
     private static final String SHORTHAND = "perCore";
+
+    /** The exceptions that the text above the table lists for {@code forEachOnCaller}. */
+    private static final Set<String> NOT_FOR_THE_CALLER = Set.of("forComputing", "withCleanUpTime", "withGrace");
 
     private static Map<Cell, Effect> readTable() {
         List<List<String>> rows;
@@ -90,7 +93,7 @@ class OptionsAndFormsTest {
     @Test
     void every_form_has_a_column_and_a_way_to_run_it() {
         Set<String> forms = methodsOfFanOut(method -> method.getReturnType() != FanOut.class && !QUERIES.contains(method.getName()));
-        forms.addAll(List.of("under", "parallel"));
+        forms.addAll(List.of("under", "forEachOnCaller", "parallel", "Pipeline.forEach"));
 
         assertThat(TABLE.keySet()).extracting(Cell::form).hasSameElementsAs(forms);
         assertThat(Form.ALL).extracting(Form::name).hasSameElementsAs(forms);
@@ -103,8 +106,9 @@ class OptionsAndFormsTest {
     @ParameterizedTest(name = "{0} in {1}")
     @MethodSource("cells")
     void an_option_has_the_effect_that_the_table_shows(String option, Form form) throws Exception {
-        boolean hasNothingToDiscard = option.endsWith("Discarded") && Set.of("forEach", "run").contains(form.name());
-        Effect expected = hasNothingToDiscard ? Effect.NONE : TABLE.get(new Cell(option, form.name()));
+        boolean hasNothingToDiscard = option.endsWith("Discarded") && Set.of("forEach", "run", "Pipeline.forEach").contains(form.name());
+        boolean sparesCaller = form.name().equals("forEachOnCaller") && NOT_FOR_THE_CALLER.contains(option);
+        Effect expected = hasNothingToDiscard || sparesCaller ? Effect.NONE : TABLE.get(new Cell(option, form.name()));
 
         Set<String> without = Set.of();
         Set<String> with = Set.of();

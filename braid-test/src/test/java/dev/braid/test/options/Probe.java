@@ -49,6 +49,7 @@ record Probe(
             new Probe("unlimited", Workload.SUCCEED, ONE, _ -> FanOut.unlimited()),
             new Probe("withLimit", Workload.SUCCEED, ANY, policy -> policy.withLimit(1)),
             new Probe("withName", Workload.SUCCEED, ANY, policy -> policy.withName("named")),
+            new Probe("withName", Workload.SUCCEED, OBSERVED, policy -> policy.withName("named")),
             new Probe("withTaskNames", Workload.FIRST_FAILS, OBSERVED, policy -> policy.withTaskNames((Item _) -> "named")),
             new Probe("withTimeout", Workload.SUCCEED, ANY, policy -> policy.withTimeout(ofSeconds(60))),
             new Probe("withDeadline", Workload.SUCCEED, ANY, policy -> policy.withDeadline(VirtualTime.now().plusSeconds(60))),
@@ -138,7 +139,7 @@ record Probe(
 
         @Override
         public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
-            Trial.note("observed a task");
+            Trial.note("observed a task of " + task.run().name());
             if (outcome instanceof Outcome.Failure<?>(var failure, _)) {
                 Trial.noteFailure("observed", failure);
             }
