@@ -1,23 +1,34 @@
 package dev.braid.opentelemetry;
 
+import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static java.time.Duration.ofMillis;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.FanOut;
+import dev.braid.TaskConsumer;
+import dev.braid.TaskRunnable;
 import dev.braid.pipeline.Pipeline;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Scope;
+import io.opentelemetry.sdk.logs.data.LogRecordData;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the runs of a pipeline's stages belong to the caller's trace, although stages start on threads of their own. */
@@ -30,8 +41,17 @@ class TracedPipelinesTest {
 
     private final Tracer tracer = SDK.getOpenTelemetry().getTracer("test");
     private final Tracing tracing = Tracing.of(SDK.getOpenTelemetry());
+    private final FanOut whole = FanOut.unlimited().withName("whole").withObserver(tracing);
     private final FanOut crawl = FanOut.limit(2).withName("crawl").withObserver(tracing);
     private final FanOut pages = FanOut.limit(2).withName("pages").withObserver(tracing);
+
+    interface Sink {
+        void run(Pipeline<Integer> pipeline, TaskConsumer<Integer, Exception> consumer) throws InterruptedException;
+    }
+
+    static Stream<Named<Sink>> sequentialSinks() {
+        return Stream.of(Named.of("forEach", Pipeline::forEach), Named.of("forEachOnCaller", Pipeline::forEachOnCaller));
+    }
 
     /** Returns a pipeline whose stages are started on different threads. */
     private Pipeline<Integer> pipeline(String shape) {
@@ -64,7 +84,6 @@ class TracedPipelinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
     void under_a_traced_policy_runs_are_children_of_its_task_or_of_the_caller(String shape) throws Exception {
-        FanOut whole = FanOut.unlimited().withName("whole").withObserver(tracing);
         Span caller = tracer.spanBuilder("caller").startSpan();
         try (Scope _ = caller.makeCurrent()) {
             pipeline(shape).under(whole).forEach(i -> {});
@@ -98,6 +117,86 @@ class TracedPipelinesTest {
         }
 
         assertThat(runs()).hasSize(2).allMatch(run -> run.getParentSpanId().equals(caller.getSpanContext().getSpanId()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
+    void with_forEachOnCaller_stages_and_the_consumers_spans_are_children_of_the_callers_span(String shape) throws Exception {
+        Set<String> edges = edgesOf(() -> pipeline(shape).forEachOnCaller(_ -> store()));
+
+        assertThat(edges)
+                .contains("caller > crawl", "caller > store")
+                .isSubsetOf("caller > crawl", "caller > store", "caller > pages", "crawl > crawl task", "pages > pages task");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
+    void under_a_traced_policy_spans_have_the_same_parents_with_forEachOnCaller_as_with_forEach(String shape) throws Exception {
+        Set<String> expected = edgesOf(() -> pipeline(shape).under(whole).forEach(_ -> store()));
+
+        Set<String> edges = edgesOf(() -> pipeline(shape).under(whole).forEachOnCaller(_ -> store()));
+
+        assertThat(edges).isEqualTo(expected).contains("caller > whole", "whole > whole task", "whole task > store");
+    }
+
+    @Test
+    void the_spans_of_a_parallel_sinks_consumer_are_children_of_its_tasks() throws Exception {
+        Set<String> edges = edgesOf(() -> Pipeline.from(NUMBERS).forEach(pages, _ -> store()));
+
+        assertThat(edges).containsOnly("caller > pages", "pages > pages task", "pages task > store");
+    }
+
+    @ParameterizedTest
+    @MethodSource("sequentialSinks")
+    void a_consumers_failure_is_recorded_in_the_pipelines_spans(Sink sink) throws Exception {
+        inCallerSpan(() -> assertThatThrownBy(() -> sink.run(Pipeline.of(1).under(whole), _ -> {
+            throw new IOException("disk full");
+        })).hasRootCauseMessage("disk full"));
+
+        assertThat(errorTypes()).isEqualTo(Map.of("whole", "java.io.IOException", "whole task", "java.io.IOException"));
+        assertThat(SDK.getLogRecords()).extracting(LogRecordData::getEventName).containsExactly("braid.task.exception");
+    }
+
+    @ParameterizedTest
+    @MethodSource("sequentialSinks")
+    void a_stages_failure_is_recorded_in_its_own_spans_and_the_pipelines(Sink sink) throws Exception {
+        Pipeline<Integer> parsed = Pipeline.of("one").parallel(crawl, Integer::valueOf).under(whole);
+
+        inCallerSpan(() -> assertThatThrownBy(() -> sink.run(parsed, _ -> {})).isInstanceOf(NumberFormatException.class));
+
+        assertThat(errorTypes()).containsOnlyKeys("whole", "whole task", "crawl", "crawl task");
+        assertThat(errorTypes().values()).containsOnly("java.lang.NumberFormatException");
+    }
+
+    private void store() {
+        tracer.spanBuilder("store").startSpan().end();
+    }
+
+    /** Runs {@code block} in a span, and checks that this span is current again afterward. */
+    private void inCallerSpan(TaskRunnable<Exception> block) throws Exception {
+        Span caller = tracer.spanBuilder("caller").startSpan();
+        try (Scope _ = caller.makeCurrent()) {
+            block.run();
+            assertThat(Span.current()).isSameAs(caller);
+        }
+        caller.end();
+    }
+
+    /** Returns {@code parent > child} for each span that {@code block} creates. */
+    private Set<String> edgesOf(TaskRunnable<Exception> block) throws Exception {
+        SDK.clearSpans();
+        inCallerSpan(block);
+        Map<String, String> names = SDK.getSpans().stream().collect(toMap(SpanData::getSpanId, SpanData::getName));
+        return SDK.getSpans().stream()
+                .filter(span -> !span.getName().equals("caller"))
+                .map(span -> names.get(span.getParentSpanId()) + " > " + span.getName())
+                .collect(toSet());
+    }
+
+    private static Map<String, String> errorTypes() {
+        return SDK.getSpans().stream()
+                .filter(span -> span.getStatus().getStatusCode() == StatusCode.ERROR)
+                .collect(toMap(SpanData::getName, span -> String.valueOf(span.getAttributes().get(stringKey("error.type")))));
     }
 
     private static List<SpanData> runs() {

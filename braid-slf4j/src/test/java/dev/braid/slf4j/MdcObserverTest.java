@@ -97,6 +97,27 @@ class MdcObserverTest {
     }
 
     @Test
+    void tasks_of_a_parallel_sink_log_with_their_names() throws InterruptedException {
+        Pipeline.of(0, 1, 2).forEach(CRAWL, this::fetch);
+
+        assertThat(List.of(0, 1, 2)).allSatisfy(task -> assertThat(log.mdc("fetched " + task)).containsExactly(names("crawl", task)));
+    }
+
+    @Test
+    void forEachOnCaller_logs_with_the_same_names_as_forEach_and_then_restores_the_callers() throws InterruptedException {
+        Pipeline<Integer> rows = Pipeline.of(7).under(CRAWL.withName("import"));
+
+        CRAWL.run(() -> {
+            rows.forEach(this::fetch);
+            rows.forEachOnCaller(this::fetch);
+            log.logger.info("imported");
+        });
+
+        assertThat(log.mdc("fetched 7")).containsExactly(names("import", 0), names("import", 0));
+        assertThat(log.mdc("imported")).containsExactly(names("crawl", 0));
+    }
+
+    @Test
     @InVirtualTime
     void attempts_log_with_their_numbers() throws Exception {
         AtomicInteger attempts = new AtomicInteger();

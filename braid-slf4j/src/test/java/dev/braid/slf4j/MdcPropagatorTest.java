@@ -3,7 +3,9 @@ package dev.braid.slf4j;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
+import dev.braid.pipeline.Pipeline;
 import dev.braid.test.TestCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +89,30 @@ class MdcPropagatorTest {
 
         assertThat(found)
                 .containsExactly(Map.of("request", "r-17", "task", "1"), Map.of("request", "r-17", "task", "2"));
+    }
+
+    @Test
+    void P11_forEachOnCaller_has_the_callers_values_without_a_propagator() throws InterruptedException {
+        MDC.put("request", "r-17");
+        List<Map<String, String>> found = new ArrayList<>();
+
+        Pipeline.of(1, 2).buffer(1).forEachOnCaller(_ -> found.add(mdc()));
+
+        assertThat(found).containsOnly(Map.of("request", "r-17"));
+    }
+
+    @Test
+    void P11_values_that_forEachOnCaller_puts_there_do_not_reach_a_stage_that_starts_later() throws InterruptedException {
+        MDC.put("request", "r-17");
+        Pipeline<Map<String, String>> stage = Pipeline.of(1).parallel(ONE, _ -> mdc());
+        List<Map<String, String>> found = new ArrayList<>();
+
+        stage.concat(stage).forEachOnCaller(inStage -> {
+            found.add(inStage);
+            MDC.put("row", "1");
+        });
+
+        assertThat(found).hasSize(2).containsOnly(Map.of("request", "r-17"));
     }
 
     @Test

@@ -253,6 +253,14 @@ class CallerThreadTest {
                 .containsExactly(1, 2, 3));
     }
 
+    @Test
+    void a_parallel_sink_and_forEachOnCaller_run_in_the_callers_thread() throws InterruptedException {
+        run(() -> Pipeline.of(1, 2).forEach(ALL, this::inThisThread));
+        run(() -> Pipeline.of(3, 4).parallel(ALL, task -> task).forEachOnCaller(this::inThisThread));
+
+        assertThat(log).containsExactly(1, 2, 3, 4);
+    }
+
     // What cannot work
 
     @Test

@@ -6,16 +6,19 @@ import static dev.braid.view.ledger.Ledger.Step.RETURN_BUSY;
 import static dev.braid.view.ledger.Ledger.Step.THROW;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.Permits;
 import dev.braid.Retry;
+import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.VirtualTime;
 import dev.braid.view.ledger.Ledger.Script;
+import dev.braid.view.ledger.Ledger.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Micrometer, OpenTelemetry, the progress line and the report all agree with a ledger that the tasks keep. */
@@ -49,16 +53,28 @@ class LedgerTest {
         DROPPING,
 
         /** Like {@link #DROPPING}, but {@code recover} handles the failures. */
-        RECOVERING
+        RECOVERING,
+
+        /** Like {@link #DROPPING}, but the sink is {@code forEachOnCaller}. */
+        ON_CALLER,
+
+        /** The tasks are those of {@code forEach(policy, consumer)}. Every tenth row fails upstream, and is dropped. */
+        PARALLEL_SINK
     }
 
     /**
-     * A test scenario, which is run with every {@link Form}.
+     * A test scenario, which is run with every {@link Form} that supports it.
      *
      * @param isBusyFailure whether the policy fails a task whose retries are exhausted
      * @param ofMap the expected tally for {@code map}, which verifies that the scenario behaves as intended
      */
-    record Scenario(FanOut policy, boolean isBusyFailure, Tally ofMap, Script script) {}
+    record Scenario(FanOut policy, boolean isBusyFailure, Tally ofMap, Script script) {
+
+        /** Returns whether the scenario is about rejected results, which a consumer cannot return. */
+        boolean needsResults() {
+            return isBusyFailure || ofMap.exhausted() > 0;
+        }
+    }
 
     private static Named<Scenario> scenario(String name, FanOut policy, Tally ofMap, Script script) {
         return Named.of(name, new Scenario(policy, false, ofMap, script));
@@ -84,7 +100,9 @@ class LedgerTest {
                         scenario("cancellation by a failure", WORK, new Tally(8, 0, 1, 3, 0), (row, _) -> row == 8 ? THROW : RETURN),
                         scenario("cancellation by the deadline", WORK.withTimeout(ofSeconds(60)), new Tally(38, 0, 0, 2, 0),
                                 (row, _) -> row % 20 == 1 ? HANG : RETURN))
-                .flatMap(scenario -> Stream.of(Form.values()).map(form -> Arguments.of(scenario, form)));
+                .flatMap(scenario -> Stream.of(Form.values())
+                        .filter(form -> form != Form.PARALLEL_SINK || !scenario.getPayload().needsResults())
+                        .map(form -> Arguments.of(scenario, form)));
     }
 
     private static Telemetry run(Scenario scenario, Form form, Ledger ledger) throws InterruptedException {
@@ -94,18 +112,20 @@ class LedgerTest {
             telemetry.update();
             return ledger.work(row);
         };
-        boolean handles = form == Form.DROPPING || form == Form.RECOVERING;
-        Pipeline<Integer> rows = Pipeline.from(ROWS)
+        boolean handles = form != Form.MAP && form != Form.PIPELINE;
+        Pipeline<Integer> parsed = Pipeline.from(ROWS)
                 .map(row -> ledger.parse(row, handles && row % 10 == 3))
                 .named("parse")
-                .parallel(policy, work)
                 .under(telemetry.observe(FanOut.unlimited().withName("import")));
+        Pipeline<Integer> rows = parsed.parallel(policy, work);
         try {
             switch (form) {
                 case MAP -> policy.map(ROWS, work);
                 case PIPELINE -> rows.count();
                 case DROPPING -> rows.dropFailed(_ -> {}).count();
                 case RECOVERING -> rows.recover(_ -> -1).count();
+                case ON_CALLER -> rows.dropFailed(_ -> {}).forEachOnCaller(_ -> {});
+                case PARALLEL_SINK -> parsed.dropFailed(_ -> {}).forEach(policy, work::apply);
             }
         } catch (IOException | FanOutException | DeadlineExceededException e) {
             assertThat(ledger.tally(false).cancelled()).as("tasks cancelled by %s", e).isPositive();
@@ -140,5 +160,41 @@ class LedgerTest {
                 "upstream", truth.upstream(),
                 "listed", truth.failed() + truth.exhausted()));
         assertThat(report.getOrDefault("retriedWell", 0L) + report.getOrDefault("hedgeWon", 0L)).isEqualTo(ledger.succeededLater());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RETURN", "THROW", "HANG"})
+    void every_observer_reports_the_same_for_forEachOnCaller_as_for_forEach(Step atRowEight) throws Exception {
+        assertThat(reportedFor(Pipeline::forEachOnCaller, atRowEight)).isEqualTo(reportedFor(Pipeline::forEach, atRowEight));
+    }
+
+    private interface Sink {
+        void run(Pipeline<Integer> rows, TaskConsumer<Integer, IOException> consumer) throws InterruptedException;
+    }
+
+    private static List<Object> reportedFor(Sink sink, Step atRowEight) throws InterruptedException {
+        var ledger = new Ledger((row, _) -> row == 8 ? atRowEight : RETURN);
+        return VirtualTime.withSeed(1).call(() -> {
+            var telemetry = new Telemetry();
+            Pipeline<Integer> rows = Pipeline.from(ROWS)
+                    .map(row -> ledger.parse(row, row % 10 == 3))
+                    .named("parse")
+                    .dropFailed(_ -> {})
+                    .under(telemetry.observe(WORK.withTimeout(ofSeconds(60))));
+
+            Throwable thrown = catchThrowable(() -> sink.run(rows, row -> {
+                telemetry.update();
+                ledger.work(row);
+            }));
+
+            assertThat(thrown == null).isEqualTo(atRowEight == RETURN);
+            return List.of(
+                    String.valueOf(thrown),
+                    telemetry.ofMicrometer(),
+                    telemetry.ofOpenTelemetryMetrics(),
+                    telemetry.ofTaskSpans(),
+                    telemetry.ofRunSpans(),
+                    telemetry.progressLine());
+        });
     }
 }

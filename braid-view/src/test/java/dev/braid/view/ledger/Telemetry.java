@@ -173,6 +173,10 @@ final class Telemetry implements StatusLine, LineSink {
                 .sum();
     }
 
+    String progressLine() {
+        return progressLine;
+    }
+
     /** Parses the final progress line, such as {@code 40 read, 33 delivered in 8 s; parse: 4 failed; work: 33 done, 3 failed}. */
     Tally ofProgressLine() {
         String work = progressLine.replaceFirst(".*work: ", "");
