@@ -123,7 +123,7 @@ public interface Observer {
         default void stageStarted(StageWaits waits) {}
 
         /**
-         * Called once if the run is a whole pipeline, which is observed through {@link dev.braid.pipeline.Pipeline#under(FanOut)}. Such a run has a
+         * Called once if the run is a whole pipeline, which is observed through {@link dev.braid.pipeline.Pipeline#under}. Such a run has a
          * single task, so its task counts say nothing about its elements. Runs after {@link Observer#observe} and on the same thread.
          *
          * @param progress the pipeline's counts; may be retained and read from any thread until the run finishes

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.CheckReturnValue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -172,7 +173,8 @@ class ArchitectureTest {
     }
 
     private static boolean mustUseResult(JavaMethod method) {
-        return method.isAnnotatedWith(CheckReturnValue.class) || method.getOwner().isAnnotatedWith(CheckReturnValue.class);
+        return method.isAnnotatedWith(CheckReturnValue.class)
+                || (method.getOwner().isAnnotatedWith(CheckReturnValue.class) && !method.isAnnotatedWith(CanIgnoreReturnValue.class));
     }
 
     private static boolean isSeenByUsers(JavaClass type) {

@@ -51,6 +51,7 @@ class OutcomesTest {
     // One outcome
 
     @Test
+    @SuppressWarnings("NullAway") // one result is null
     void orElseGet_uses_the_fallback_only_for_a_failed_or_cancelled_task() {
         List<Outcome<String>> outcomes = List.of(
                 new Outcome.Success<>("page"),

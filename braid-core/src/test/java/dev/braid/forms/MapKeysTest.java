@@ -83,6 +83,7 @@ class MapKeysTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // one result is null
     void keyed_input_gives_results_by_element_in_input_order_and_runs_duplicates_once() throws Exception {
         var calls = new AtomicInteger();
 

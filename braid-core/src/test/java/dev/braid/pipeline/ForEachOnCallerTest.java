@@ -15,6 +15,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.Retry;
+import dev.braid.RunInfo;
 import dev.braid.TaskConsumer;
 import dev.braid.support.Simulation;
 import java.io.IOException;
@@ -79,6 +80,17 @@ class ForEachOnCallerTest {
         assertThat(Thread.interrupted()).isFalse();
     }
 
+    @Test
+    void the_list_of_running_runs_shows_the_caller_as_the_task() throws Exception {
+        List<RunInfo> runs = new ArrayList<>();
+
+        Pipeline.of(1).under(p -> p.withName("on caller")).forEachOnCaller(_ -> runs.addAll(FanOut.running()));
+
+        assertThat(runs.stream().filter(run -> run.name().equals("on caller")).flatMap(run -> run.tasks().stream()))
+                .singleElement()
+                .satisfies(task -> assertThat(task.thread()).isSameAs(Thread.currentThread()));
+    }
+
     // Cancellation
 
     static Stream<Named<TaskConsumer<Integer, Exception>>> blockingConsumers() {
@@ -133,10 +145,11 @@ class ForEachOnCallerTest {
         inManySchedules(simulation -> {
             assertThatThrownBy(() -> NUMBERS.under(FIVE_SECONDS.withoutInterrupts()).forEachOnCaller(_ -> {
                 simulation.sleepUninterruptibly(4);
-                simulation.note(simulation.cleanUp() && simulation.cleanUp());
+                simulation.note(simulation.cleanUp());
+                simulation.note(simulation.cleanUp());
             })).isInstanceOf(DeadlineExceededException.class);
 
-            assertThat(simulation.notes()).containsExactly("true at 6");
+            assertThat(simulation.notes()).containsExactly("true at 5", "true at 6");
         });
     }
 
@@ -186,7 +199,6 @@ class ForEachOnCallerTest {
     void no_stage_takes_the_callers_interrupt_for_a_failure(UnaryOperator<Pipeline<Integer>> handler) {
         List<Pipeline<Integer>> inputs = List.of(
                 NUMBERS.map(_ -> block()),
-                NUMBERS.map(_ -> Context.callUnchecked(ForEachOnCallerTest::block)),
                 NUMBERS.map(_ -> block()).buffer(4),
                 NUMBERS.parallel(FanOut.limit(2), _ -> block()));
         inputs.forEach(input -> inFewSchedules(simulation -> {
@@ -197,6 +209,33 @@ class ForEachOnCallerTest {
             assertThat(simulation.notes()).isEmpty();
             assertThat(Thread.interrupted()).isFalse();
         }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failureHandlers")
+    void an_interrupt_that_a_function_has_made_unchecked_stays_so(UnaryOperator<Pipeline<Integer>> handler) {
+        inFewSchedules(simulation -> {
+            Pipeline<Integer> pipeline = handler.apply(NUMBERS.buffer(4).map(_ -> Context.callUnchecked(ForEachOnCallerTest::block)));
+            interruptCallerAt(simulation, 3);
+
+            assertThatThrownBy(() -> pipeline.forEachOnCaller(simulation::note)).isInstanceOf(CancelledException.class);
+
+            assertThat(simulation.notes()).isEmpty();
+            assertThat(Thread.interrupted()).isTrue();
+        });
+    }
+
+    @Test
+    void dropFailed_does_not_swallow_an_interrupt_that_aborts_closing_a_failed_source() {
+        inFewSchedules(simulation -> {
+            Pipeline<Integer> failing = Pipeline.unfold(0, _ -> {
+                throw new IOException("unreadable");
+            });
+            Pipeline<Integer> files = Pipeline.of(1).flatMap(_ -> Pipeline.using(() -> "file", _ -> failing, _ -> block()));
+            interruptCallerAt(simulation, 3);
+
+            assertThatThrownBy(() -> files.dropFailed((_, _) -> {}).forEachOnCaller(_ -> {})).isInstanceOf(InterruptedException.class);
+        });
     }
 
     @ParameterizedTest

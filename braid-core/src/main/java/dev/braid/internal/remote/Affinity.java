@@ -65,8 +65,7 @@ final class Affinity {
         try {
             return key == null ? null : key.apply(element);
         } catch (ClassCastException e) {
-            String text = "a task did not run, because the key function of withAffinity does not accept the element's type";
-            BraidLog.warnOnce(Objects.requireNonNull(key), text, e);
+            BraidLog.warnOnce(Objects.requireNonNull(key), "the key function of withAffinity does not accept the element's type", e);
             throw e;
         }
     }

@@ -9,16 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Counts and reports the work that a run's caller does itself as the run's only task. The worker only holds the task's counts and events.
  * It is not part of the crew, which must never interrupt or reset a thread that it does not own.
  */
-public final class CallerTask {
-
-    final Thread thread = Thread.currentThread();
-    final TaskWorker worker;
-    private final TaskListener listener;
-
-    CallerTask(TaskWorker worker, TaskListener listener) {
-        this.worker = worker;
-        this.listener = listener;
-    }
+public record CallerTask(Thread thread, TaskWorker worker, TaskListener listener) {
 
     /** Calls {@code body} with the thread state that observers set, such as the current span. */
     public @Nullable Object call(Callable<?> body) throws Exception {
@@ -29,18 +20,12 @@ public final class CallerTask {
 
     /** Reports how {@link #call} has finished. */
     public void report(Outcome<?> outcome) {
-        if (outcome instanceof Outcome.Success<?>) {
-            listener.functionReturned(worker, 0);
-            worker.countSuccess();
-            listener.taskSucceeded(worker, null);
-            return;
+        switch (outcome) {
+            case Outcome.Success<?> _ -> worker.countSuccess();
+            case Outcome.Failure<?> _ -> worker.counts().addFailure();
+            case Outcome.Cancelled<?> _ -> worker.counts().addCancel();
         }
-        listener.functionThrew(worker);
-        if (outcome instanceof Outcome.Failure<?>) {
-            worker.counts().addFailure();
-        } else {
-            worker.counts().addCancel();
-        }
+        listener.functionThrew(worker); // these two calls report any outcome; only the crew needs a faster path for successes
         listener.taskAborted(worker, 0, outcome);
     }
 }

@@ -82,7 +82,7 @@ final class RunMonitor {
                         host.sleep(time);
                     } catch (InterruptedException e) {
                         if (Thread.currentThread() == interruptedCaller) {
-                            Thread.currentThread().interrupt(); // forEachOnCaller has no other way to learn of the interrupt
+                            throw e; // forEachOnCaller would rethrow a translated interrupt, as a plain loop does
                         }
                         throw new InjectedFailure("translated");
                     }

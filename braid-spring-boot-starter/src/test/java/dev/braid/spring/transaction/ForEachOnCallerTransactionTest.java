@@ -291,6 +291,18 @@ class ForEachOnCallerTransactionTest {
 
     @ParameterizedTest
     @EnumSource
+    void an_interrupt_that_the_consumer_has_made_unchecked_rolls_back(Loop loop) {
+        assertThatThrownBy(() -> transactions.required(() -> loop.forEach(storingThen(() -> {
+            Thread.currentThread().interrupt();
+            Context.runUnchecked(this::awaitInterrupt);
+        })))).isInstanceOf(CancelledException.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(stored()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void inside_runUnchecked_an_external_interrupt_rolls_back_without_a_rollback_rule(Loop loop) {
         assertThatThrownBy(() -> transactions.required(() -> Context.runUnchecked(() -> loop.forEach(storingThen(() -> {
             Thread.currentThread().interrupt();
