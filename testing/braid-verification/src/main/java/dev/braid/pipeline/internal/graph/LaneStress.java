@@ -106,7 +106,7 @@ public final class LaneStress {
     abstract static class Traffic {
 
         static {
-            FanOut.unlimited(); // its initialization installs what gates need
+            var _ = FanOut.unlimited(); // its initialization installs what gates need
         }
 
         private final Gate gate = new Gate();
