@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -321,6 +322,19 @@ class ForEachOnCallerTest {
                     pipeline.forEachOnCaller(attempts.incrementAndGet() == 1 ? consumer : _ -> simulation.note(simulation.cleanUp())));
 
             assertThat(simulation.notes()).containsExactly("true at 4");
+        });
+    }
+
+    @Test
+    void P4_without_interrupts_the_deadline_wakes_a_task_that_waits_for_a_quiet_publisher() {
+        inManySchedules(simulation -> {
+            Flow.Publisher<Integer> quiet = _ -> {};
+            Pipeline<Integer> pipeline = Pipeline.from(quiet).under(FIVE_SECONDS.withoutInterrupts());
+
+            assertThatThrownBy(() -> FanOut.limit(1).run(() -> pipeline.forEachOnCaller(_ -> {})))
+                    .isInstanceOf(DeadlineExceededException.class);
+
+            assertThat(simulation.seconds()).isEqualTo(5);
         });
     }
 
