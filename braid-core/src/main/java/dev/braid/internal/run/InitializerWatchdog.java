@@ -9,7 +9,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * if it got no carrier. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its grace period and a thread
  * has stayed stalled for half of that; the other half allows for the JIT compiler, which keeps a new JVM busy. Each further capture waits
  * twice as long, so an initializer that is merely slow causes few of them.
+ *
+ * <p>Since JDK 26, a virtual thread that waits for a class is usually unmounted, and only its stack distinguishes it from one that waits
+ * for a socket. Capturing those stacks in every check would be expensive, so that is done only for runs that a static initializer called.
  */
 final class InitializerWatchdog implements Runnable {
 
@@ -51,6 +56,10 @@ final class InitializerWatchdog implements Runnable {
     private static final AtomicBoolean WATCHING = new AtomicBoolean();
 
     private final Set<String> reportedClasses = new HashSet<>();
+
+    /** Whether each run's caller was in a static initializer when it was first inspected. Weak, so as not to retain finished runs. */
+    private final Map<LiveRun, Boolean> calledByInitializer = new WeakHashMap<>();
+
     private @Nullable Thread probe;
 
     /** The CPU time of the process at the end of the previous check; null if unknown. */
@@ -138,7 +147,7 @@ final class InitializerWatchdog implements Runnable {
         for (LiveRun run : runs) {
             List<Thread> threads = run.threads().toList();
             inspected += threads.size();
-            boolean stalls = found.addAll(threads.stream().filter(InitializerDeadlock::mayAwaitClass).toList()) || starved;
+            boolean stalls = found.addAll(threads.stream().filter(thread -> mayAwaitClass(thread, run)).toList()) || starved;
             long graceNanos = Durations.nanos(run.progress().plan().threads().interruption().grace());
             if (stalls && ageOf(run) >= graceNanos) {
                 requiredNanos = Math.min(requiredNanos, graceNanos / 2);
@@ -153,6 +162,21 @@ final class InitializerWatchdog implements Runnable {
             restart(found, 2 * stalledNanos);
         }
         return inspected;
+    }
+
+    private boolean mayAwaitClass(Thread worker, LiveRun run) {
+        return InitializerDeadlock.mayBeUnmountedForClass(worker)
+                ? isWithinInitializer(run) && InitializerDeadlock.isUnmountedForClass(worker)
+                : InitializerDeadlock.mayAwaitClass(worker);
+    }
+
+    private boolean isWithinInitializer(LiveRun run) {
+        for (LiveRun call = run; call != null; call = call.outer()) {
+            if (calledByInitializer.computeIfAbsent(call, key -> InitializerDeadlock.isInitializing(key.caller))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void restart(Set<Thread> found, long backoffNanos) {

@@ -32,9 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
 
 /** A deadlock blocks threads forever, so each program has its own JVM, with a fixed number of carriers. The JVMs run concurrently. */
@@ -63,7 +61,6 @@ class InitializerDeadlockTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    @EnabledOnJre(JRE.JAVA_25)
     void a_warning_names_the_initializer_that_waits_for_a_socket_while_all_carriers_are_pinned() throws Exception {
         assertThat(SOCKET.get()).singleElement().asString()
                 .startsWith("deadlock: the static initializer of " + SocketInInitializer.Pool.class.getName() + " is waiting for")
@@ -78,6 +75,29 @@ class InitializerDeadlockTest {
                 "an earlier task waits for an initializer that makes a long call: no deadlock",
                 "an initializer's call waits for another slow initializer: no deadlock",
                 "an initializer's CPU-bound tasks have finished");
+    }
+
+    @Test
+    void a_virtual_thread_that_waits_for_a_socket_or_a_notification_is_not_mistaken_for_one_that_waits_for_a_class() throws Exception {
+        try (ServerSocket server = Support.listen()) {
+            Thread platform = Thread.currentThread();
+            Callable<Object> objectWait = () -> {
+                platform.join();
+                return 1;
+            };
+            for (Callable<Object> wait : List.<Callable<Object>>of(server::accept, objectWait)) {
+                Thread thread = Thread.startVirtualThread(new FutureTask<>(wait));
+                try {
+                    while (thread.getState() != Thread.State.WAITING) {
+                        Polling.pause();
+                    }
+                    assertThat(InitializerDeadlock.isUnmountedForClass(thread)).isFalse();
+                } finally {
+                    thread.interrupt();
+                    thread.join();
+                }
+            }
+        }
     }
 
     private static Future<List<String>> start(Class<?> program, int carriers) {
@@ -223,8 +243,13 @@ class InitializerDeadlockTest {
 
         public static void main(String[] args) throws InterruptedException {
             Support.printLog();
-            Thread.ofPlatform().daemon().start(() -> Support.unchecked(() -> Support.POLICY.map(List.of(1, 2, 3, 4), _ -> Pool.GREETING)));
+            Thread.ofPlatform().daemon().start(() -> Support.unchecked(() -> Support.POLICY.map(List.of(1, 2, 3, 4), _ -> usePool())));
             Support.LOGGED.await();
+        }
+
+        /** Since JDK 26, a thread that waits for a class keeps its carrier only if it uses reflection. */
+        private static Object usePool() {
+            return Runtime.version().feature() >= 26 ? Support.initialize(Pool.class) : Pool.GREETING;
         }
 
         interface Pool {
