@@ -88,6 +88,17 @@ class MassTimeoutTest {
                 .hasMessageContaining("(a, 1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void P9_the_message_shows_where_the_attempt_of_a_hedged_task_waited(boolean captured) {
+        hasStackBudget = captured;
+
+        Throwable thrown = timeOut(DEADLINE.withHedge(ofSeconds(5)), List.of("a"), never::acquire);
+
+        assertThat(thrown)
+                .hasMessageContaining("(a, 1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
+    }
+
     @Test
     void without_a_stack_the_message_has_no_location_for_a_task_that_swallows_its_interrupt() {
         Throwable thrown = timeOut(DEADLINE, List.of("a"), () -> assertThat(catchThrowable(never::acquire)).isNotNull());

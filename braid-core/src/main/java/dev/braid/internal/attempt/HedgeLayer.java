@@ -7,8 +7,10 @@ import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.NestedRunWait;
 import dev.braid.internal.run.TaskWorker;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +64,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 attempts.ensureWorkers();
             }
         }));
-        worker.setWait(source::waitOfFirst);
+        worker.setWait(new AttemptsWait(source, attempts));
         try {
             attempts.startAndFinish();
         } catch (InterruptedException e) {
@@ -94,5 +96,18 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             throw Exceptions.<Exception>sneakyThrow(attempts.termination().withFailures(failure));
         }
         return attempts.result();
+    }
+
+    private record AttemptsWait(HedgeSource source, LocalRun<?> attempts) implements NestedRunWait {
+
+        @Override
+        public @Nullable String get() {
+            return source.waitOfFirst();
+        }
+
+        @Override
+        public Supplier<String> placeAtDeadline() {
+            return attempts.reportAtDeadline()::placeOfFirstTask; // a shared report, so no stack is captured twice
+        }
     }
 }

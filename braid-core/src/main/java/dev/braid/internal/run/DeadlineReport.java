@@ -5,6 +5,7 @@ import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.crew.WorkerSnapshot;
 import dev.braid.internal.host.Host;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -76,6 +77,11 @@ public final class DeadlineReport implements DeferredMessage {
 
     public DeadlineProgress progress() {
         return progress;
+    }
+
+    /** Returns the {@linkplain LateTask#place location} of the detailed task with the lowest index, or an empty string. */
+    public String placeOfFirstTask() {
+        return detailed.stream().min(Comparator.comparingLong(LateTask::index)).map(LateTask::place).orElse("");
     }
 
     /** Called by the thread of a cancelled task, with what the task has thrown. */

@@ -32,6 +32,8 @@ final class LateTask {
         String wait = worker.waitingFor();
         if (wait != null) {
             this.place = () -> ", " + wait;
+        } else if (worker.currentWait() instanceof NestedRunWait attempts) {
+            this.place = attempts.placeAtDeadline();
         } else if (!run.plan().interruptsTasks() || !isParkedLocally(thread) || host.mayCaptureStack()) {
             this.place = run.placeOf(thread, thread.getStackTrace());
         }
@@ -44,6 +46,12 @@ final class LateTask {
 
     long index() {
         return index;
+    }
+
+    /** Returns the location with a leading comma, or an empty string if it is unknown. */
+    String place() {
+        Supplier<String> known = place;
+        return known == null ? "" : known.get();
     }
 
     void onThrew(Throwable thrown) {
@@ -60,7 +68,6 @@ final class LateTask {
     @Override
     public String toString() {
         String text = label.text();
-        Supplier<String> known = place;
-        return label.name() + " (" + (text.isEmpty() ? "" : text + ", ") + Durations.text(age) + (known == null ? "" : known.get()) + ")";
+        return label.name() + " (" + (text.isEmpty() ? "" : text + ", ") + Durations.text(age) + place() + ")";
     }
 }

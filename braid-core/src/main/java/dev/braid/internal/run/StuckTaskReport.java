@@ -33,7 +33,9 @@ final class StuckTaskReport {
                         "task {0} was cancelled {1} ago and is still running{2}",
                         label.toString(),
                         Durations.text(lateNanos),
-                        progress.placeOf(thread, stack.toArray(new StackTraceElement[0])).get());
+                        worker.currentWait() instanceof NestedRunWait
+                                ? ", waiting for its attempts" // each attempt gets its own warning
+                                : progress.placeOf(thread, stack.toArray(new StackTraceElement[0])).get());
         if (task != null) {
             task.stuck(() -> worker.isRunningCancelled(epoch), Duration.ofNanos(lateNanos), stack);
         }
