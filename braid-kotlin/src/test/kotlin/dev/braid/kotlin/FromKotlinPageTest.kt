@@ -22,7 +22,7 @@ class FromKotlinPageTest {
         val type = compiled[program.code]
 
         assertThat(type).`as`("the class of this program:\n" + program.code).isNotNull()
-        assertThat(printedBy(type!!)).isEqualTo(program.printed)
+        assertThat(printedBy(type!!)).isEqualToNormalizingNewlines(program.printed)
     }
 
     @Test

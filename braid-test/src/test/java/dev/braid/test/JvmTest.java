@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class JvmTest {
     private static String paths(Class<?>... types) {
         List<String> paths = new ArrayList<>();
         for (Class<?> type : types) {
-            paths.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath()).toString());
+            paths.add(Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())).toString());
         }
         return String.join(File.pathSeparator, paths);
     }
