@@ -1,24 +1,22 @@
 package dev.braid.hazelcast;
 
+import com.hazelcast.client.AuthenticationException;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.config.ClientConnectionStrategyConfig.ReconnectMode;
 import com.hazelcast.config.JavaSerializationFilterConfig;
-import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.LifecycleEvent.LifecycleState;
-import com.hazelcast.core.LifecycleListener;
 import dev.braid.EngineException;
 import dev.braid.engine.ClusterSecret;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a client to a cluster. */
 final class ClientConnection {
 
-    private static final int PATIENCE_SECONDS = 5;
+    /** How long Hazelcast waits for one address: its connection timeout, and the heartbeat timeout, which also limits the handshake. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private ClientConnection() {}
 
@@ -27,8 +25,9 @@ final class ClientConnection {
     }
 
     static HazelcastInstance open(String cluster, @Nullable ClusterSecret secret, List<String> addresses) {
-        var connected = new CountDownLatch(1);
-        ClientConfig config = config(cluster, addresses, connected);
+        var progress = new ConnectionProgress(addresses.size());
+        ClientConfig config = config(cluster, addresses);
+        progress.addListenersTo(config);
         if (secret != null) {
             InstanceSetting.SECRET.put(config.getUserContext(), secret);
             restrictDeserialization(config);
@@ -36,20 +35,28 @@ final class ClientConnection {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         boolean isDerived = secret != null && cluster.equals(clusterName(secret)); // such a name is a credential, so messages omit it
         String problem;
+        AuthenticationException cause = null;
         try {
-            if (connected.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (progress.await(TIMEOUT)) {
                 return client;
             }
-            problem = "no response within " + PATIENCE_SECONDS + " s; check that a member is running there and that "
-                    + (isDerived ? "it was started with the same secret" : "its cluster has this name")
+            String requirement = (isDerived ? "it was started with the same secret" : "its cluster has this name")
                     + (secret == null ? "; if the member has a cluster secret, connect with that secret" : "");
+            List<String> rejecting = progress.rejectingMembers();
+            if (rejecting.isEmpty()) {
+                problem = "no response within " + TIMEOUT.toSeconds() + " s; check that a member is running there"
+                        + (progress.isObserved() ? "" : " and that " + requirement);
+            } else {
+                cause = new AuthenticationException("the member at " + rejecting.getFirst() + " rejected this client");
+                problem = cause.getMessage() + "; check that " + requirement;
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             problem = "interrupted";
         }
         client.shutdown();
         throw new EngineException("cannot connect to the Hazelcast cluster " + (isDerived ? "named after " + secret : '"' + cluster + '"')
-                + " at " + String.join(", ", addresses) + ": " + problem);
+                + " at " + String.join(", ", addresses) + ": " + problem, cause);
     }
 
     /** Hazelcast deserializes a response before Braid can authenticate it. A real response is a byte array, which needs no class. */
@@ -62,20 +69,15 @@ final class ClientConnection {
         InstanceSetting.TASK_FILTER.put(config.getUserContext(), new JavaSerializationFilterConfig().setDefaultsDisabled(true));
     }
 
-    private static ClientConfig config(String cluster, List<String> addresses, CountDownLatch connected) {
+    private static ClientConfig config(String cluster, List<String> addresses) {
         var config = new ClientConfig();
         config.setClusterName(cluster);
         config.getNetworkConfig().setAddresses(addresses).getAutoDetectionConfig().setEnabled(false);
         // Hazelcast's own timeout for the first connection would also end a client that has lost the cluster for that long.
         config.getConnectionStrategyConfig().setAsyncStart(true).setReconnectMode(ReconnectMode.ASYNC);
-        config.addListenerConfig(new ListenerConfig((LifecycleListener) event -> {
-            if (event.getState() == LifecycleState.CLIENT_CONNECTED) {
-                connected.countDown();
-            }
-        }));
         config.getMetricsConfig().setEnabled(false);
         config.setProperty("hazelcast.client.heartbeat.interval", "1000");
-        config.setProperty("hazelcast.client.heartbeat.timeout", "5000");
+        config.setProperty("hazelcast.client.heartbeat.timeout", String.valueOf(TIMEOUT.toMillis()));
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "5"); // Braid repeats requests itself
         return config;
     }

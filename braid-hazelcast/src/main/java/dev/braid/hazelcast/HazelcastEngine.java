@@ -188,11 +188,11 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     /**
      * Creates a client and connects it to the cluster with Hazelcast's default name, {@code dev}. {@link #close} shuts the client down.
      *
-     * <p>Connecting can fail although a healthy member is listed. If another listed address accepts connections but does not respond, as a
-     * restarting member may, the client can spend all of its time waiting for that address. Retry the connection in that case.
+     * <p>The client tries the addresses one at a time, in random order, so each unresponsive address can add 5 seconds. An address without
+     * a port counts as three addresses, with the ports 5701 to 5703.
      *
      * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if the client is not connected within 5 seconds
+     * @throws EngineException if the client is still not connected after 5 seconds and has tried every address
      */
     public static HazelcastEngine connect(String... addresses) {
         return connectToCluster(Config.DEFAULT_CLUSTER_NAME, addresses);
@@ -206,8 +206,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
      *
      * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if the client is not connected within 5 seconds, which also happens if the secret is wrong, and can happen if
-     *     just {@linkplain #connect(String...) one address does not respond}
+     * @throws EngineException if the client {@linkplain #connect(String...) cannot connect}, which also happens if the secret is wrong
      */
     public static HazelcastEngine connect(ClusterSecret secret, String... addresses) {
         return connectToCluster(clusterName(secret), secret, addresses);

@@ -3,6 +3,7 @@ package dev.braid.hazelcast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.client.AuthenticationException;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.EngineException;
@@ -103,7 +104,8 @@ class MemberSecretTest {
 
         assertThatThrownBy(() -> HazelcastEngine.connect(OTHER, cluster.address))
                 .isInstanceOf(EngineException.class)
-                .hasMessageContainingAll("other.txt", cluster.address, "the same secret")
+                .hasMessageContainingAll("other.txt", cluster.address + " rejected", "the same secret")
+                .hasCauseInstanceOf(AuthenticationException.class)
                 .hasMessageNotContaining(HazelcastEngine.clusterName(OTHER));
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.cli.hazelcast;
 
+import com.hazelcast.client.AuthenticationException;
 import dev.braid.EngineException;
 import dev.braid.cli.cluster.Cluster;
 import dev.braid.cli.cluster.ClusterOptions;
@@ -30,7 +31,10 @@ public final class HazelcastClusterProvider implements ClusterProvider {
                     ? HazelcastCluster.of(HazelcastEngine.connect(present.secret(), addresses), present.secret())
                     : HazelcastCluster.of(HazelcastEngine.connect(addresses));
         } catch (EngineException e) {
-            // The port is open, so the secrets probably differ. The client does not reveal whether it was rejected or ignored.
+            if (!(e.getCause() instanceof AuthenticationException)) {
+                throw new EngineException("no member at " + String.join(", ", addresses)
+                        + " responded; check that a member runs there and is not paused or overloaded", e);
+            }
             String remedy = options.secret() instanceof SecretSetting.Present
                     ? "if the member has a different secret or none, restart it with this one, or use --secret-file or --no-secret"
                     : "if the member has a secret, copy its file to this machine, and pass it with --secret-file";

@@ -19,6 +19,8 @@ import dev.braid.fixtures.shell.Shell.Result;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
 import java.io.Serializable;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +74,17 @@ class SecretIT {
                 .doesNotContain(HazelcastEngine.clusterName(ClusterSecret.read(directory.resolve("other"))));
         assertThat(directory.resolve("ran")).doesNotExist();
         assertThat(member.awaitPrinted("rejected a caller")).contains("at 127.0.0.1:", file.toString());
+    }
+
+    @Test void an_address_that_does_not_respond_is_not_blamed_on_the_secret() throws Exception {
+        try (var socket = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+            String silent = "127.0.0.1:" + socket.getLocalPort();
+
+            Result result = run("braid members " + silent);
+
+            assertThat(result.status()).isEqualTo(1);
+            assertThat(result.err()).contains("no member at " + silent + " responded").doesNotContain("secret");
+        }
     }
 
     @Test void a_member_without_a_secret_warns_and_cannot_join_but_serves_its_own_callers() throws Exception {
