@@ -2,6 +2,7 @@ package dev.braid.cli.option;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.text.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class CommandArguments {
     private void addLongOption(String arg) throws UsageException {
         int equals = arg.indexOf('=');
         String typed = equals < 0 ? arg : arg.substring(0, equals);
-        RunOption option = resolve(arg, typed);
+        RunOption option = resolve(arg, typed, equals < 0 ? "" : arg.substring(equals + 1));
         if (equals >= 0 && !option.spec().takesValue()) {
             throw new UsageException(new Bytes(arg) + ": " + typed + " takes no value");
         }
@@ -90,7 +91,7 @@ public final class CommandArguments {
         for (int i = 1; i < arg.length(); i++) {
             String typed = "-" + arg.charAt(i);
             String rest = arg.substring(i + 1);
-            RunOption option = isMaxArgs(typed, rest) ? RunOption.MAX_ARGS : resolve(arg, typed);
+            RunOption option = isMaxArgs(typed, rest) ? RunOption.MAX_ARGS : resolve(arg, typed, rest);
             if (option.spec().takesValue()) {
                 String value = rest.isEmpty() ? separateValue(option.spec(), typed) : attachedValue(option, rest);
                 options.add(new GivenOption(option, typed, value));
@@ -130,22 +131,29 @@ public final class CommandArguments {
         return args.get(index++).latin1();
     }
 
-    private static RunOption resolve(String arg, String typed) throws UsageException {
-        return RunOption.spelled(typed).orElseThrow(() -> unknown(new Bytes(arg).toString(), new Bytes(typed).toString()));
+    private RunOption resolve(String arg, String typed, String attached) throws UsageException {
+        return RunOption.spelled(typed).orElseThrow(() -> unknown(new Bytes(arg).toString(), new Bytes(typed).toString(), attached));
     }
 
-    private static UsageException unknown(String arg, String typed) {
-        Optional<String> alternative = UnsupportedOptions.alternative(typed.replaceFirst("^--?", ""));
+    private UsageException unknown(String arg, String typed, String attached) {
+        String next = index < args.size() ? args.get(index).latin1() : "";
+        Optional<String> alternative = UnsupportedOptions.alternative(typed.replaceFirst("^--?", ""), attached, next);
         if (alternative.isPresent()) {
             return new UsageException(typed + ": unsupported option; " + alternative.get());
         }
         if (!arg.startsWith("--")) {
             return new UsageException(arg + ": unknown option " + typed + "; braid run --help lists all options");
         }
-        Optional<String> suggestion = Subcommand.RUN.similarOption(typed);
+        Optional<String> suggestion = Subcommand.RUN.similarOption(typed).map(name -> withOptionalValue(name, attached));
         return new UsageException(arg + ": unknown option"
                 + suggestion.map(word -> "; did you mean " + word + "?").orElse("; braid run --help lists all options.")
                 + " Put -- before a command that starts with -");
+    }
+
+    /** Adds the value to a suggested option that would otherwise silently use its default. */
+    private static String withOptionalValue(String name, String value) {
+        boolean isOptional = RunOption.spelled(name).orElseThrow().spec().isValueOptional(name);
+        return isOptional && !value.isEmpty() ? name + "=" + ShellQuoter.quote(new Bytes(value)) : name;
     }
 
     /** Returns the options in the order in which they were typed. */

@@ -1,13 +1,20 @@
 package dev.braid.cli.option;
 
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Options of {@code xargs} and GNU parallel that Braid does not have, with the closest alternative to each. */
 final class UnsupportedOptions {
 
     private static final Map<String, String> ALTERNATIVES = new HashMap<>();
+
+    /** The value of these options is optional in {@code xargs}, so the next argument may be the command. */
+    private static final Set<String> VALUE_MUST_BE_ATTACHED = Set.of("i", "e", "eof");
 
     static {
         put("use -m to pass as many inputs as fit, or -n N to pass at most N", "xargs", "s", "max-chars");
@@ -63,5 +70,42 @@ final class UnsupportedOptions {
     /** Returns advice on what to use instead of an unsupported option. {@code name} excludes the leading dashes. */
     static Optional<String> alternative(String name) {
         return Optional.ofNullable(ALTERNATIVES.get(name));
+    }
+
+    /**
+     * Like {@link #alternative(String)}, but the advice includes the user's value if the alternative needs it.
+     *
+     * @param attached the value in the option's own argument, with one character per byte; may be empty
+     * @param next the following argument, in the same encoding; may be empty
+     */
+    static Optional<String> alternative(String name, String attached, String next) {
+        String value = attached.isEmpty() && !VALUE_MUST_BE_ATTACHED.contains(name) ? next : attached;
+        return Optional.ofNullable(value.isEmpty() ? null : withValue(name, value)).or(() -> alternative(name));
+    }
+
+    private static @Nullable String withValue(String name, String value) {
+        return switch (name) {
+            case "i" -> value.equals("{}") ? null : "use -I " + quote(value);
+            case "l" -> value.matches("\\d+") ? "use -L " + value : null;
+            case "E", "e", "eof" -> "use sed " + quote("/^" + value.replaceAll("[\\\\/.*\\[^$]", "\\\\$0") + "$/,$d")
+                    + " FILE | braid run … to stop reading at the line " + quote(value);
+            case "S", "sshlogin" -> value.matches("\\w[\\w.@,-]*") ? "use braid run ssh {} COMMAND ::: " + value.replace(',', ' ') : null;
+            case "sshloginfile", "slf" -> value.matches("\\.+") ? null : "use braid run -a " + quote(value) + " ssh {} COMMAND";
+            case "nice" -> value.matches("-?\\d+") ? "use nice -n " + value + " braid run …" : null;
+            case "memsuspend" -> "use --memfree " + quote(value) + " to delay jobs while memory is low";
+            case "process-slot-var" -> "use env " + quote(value) + "={%} COMMAND {}, or $BRAID_SLOT; slot numbers start at 1";
+            case "ctagstring", "ctag-string" -> "use --tagstring " + quote(value) + ", and add a color as in '\\033[3{%}m{}\\033[0m'";
+            case "trim" -> switch (value) {
+                case "l" -> "use sed 's/^ *//' FILE | braid run …";
+                case "r" -> "use sed 's/ *$//' FILE | braid run …";
+                case "n" -> "omit it: lines are not trimmed";
+                default -> null;
+            };
+            default -> null;
+        };
+    }
+
+    private static String quote(String latin1) {
+        return ShellQuoter.quote(new Bytes(latin1));
     }
 }

@@ -147,7 +147,9 @@ public final class OptionParser {
         }
         Optional<GivenOption> variable = args.last(RunOption.ENV);
         if (variable.isPresent()) {
-            throw variable.get().invalid("with --cluster, jobs inherit the member's environment; use env NAME=\"$NAME\" COMMAND");
+            String names = variable.get().value().matches("[A-Za-z][\\w,]*") ? variable.get().value().replace(',', ' ') : "NAME";
+            String assignments = names.replaceAll("\\w+", "$0=\"\\$$0\"");
+            throw variable.get().invalid("with --cluster, jobs inherit the member's environment; use env " + assignments + " COMMAND");
         }
         Optional<GivenOption> lines = args.last(RunOption.LINE_BUFFER).or(() -> args.last(RunOption.UNGROUP));
         if (lines.isPresent()) {

@@ -62,7 +62,8 @@ class UsageTest {
             --tmpdir /no/such echo        | --tmpdir /no/such: not a writable directory; create it
             --tempdir /dev/null echo      | --tempdir /dev/null: not a writable directory
             --tmpdir= echo                | --tmpdir '': not a writable directory
-            --cluster a:1 --env X echo    | --env X: with --cluster, jobs inherit the member's environment
+            --cluster a:1 --env X echo    | --env X: with --cluster, jobs inherit the member's environment; use env X="$X" COMMAND
+            --cluster a:1 --env X,Y echo  | --env X,Y: with --cluster, jobs inherit the member's environment; use env X="$X" Y="$Y" COMMAND
             --results out/{#}/ echo       | --results out/{#}/: must be a single directory without placeholders; the output of job 57 is stored there as 57/stdout and 57/stderr
             --keep-going --halt soon echo | --keep-going and --halt soon: --keep-going means --halt never; omit one of them. Output is in input order even without --keep-going
             -k --halt now,fail=2 echo     | -k and --halt now,fail=2: -k means --halt never
@@ -101,7 +102,27 @@ class UsageTest {
             --cluster a:1 --wd / echo     | --wd /: with --cluster, jobs run in the member's working directory
             --wd ... echo                 | --wd ...: temporary working directories are not supported; specify a directory, as in --wd work/{#}
             --jsonl -u echo               | --jsonl and -u: each JSON object
-            --sshlogin=host echo          | --sshlogin: unsupported option; use braid run -a hosts ssh {} COMMAND
+            --sshlogin=host echo          | --sshlogin: unsupported option; use braid run ssh {} COMMAND ::: host
+            -S a,me@b echo                | -S: unsupported option; use braid run ssh {} COMMAND ::: a me@b
+            -S 4/a,: echo                 | -S: unsupported option; use braid run -a hosts ssh {} COMMAND
+            --slf nodes.txt echo          | --slf: unsupported option; use braid run -a nodes.txt ssh {} COMMAND
+            -iNAME echo                   | -i: unsupported option; use -I NAME
+            -0ti<é> echo                  | -i: unsupported option; use -I '<é>'
+            -i echo                       | -i: unsupported option; use -I {}, or omit it
+            -l5 echo                      | -l: unsupported option; use -L 5
+            -l 5 echo                     | -l: unsupported option; use -L 5
+            -l echo                       | -l: unsupported option; use -L 1,
+            -E STOP echo                  | -E: unsupported option; use sed '/^STOP$/,$d' FILE
+            --eof=a/b.* echo              | --eof: unsupported option; use sed '/^a\\/b\\.\\*$/,$d' FILE
+            -e echo                       | -e: unsupported option; use sed '/^END$/,$d' FILE
+            --nice 19 echo                | --nice: unsupported option; use nice -n 19 braid run
+            --nice                        | --nice: unsupported option; use nice braid run
+            --memsuspend 2G echo          | --memsuspend: unsupported option; use --memfree 2G
+            --process-slot-var=GPU echo   | --process-slot-var: unsupported option; use env GPU={%} COMMAND {}
+            --ctagstring {/} echo         | --ctagstring: unsupported option; use --tagstring '{/}'
+            --trim l echo                 | --trim: unsupported option; use sed 's/^ *//' FILE
+            --trim r echo                 | --trim: unsupported option; use sed 's/ *$//' FILE
+            --replce=NAME echo            | --replce=NAME: unknown option; did you mean --replace=NAME?
             -d ab echo                    | -d ab: must be a single byte, such as , or '\\t' or '\\0'
             -0 -d , echo                  | -0 and -d: both set the input delimiter; omit one of them
             --colsep ( echo               | --colsep (: not a regular expression: Unclosed group
