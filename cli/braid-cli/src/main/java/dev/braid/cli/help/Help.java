@@ -64,7 +64,8 @@ public final class Help {
         StringBuilder list = new StringBuilder();
         for (Definition entry : entries) {
             String term = indentedTerm(entry);
-            String text = wrap(entry.text(), WIDTH - column).indent(column);
+            String aliases = entry.aliases().isEmpty() ? "" : wrap("Also: " + String.join(", ", entry.aliases()), WIDTH - column);
+            String text = (wrap(entry.text(), WIDTH - column) + aliases).indent(column);
             list.append(term).append(term.length() + GAP <= column ? text.substring(term.length()) : "\n" + text);
         }
         return list.toString();

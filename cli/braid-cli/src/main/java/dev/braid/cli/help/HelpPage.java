@@ -104,6 +104,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     Definitions.ofOptions(Section.FILES.options()),
                     new Heading("Other options"),
                     Definitions.ofOptions(Section.OTHER.options()),
+                    new Paragraph("A long option of three or more letters also works with a single dash, as in -halt soon."),
                     new Paragraph("""
                             Unlike in GNU parallel, -k means --keep-going (output is ordered by default), and --timeout applies to
                             the whole run. For all differences, see migrating/xargs-and-gnu-parallel.md, which is in share/doc/braid

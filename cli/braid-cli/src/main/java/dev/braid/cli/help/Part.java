@@ -36,7 +36,9 @@ sealed interface Part {
         static Definition of(OptionSpec option) {
             String label = option.value().label();
             String value = option.isValueOptional(option.name()) ? "[=" + label + "]" : " " + label;
-            return new Definition((String.join(", ", option.names()) + value).strip(), option.description(), option.aliases());
+            List<String> aliases =
+                    option.aliases().stream().map(alias -> option.isValueOptional(alias) ? alias + "[=" + label + "]" : alias).toList();
+            return new Definition((String.join(", ", option.names()) + value).strip(), option.description(), aliases);
         }
     }
 }

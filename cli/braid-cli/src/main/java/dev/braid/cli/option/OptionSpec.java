@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A row of an option table. The parsers, the help, the manual page and the completions all read these rows.
  *
  * @param names the spellings shown in the help and in completions, including dashes, with short options first
- * @param aliases further accepted spellings, which only the manual page lists
+ * @param aliases further accepted spellings, which the help and the manual page list below the description
  * @param implicitValues maps each spelling whose value may be omitted to its default value
  * @param summary a phrase that can stand alone in a completion menu
  * @param description the summary followed by its details

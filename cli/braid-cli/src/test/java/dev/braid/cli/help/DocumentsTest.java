@@ -47,6 +47,23 @@ class DocumentsTest {
         });
     }
 
+    /** The parsers look up every option in these tables. */
+    @ParameterizedTest
+    @EnumSource
+    void the_help_lists_every_spelling_in_the_entry_of_its_option(Subcommand command) {
+        List<String> entries = Stream.of(Help.text(command).split("\n(?! {8})", -1)).map(entry -> entry.replaceAll("\\s+", " ")).toList();
+
+        assertThat(command.options()).allSatisfy(option -> {
+            String entry = entries.stream().filter(text -> text.contains(option.description())).findFirst().orElseThrow();
+            assertThat(entry.replace(option.description(), "").split("[ ,\\[]", -1)).containsAll(option.spellings().toList());
+        });
+    }
+
+    @Test
+    void the_help_shows_which_other_spellings_need_an_equals_sign() {
+        assertThat(Help.text(Subcommand.RUN)).contains("Also: --replace[=TEXT]", "Also: --max-lines[=N]");
+    }
+
     @ParameterizedTest
     @EnumSource
     void the_help_fits_in_80_columns(Subcommand command) {
