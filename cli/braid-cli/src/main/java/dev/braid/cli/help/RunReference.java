@@ -68,11 +68,11 @@ final class RunReference {
                     columns or -0 if values may be missing. With --split-words, an empty line inside a group is not an error."""),
             new Paragraph("""
                     Empty lines at the end of a file are ignored. With --link, they are an error if they pad a list to at least the
-                    length of the longest one."""),
+                    length of the longest one. --link skips empty lines between complete rotations of the shorter lists."""),
             new Paragraph("""
-                    Where tabs separate columns, a row of only tabs is skipped, but keeps its number and its place in a group. In
-                    paired lists, it runs with its partner. As the first row, it counts as the --header unless the command uses column
-                    names."""),
+                    Where tabs separate columns, a row of only tabs or spaces is skipped, but keeps its number and its place in a group.
+                    In paired lists, it runs with its partner. As the first row, it counts as the --header unless the command uses
+                    column names."""),
             new Heading("Grouping rules"),
             new Paragraph("""
                     A job with several inputs fails and is retried as a whole, and error messages give its range of lines. A command

@@ -22,18 +22,20 @@ public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long la
         String problem = "";
         for (Job input : inputs) {
             contents.add(input.content());
-            hasColumns |= input.arguments().size() != 1 || !input.arguments().get(0).equals(input.content());
+            hasColumns |= input.isEmptyRow() || input.arguments().size() != 1 || !input.arguments().get(0).equals(input.content());
             if (problem.isEmpty() && !input.problem().isEmpty()) {
                 problem = (inputs.size() == 1 ? "" : "line " + input.number() + ": ") + input.problem();
             }
         }
         Job first = inputs.getFirst();
         var packed = PackedList.of(contents);
-        var arguments = hasColumns ? PackedList.of(inputs.stream().flatMap(input -> input.arguments().stream()).toList()) : packed;
+        var arguments = hasColumns
+                ? PackedList.of(inputs.stream().filter(input -> !input.isEmptyRow()).flatMap(input -> input.arguments().stream()).toList())
+                : packed;
         var batch = new Batch(packed, firstInput, first.number(), inputs.getLast().number(), grouping);
         return new Job(
                 number, packed.joined(), arguments, first.columnNames(),
-                first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch));
+                first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch), arguments.isEmpty());
     }
 
     /** Returns text like {@code lines 3-4} or {@code line 3}. */

@@ -23,10 +23,12 @@ import java.util.stream.Stream;
  * @param problem the reason why the job cannot run, or an empty string if it can
  * @param standardInput the standard input of the job's process
  * @param batch present if the job was formed by grouping or splitting lines, in which case {@code number} is not a line number
+ * @param isEmptyRow whether this is a table row of only tabs and spaces, or a job made of such rows. These rows are not skipped until jobs
+ *     have been formed, because they count toward the job numbers and input ranges in stored job logs
  */
 public record Job(
         long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
-        StandardInput standardInput, Optional<Batch> batch) {
+        StandardInput standardInput, Optional<Batch> batch, boolean isEmptyRow) {
 
     private static final int MAX_LENGTH = 200;
     private static final int MAX_SHORT_LENGTH = 40;
@@ -34,7 +36,7 @@ public record Job(
     public Job(
             long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
             StandardInput standardInput) {
-        this(number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty());
+        this(number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty(), false);
     }
 
     public Job(long number, Bytes content, Instant readAt) {
@@ -50,15 +52,6 @@ public record Job(
         return arguments.isEmpty();
     }
 
-    /**
-     * Returns whether this is a row of only tabs, or a job made of such rows. These rows are not skipped until jobs have been formed,
-     * because they count toward the job numbers and input ranges in stored job logs. This method also returns true for a block, which has
-     * no arguments either, so the caller must rule out blocks.
-     */
-    public boolean isEmptyRow() {
-        return arguments.isEmpty();
-    }
-
     public int inputCount() {
         return batch.isPresent() ? batch.get().inputs().size() : 1;
     }
@@ -69,7 +62,17 @@ public record Job(
 
     /** Returns a copy with the given arguments. */
     public Job withArguments(List<Bytes> others) {
-        return new Job(number, content, others, columnNames, readAt, problem, standardInput, batch);
+        return new Job(number, content, others, columnNames, readAt, problem, standardInput, batch, isEmptyRow);
+    }
+
+    /** Returns a copy that is an {@linkplain #isEmptyRow empty row}. */
+    Job asEmptyRow() {
+        return new Job(number, content, arguments, columnNames, readAt, problem, standardInput, batch, true);
+    }
+
+    /** Returns a copy that is not skipped, even if all its columns are empty. */
+    public Job asRegularRow() {
+        return new Job(number, content, arguments, columnNames, readAt, problem, standardInput, batch, false);
     }
 
     /** Returns a copy in which the content and every argument are replaced with {@code text}. */
@@ -84,22 +87,22 @@ public record Job(
 
     /** Returns a copy with the given column names and job number. */
     Job withNames(List<Bytes> names, long newNumber) {
-        return new Job(newNumber, content, arguments, names, readAt, problem, standardInput);
+        return new Job(newNumber, content, arguments, names, readAt, problem, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a copy with the given problem. Returns this job if {@code found} is empty or the job already has a problem. */
     public Job withProblem(String found) {
         return found.isEmpty() || !problem.isEmpty()
                 ? this
-                : new Job(number, content, arguments, columnNames, readAt, found, standardInput, batch);
+                : new Job(number, content, arguments, columnNames, readAt, found, standardInput, batch, isEmptyRow);
     }
 
     /** Returns a job that has this job's arguments followed by the other job's arguments. */
     Job with(Job other, long newNumber) {
         Bytes bothContents = new Bytes(content.latin1() + " " + other.content.latin1());
         List<Bytes> names = columnNames.isEmpty() ? columnNames : concat(columnNames, other.columnNames);
-        List<Bytes> both = isEmptyRow() || other.isEmptyRow() ? List.of() : concat(arguments, other.arguments);
-        return new Job(newNumber, bothContents, both, names, readAt, problem, standardInput).withProblem(other.problem);
+        var both = new Job(newNumber, bothContents, concat(arguments, other.arguments), names, readAt, problem, standardInput);
+        return (isEmptyRow || other.isEmptyRow ? both.asEmptyRow() : both).withProblem(other.problem);
     }
 
     private static List<Bytes> concat(List<Bytes> first, List<Bytes> second) {

@@ -54,11 +54,11 @@ public sealed interface LineFormat {
             return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
         }
 
-        /** Marks a row that contains only tabs as an {@linkplain Job#isEmptyRow empty row}, provided that the columns are tab-separated. */
+        /** Marks a row of only tabs and spaces as an {@linkplain Job#isEmptyRow empty row}, provided that the columns are tab-separated. */
         public Job markIfEmpty(Job row) {
             String text = row.content().latin1();
-            boolean isEmpty = text.isBlank() && text.contains("\t") && separator.isText() && column.matcher("\t").matches();
-            return isEmpty ? row.withArguments(List.of()) : row;
+            boolean isEmpty = text.isBlank() && separator.isText() && column.matcher("\t").matches();
+            return isEmpty ? row.asEmptyRow() : row;
         }
     }
 

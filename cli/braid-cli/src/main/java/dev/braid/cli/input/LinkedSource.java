@@ -2,6 +2,7 @@ package dev.braid.cli.input;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Zips several sources for {@code --link}, taking one input from each until the longest source is exhausted. Shorter sources wrap around,
  * so their inputs are kept in memory. A source that is shorter only because it ends with empty lines does not wrap around; its last values
- * are reported as missing.
+ * are reported as missing. An empty line is skipped if every other source either has one too, or has just completed a rotation.
  */
 public final class LinkedSource extends DerivedSource {
 
@@ -42,6 +43,7 @@ public final class LinkedSource extends DerivedSource {
 
     private @Nullable Job readRow() {
         List<Job> row = new ArrayList<>();
+        var wrapped = new BitSet();
         long gap = -1; // stays negative if all sources are exhausted
         for (int i = 0; i < sources.size(); i++) {
             JobSource list = sources.get(i);
@@ -55,23 +57,35 @@ public final class LinkedSource extends DerivedSource {
                 }
             } else if (!earlier.isEmpty()) {
                 lastEmptyPosition = Math.max(lastEmptyPosition, position + list.lastGap());
+                wrapped.set(i);
                 row.add(earlier.get(count % earlier.size()));
             }
         }
         if (gap < 0 || row.size() < sources.size()) {
             return null;
         }
-        for (JobSource list : sources) {
-            long ownGap = list.lastGap();
-            // A one-line list pairs with every row, so a gap cannot misalign it. Calling next() to check is safe, because the run fails
-            // anyway if there is another line.
-            if (ownGap < gap && !(list.next() == null && list.jobCount() == 1 && (count > 0 || list.emptyLineCount() == 0))) {
-                throw mispaired(position + ownGap + 1, "from both");
+        for (int i = 0; i < sources.size(); i++) {
+            JobSource list = sources.get(i);
+            if (list.lastGap() >= gap) {
+                continue;
+            }
+            long line = position + list.lastGap() + 1;
+            if (wrapped.get(i)) {
+                if (count % kept.get(i).size() != 0) {
+                    throw mispaired(line, "to continue with the next value of the shorter list");
+                }
+            } else if (!hasOnlyOneLine(list)) {
+                throw mispaired(line, "from both, or only from that list if no value is missing");
             }
         }
         count++;
         position += gap + 1;
         return row.stream().reduce((all, input) -> all.with(input, count)).orElse(null);
+    }
+
+    /** A one-line list pairs with every row, so a gap cannot misalign it. Any other list loses an input here, so the run must fail. */
+    private static boolean hasOnlyOneLine(JobSource list) {
+        return list.next() == null && list.jobCount() == 1 && list.emptyLineCount() == 0;
     }
 
     @Override

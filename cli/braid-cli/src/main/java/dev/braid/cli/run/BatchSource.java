@@ -81,7 +81,23 @@ final class BatchSource extends DerivedSource {
      */
     private Job restore(LoggedBatches.Span span) {
         int count = read(Math.ceilDiv(span.inputs(), span.jobs()));
+        keepPositions(pending.subList(0, count));
         return span.jobs() == 1 || grouping.size() <= MAX_TUPLE_SIZE ? job(count) : shrinkToFit(count, limit.relaxed());
+    }
+
+    /**
+     * Keeps the columns of empty rows if skipping them would shift an input to another placeholder. A new run rejects such a group, but
+     * stored job logs may contain one.
+     */
+    private void keepPositions(List<Job> group) {
+        if (grouping.size() == Grouping.AS_MANY_AS_FIT) {
+            return;
+        }
+        for (int i = group.size() - 1; i > 0; i--) {
+            if (group.get(i - 1).isEmptyRow() && !group.get(i).isEmptyRow() && command.usesPositions(group.get(i))) {
+                group.subList(0, i).replaceAll(Job::asRegularRow);
+            }
+        }
     }
 
     private Job create() {

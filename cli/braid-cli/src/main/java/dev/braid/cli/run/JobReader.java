@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the input of a run into jobs: splits the lines, groups them, and checks that no input would be lost or misplaced. */
 final class JobReader {
@@ -68,9 +69,14 @@ final class JobReader {
         // If jobs would share an output file, read the second job before starting the first, so that the run fails before the file is
         // overwritten. Blocks are an exception, because the second block may not fit in memory until the first job has finished.
         var jobs = new MappedSource(
-                files.verified(all, arguments), job -> !hasBlocks && job.isEmptyRow() ? null : check(job),
+                files.verified(all, arguments), job -> job.isEmptyRow() ? keepIfUnprinted(job) : check(job),
                 () -> sharedOutput.isPresent() && !hasBlocks);
         return new Input(jobs, this::isDone);
+    }
+
+    /** An earlier version may have run a job for an empty row, and saved its output. */
+    private @Nullable Job keepIfUnprinted(Job emptyRow) {
+        return files.unprintedResult(emptyRow).isPresent() ? emptyRow : null;
     }
 
     private Job check(Job job) {

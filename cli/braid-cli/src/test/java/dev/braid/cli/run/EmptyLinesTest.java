@@ -30,7 +30,10 @@ class EmptyLinesTest {
             --link echo :::: A B                  → ¶b¶c¶        → x¶y¶z¶      → line 1
             --link echo :::: A B                  → a¶¶c¶d¶      → x¶¶¶w¶      → line 3
             --link echo :::: A B                  → a¶b¶c¶       → x¶y¶¶       → line 3
-            --link echo :::: A B                  → a¶b¶¶d¶      → x¶y¶        → line 3
+            --link echo :::: A B                  → a¶b¶c¶¶e¶    → x¶y¶        → line 4
+            --link echo :::: A B ::: 1 2 3        → a¶b¶c¶¶e¶    → x¶y¶        → line 4
+            --link echo :::: A B ::: 1 2          → a¶b¶¶d¶      → w¶x¶y¶z¶    → line 3
+            --link echo :::: A B                  → ¶a¶b¶c¶d¶    → x¶y¶        → line 1
             --link echo :::: B ::: 1 2 3          → unused       → x¶¶z¶       → line 2
             --link echo :::: A ::::+ A :::: B     → a¶b¶c¶       → x¶¶z¶       → line 2
             --link --header : echo :::: A B       → h¶a¶b¶c¶     → i¶x¶¶z¶     → line 2
@@ -58,6 +61,11 @@ class EmptyLinesTest {
             --link             → :::: A B        → a¶¶c¶           → x¶             → 1 a x¶2 c x¶
             --link             → :::: A ::::+ A :::: B → a¶¶c¶     → x¶¶y¶z¶        → 1 a a x¶2 c c y¶3 a a z¶
             --link             → :::: A B        → ¶a¶b¶           → x¶             → 1 a x¶2 b x¶
+            --link             → :::: A ::: x y  → a¶b¶¶c¶d¶¶¶e¶   → unused         → 1 a x¶2 b y¶3 c x¶4 d y¶5 e x¶
+            --link             → :::: B A        → a¶b¶¶d¶         → x¶y¶           → 1 x a¶2 y b¶3 x d¶
+            --link             → :::: A A B      → a¶b¶¶c¶         → x¶y¶           → 1 a a x¶2 b b y¶3 c c x¶
+            --link --csv       → :::: A B        → a,1¶b,2¶,¶c,3¶  → x¶y¶           → 1 a 1 x¶2 b 2 y¶3 c 3 x¶
+            --link --header :  → :::: A B        → h¶a¶b¶¶c¶       → i¶x¶y¶         → 1 a x¶2 b y¶3 c x¶
             --link             → :::: A ::: k    → ¶a¶b¶           → unused         → 1 a k¶2 b k¶
             --csv              → :::: A ::::+ B  → a¶b¶¶           → x¶y¶z¶         → 1 a x¶2 b y¶
             --link --header :  → :::: A B        → ¶h¶a¶b¶         → i¶x¶y¶         → 1 a x¶2 b y¶
@@ -83,6 +91,7 @@ class EmptyLinesTest {
             -N2 --csv echo {1} {3}      → a,1¶,¶b,2¶     → b,2
             -N2 -C '\\t' echo {1} {3}   → a⇥1¶⇥¶b⇥2¶     → b\\t2
             -N2 -C '\\t' echo {1} {3}   → ⇥¶a⇥1¶b⇥2¶     → a\\t1
+            -N2 -C '\\t' echo {1} {3}   → a⇥1¶ ¶b⇥2¶     → b\\t2
             -N2 echo {2} {4} ::: u      → a¶¶b¶          → b u
             -N2 echo {2} ::: u :::: A   → a¶¶b¶          → a u b
             """)
@@ -106,6 +115,16 @@ class EmptyLinesTest {
             """)
     void empty_lines_that_shift_no_positional_placeholder_are_skipped(String args, String a, String out) throws Exception {
         assertThat(run("-a A " + args, a, "")).isEqualTo(new Result(0, text(out), ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            a¶b¶      → x¶¶  → delete it to make that list wrap around
+            a¶b¶c¶¶d¶ → x¶y¶ → delete it to continue with the next value of the shorter list
+            a¶¶b¶c¶   → x¶y¶ → delete it from both, or only from that list if no value is missing
+            """)
+    void the_advice_for_linked_lists_depends_on_where_the_empty_line_is(String a, String b, String advice) throws Exception {
+        assertThat(run("--link echo :::: A B", a, b).err()).contains("fill it in, or " + advice);
     }
 
     @Test
@@ -133,11 +152,12 @@ class EmptyLinesTest {
             -C '\\t' -N2 'echo {#} out/{}' :::: A     → a¶⇥¶⇥¶⇥¶b¶c¶⇥¶      → 1 out/a¶3 out/b out/c¶
             -C '\\t' -N2 echo {1} {2} :::: A          → a¶b¶c¶⇥¶⇥¶          → a b¶c¶
             """)
-    void a_row_of_only_tabs_is_skipped_without_renumbering_later_jobs(String args, String a, String out) throws Exception {
+    void a_row_of_only_tabs_or_spaces_is_skipped_without_renumbering_later_jobs(String args, String a, String out) throws Exception {
         Result result = run(args, a, "");
 
         assertThat(result.out().replace(" \n", "\n")).isEqualTo(text(out));
         assertThat(result.err()).isEmpty();
+        assertThat(run(args, a.replaceAll("(?<![a-z])⇥(?![a-z])", " "), "")).as("with rows of spaces").isEqualTo(result);
     }
 
     @ParameterizedTest
@@ -145,7 +165,8 @@ class EmptyLinesTest {
         "-C '\\t' echo {#} :::: A ::::+ B", "-C '\\t' echo {#} :::: B ::::+ A", "-C '\\t' --link echo {#} :::: A B", "echo {#} :::: A",
         "-C , echo {#} :::: A", "-C '\\t' echo {#} ::: a '\t' b", "-C '\\t' -0 echo {#} ::: a '\t' b"
     })
-    void a_row_of_tabs_becomes_a_job_if_it_is_paired_or_if_the_separator_is_not_a_tab(String args) throws Exception {
+    void a_blank_row_becomes_a_job_if_it_is_paired_or_if_the_separator_is_not_a_tab(String args) throws Exception {
+        assertThat(run(args, "a¶ ¶b¶", "x¶y¶z¶")).isEqualTo(new Result(0, "1\n2\n3\n", ""));
         assertThat(run(args, "a¶⇥¶b¶", "x¶y¶z¶")).isEqualTo(new Result(0, "1\n2\n3\n", ""));
     }
 

@@ -64,12 +64,39 @@ class StoredSamplesTest {
             linked.log         → --link echo :::: IN IN → a\\n\\nb\\nc\\n                            → b b
             """)
     void a_log_can_be_resumed_if_its_input_has_empty_rows(String log, String args, String input, String out) throws Exception {
-        Path file = Files.writeString(directory.resolve("input"), input.translateEscapes());
-        String resume = "--joblog " + copy(log) + " --resume-failed ";
+        assertThat(resumeFailed(log, args, input)).isEqualTo(new Result(0, out + "\n", ""));
+    }
 
-        Result result = Command.reading(input.translateEscapes()).runLine(resume + args.replace("IN", file.toString()));
+    /** These logs come from a version that ran a job for each row of spaces. In each log, one job with input {@code b} failed. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '"', textBlock = """
+            space-rows.log        → echo {#} {1}                 → a\\t1\\n \\nb\\t2\\nc\\t3\\n  \\n           → 3 b
+            space-row-groups.log  → -N2 echo {#} {1}/{2}         → " \\na\\n \\nb\\nc\\n \\n \\n \\nd\\ne\\n"  → 2 /b
+            space-row-groups.log  → -N2 echo {#} out/{}          → " \\na\\n \\nb\\nc\\n \\n \\n \\nd\\ne\\n"  → 2 out/b
+            space-row-product.log → echo {#} {1}{2} :::: IN IN   → a\\n \\nb\\n                                → 9 bb
+            """)
+    void a_log_can_be_resumed_if_its_table_has_rows_of_spaces(String log, String args, String input, String out) throws Exception {
+        assertThat(resumeFailed(log, "-C '\\t' " + args, input)).isEqualTo(new Result(0, out + "\n", ""));
+    }
 
-        assertThat(result).isEqualTo(new Result(0, out + "\n", ""));
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '"', textBlock = """
+            space-rows.log       → 5 → echo {1}     → a\\t1\\n \\nb\\t2\\nc\\t3\\n  \\n
+            space-row-groups.log → 4 → -N2 echo {2} → " \\na\\n \\nb\\nc\\n \\n \\n \\nd\\ne\\n"
+            """)
+    void the_saved_output_of_a_job_for_blank_rows_is_printed(String log, int job, String args, String input) throws Exception {
+        Path waiting = Files.createDirectory(directory.resolve(log + ".waiting"));
+        Files.writeString(waiting.resolve(job + ".out"), "saved\n");
+
+        assertThat(resumeFailed(log, "-C '\\t' " + args, input)).isEqualTo(new Result(0, "b\nsaved\n", ""));
+        assertThat(waiting).doesNotExist();
+    }
+
+    /** One version skipped the empty line, and its job with input {@code b} failed. The other version stopped at that line. */
+    @ParameterizedTest
+    @CsvSource({"linked-rotations.log, a\\nc\\n\\nb\\nd\\n", "linked-stopped.log, a\\nc\\n\\nb\\n"})
+    void a_log_can_be_resumed_if_a_linked_list_has_an_empty_line_between_rotations(String log, String input) throws Exception {
+        assertThat(resumeFailed(log, "--link echo :::: IN ::: x y", input)).isEqualTo(new Result(0, "b x\n", ""));
     }
 
     @Test
@@ -133,6 +160,12 @@ class StoredSamplesTest {
         Path lines = Files.writeString(Path.of(copy("run.jsonl")), damaged + "\n", StandardOpenOption.APPEND);
 
         assertThat(new Command().report(List.of(Bytes.of(lines.toString()))).err()).contains("skipped 1 unreadable line");
+    }
+
+    private Result resumeFailed(String log, String args, String input) throws Exception {
+        Path file = Files.writeString(directory.resolve("input"), input.translateEscapes());
+        String resume = "--joblog " + copy(log) + " --resume-failed ";
+        return Command.reading(input.translateEscapes()).runLine(resume + args.replace("IN", file.toString()));
     }
 
     private Result resume(String log, String options, int lines) throws Exception {
