@@ -13,7 +13,7 @@ import java.io.Serializable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The context of one thread, to be made current in another that has none. Other machines receive its {@link SentTrace}. */
+/** The context of one thread, to be made current in another that has none of its own. Other machines receive its {@link SentTrace}. */
 final class CapturedContext implements Propagator.Snapshot, Serializable {
 
     private static final long serialVersionUID = 1;
@@ -26,7 +26,7 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
 
     @Override
     public Propagator.Restore set() {
-        return Context.current() == Context.root() ? OtelContext.makeCurrent(context) : Propagator.Restore.NOTHING;
+        return TracePropagator.isReplaceable(Context.current()) ? OtelContext.makeCurrent(context) : Propagator.Restore.NOTHING;
     }
 
     private SentTrace sent() {
@@ -50,14 +50,13 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
     }
 
     /** The ids of a span and the baggage, as other machines receive them. */
-    private record SentTrace(String trace, String span, byte flags, HashMap<String, String> state, HashMap<String, String> baggage)
+    record SentTrace(String trace, String span, byte flags, HashMap<String, String> state, HashMap<String, String> baggage)
             implements Propagator.Snapshot, Serializable {
 
         private static final long serialVersionUID = 1;
 
         static SentTrace of(Context context) {
-            Span current = Span.fromContext(context);
-            SpanContext ids = current instanceof LazySpan lazy ? lazy.startedContext() : current.getSpanContext();
+            SpanContext ids = LazySpan.idsOf(Span.fromContext(context));
             HashMap<String, String> baggage = new HashMap<>();
             Baggage.fromContext(context).forEach((key, entry) -> baggage.put(key, entry.getValue()));
             return new SentTrace(

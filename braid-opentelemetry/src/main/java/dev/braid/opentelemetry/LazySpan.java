@@ -71,6 +71,11 @@ final class LazySpan implements Span {
         }
     }
 
+    /** Returns the ids of any span without starting it. */
+    static SpanContext idsOf(Span span) {
+        return span instanceof LazySpan lazy ? lazy.startedContext() : span.getSpanContext();
+    }
+
     /** Returns the span; starts it if necessary, even after {@link #close()}. */
     synchronized Span getOrStart() {
         if (span != null) {

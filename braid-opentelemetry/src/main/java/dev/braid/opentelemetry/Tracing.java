@@ -170,6 +170,15 @@ public final class Tracing implements Observer {
     }
 
     /**
+     * Returns a propagator that runs tasks in the caller's {@link Context} without creating any spans. Spans started by tasks become
+     * children of the caller's span, also on cluster members. If the policy has a {@code Tracing} observer too, the observer's spans take
+     * precedence.
+     */
+    public static Propagator propagator() {
+        return new TracePropagator();
+    }
+
+    /**
      * Returns a copy that creates spans for the first {@code count} tasks of each run. The default is 1,000.
      *
      * @throws IllegalArgumentException if {@code count} is negative
@@ -215,7 +224,7 @@ public final class Tracing implements Observer {
     }
 
     /**
-     * Captures the caller's trace context. The snapshot has no effect on a thread that already has a context, such as a task span. On a
+     * Captures the caller's trace context. The snapshot has no effect on a thread that has its own context, such as a task span. On a
      * cluster member, it becomes the remote parent of any spans that the task starts.
      */
     @Override

@@ -47,6 +47,7 @@ class GrpcUnderAgentTest {
         static void main() throws Exception {
             var handler = new FutureTask<>(() -> {
                 check(FanOut.unlimited());
+                check(FanOut.unlimited().withPropagator(Tracing.propagator()));
                 check(FanOut.unlimited().withObserver(Tracing.of(GlobalOpenTelemetry.get())));
                 return true;
             });

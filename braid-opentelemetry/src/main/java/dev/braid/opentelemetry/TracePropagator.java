@@ -1,0 +1,59 @@
+package dev.braid.opentelemetry;
+
+import dev.braid.Propagator;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.ContextKey;
+import java.io.Serializable;
+
+/**
+ * Propagates the caller's OpenTelemetry context to tasks, unless something else provides a more specific one.
+ *
+ * <p>A thread that is already in the caller's trace keeps its context. The Java agent stores gRPC's context in it, so replacing it would
+ * undo the work of {@code IncomingGrpc}. The propagated context is also marked, so that a {@link CapturedContext} can replace it.
+ * Otherwise, the spans in a traced pipeline would become children of the caller's span instead of the pipeline's.
+ */
+final class TracePropagator implements Propagator {
+
+    /** Holds the span rather than a flag, because the contexts of child spans inherit the entry. */
+    private static final ContextKey<Span> PROPAGATED_SPAN = ContextKey.named("braid-propagated-span");
+
+    @Override
+    public Snapshot capture() {
+        Context caller = Context.current();
+        return caller == Context.root() ? Snapshot.NOTHING : new TraceSnapshot(caller.with(PROPAGATED_SPAN, Span.fromContext(caller)));
+    }
+
+    /** Returns whether {@code context} is empty, or has only the span that this propagator provided. */
+    static boolean isReplaceable(Context context) {
+        Span propagated = context.get(PROPAGATED_SPAN);
+        return context == Context.root() || (propagated != null && LazySpan.idsOf(propagated).equals(ids(context)));
+    }
+
+    private static SpanContext ids(Context context) {
+        return LazySpan.idsOf(Span.fromContext(context));
+    }
+
+    @Override
+    public String toString() {
+        return "OpenTelemetry context";
+    }
+
+    private record TraceSnapshot(Context caller) implements Snapshot, Serializable {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Restore set() {
+            Context current = Context.current();
+            return isReplaceable(current) || !ids(current).getTraceId().equals(ids(caller).getTraceId())
+                    ? OtelContext.makeCurrent(caller)
+                    : Restore.NOTHING;
+        }
+
+        private Object writeReplace() {
+            return CapturedContext.SentTrace.of(caller);
+        }
+    }
+}
