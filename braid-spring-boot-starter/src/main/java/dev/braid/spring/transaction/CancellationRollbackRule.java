@@ -4,13 +4,11 @@ import dev.braid.jdbc.CancellableJdbc;
 import java.util.List;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.RollbackRuleAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -35,13 +33,16 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
     private static final boolean HIBERNATE =
             isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
-    CancellationRollbackRule() {
+    private final SpringInternals spring;
+
+    CancellationRollbackRule(SpringInternals spring) {
         super("InterruptedException in a cancelled task"); // this pattern is used only in Spring's log messages
+        this.spring = spring;
     }
 
     @Override
     public int getDepth(Throwable thrown) {
-        if (!(thrown instanceof InterruptedException) || !CancellableJdbc.appliesToCaller() || !isThrown() || !isAbandoned()) {
+        if (!(thrown instanceof InterruptedException) || !CancellableJdbc.appliesToCaller() || !spring.isThrown() || !isAbandoned()) {
             return NO_MATCH;
         }
         try {
@@ -57,18 +58,7 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         return isAbandoned() ? WEAKEST_MATCH : NO_MATCH;
     }
 
-    /**
-     * Returns whether the transactional method threw the exception, as opposed to returning a failed future. Spring consults rollback rules
-     * for futures too, but by then the current transaction status belongs to the method's caller.
-     */
-    private static boolean isThrown() {
-        return StackWalker.getInstance().walk(frames -> frames
-                .filter(frame -> frame.getClassName().equals(TransactionAspectSupport.class.getName()))
-                .limit(1)
-                .anyMatch(frame -> frame.getMethodName().equals("completeTransactionAfterThrowing")));
-    }
-
-    private static boolean isAbandoned() {
+    private boolean isAbandoned() {
         try {
             TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
             return (status.isNewTransaction() || status.hasSavepoint())
@@ -84,19 +74,10 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         return List.copyOf(TransactionSynchronizationManager.getResourceMap().values());
     }
 
-    private static boolean hasNothingToLose(Object resource, TransactionStatus status) {
+    private boolean hasNothingToLose(Object resource, TransactionStatus status) {
         return resource instanceof ConnectionHolder holder
                 ? CancellableJdbc.hasAbandonedTransaction(holder.getConnection())
-                : HIBERNATE && Sessions.isClean(resource) && ownsSession(status);
-    }
-
-    /**
-     * Returns whether the transaction opened its own session. If the session outlives the transaction, as with open-in-view, a rollback
-     * would detach its entities, and later changes to them would be lost.
-     */
-    private static boolean ownsSession(TransactionStatus status) {
-        var transaction = new DirectFieldAccessor(((DefaultTransactionStatus) status).getTransaction());
-        return Boolean.TRUE.equals(transaction.getPropertyValue("newEntityManagerHolder"));
+                : HIBERNATE && Sessions.isClean(resource) && spring.ownsSession(status);
     }
 
     private static boolean isPresent(String type) {

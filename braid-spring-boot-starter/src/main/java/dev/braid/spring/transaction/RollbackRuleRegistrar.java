@@ -11,10 +11,12 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
  */
 final class RollbackRuleRegistrar implements BeanPostProcessor, PriorityOrdered {
 
+    private final SpringInternals spring = new SpringInternals();
+
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof AnnotationTransactionAttributeSource source) {
-            source.addDefaultRollbackRule(new CancellationRollbackRule());
+            source.addDefaultRollbackRule(new CancellationRollbackRule(spring));
         }
         return bean;
     }
