@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
@@ -24,8 +25,8 @@ import org.springframework.web.servlet.config.annotation.AsyncSupportConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Propagates the caller's MDC, locale and request attributes to tasks, along with every thread-local that is registered with Micrometer,
- * such as Spring Security's user.
+ * Propagates the caller's MDC, trace, locale and request attributes to tasks, along with every thread-local that is registered with
+ * Micrometer, such as Spring Security's user.
  */
 @AutoConfiguration(after = BraidObservationAutoConfiguration.class)
 class BraidPropagationAutoConfiguration {
@@ -80,6 +81,18 @@ class BraidPropagationAutoConfiguration {
             known.removeThreadLocalAccessor(RequestAttributesThreadLocalAccessor.KEY);
         }
         return new ContextSnapshotPropagator(ContextSnapshotFactory.builder().contextRegistry(known).clearMissing(true).build());
+    }
+
+    /**
+     * Keeps tasks in the caller's trace under the OpenTelemetry Java agent, which declares no bean. The conditions do not look for the
+     * agent, because AOT processing evaluates them without it. Tracing through {@code GlobalOpenTelemetry} is no alternative: reading it
+     * prevents the application from setting it later, and an observer stops executors from reusing threads.
+     */
+    @Bean
+    @ConditionalOnClass(name = "io.opentelemetry.api.trace.Span")
+    @ConditionalOnMissingBean({Tracing.class, MicrometerObservations.class})
+    FanOutCustomizer braidTraceContext() {
+        return (_, policy) -> policy.withPropagator(Tracing.propagator());
     }
 
     @Bean

@@ -114,6 +114,7 @@
  *
  * <p>A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback, so declare {@code noRollbackFor} if that write
  * relies on the commit. The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
+ * It depends on private members of Spring, and logs one warning if it needs a member that your version lacks.
  *
  * <p>{@link dev.braid.Context#callUnchecked} and {@code runUnchecked} throw a {@link dev.braid.CancelledException} instead of an
  * {@code InterruptedException}. It is unchecked, so Spring rolls back unless {@code noRollbackFor} lists it too.
@@ -162,7 +163,8 @@
  * </ul>
  *
  * <p>With an {@code OpenTelemetry} bean, as provided by {@code spring-boot-starter-opentelemetry}, a task's HTTP calls and queries are
- * nested under its span. With Brave (Zipkin), calls and tasks are traced as Micrometer observations.
+ * nested under its span. With Brave (Zipkin), calls and tasks are traced as Micrometer observations. Otherwise, as under the OpenTelemetry
+ * Java agent, tasks run in the caller's OpenTelemetry context, but get no spans of their own.
  *
  * <h2>Shutdown and restart</h2>
  *
