@@ -305,6 +305,11 @@
           <artifactId>spring-kafka</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

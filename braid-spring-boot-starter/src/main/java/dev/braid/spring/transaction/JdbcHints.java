@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Registers the proxy and reflection hints that statement cancellation needs in a native image. */
+/** Registers the proxy and reflection hints that statement cancellation and the rollback rule need in a native image. */
 final class JdbcHints implements RuntimeHintsRegistrar {
 
     @Override
@@ -26,7 +26,8 @@ final class JdbcHints implements RuntimeHintsRegistrar {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, INVOKE_PUBLIC_METHODS);
         }
-        for (String type : List.of("org.postgresql.PGConnection", "org.mariadb.jdbc.Connection", "org.mariadb.jdbc.client.Context",
+        for (String type : List.of("org.postgresql.PGConnection", "org.postgresql.PGStatement", "org.postgresql.util.PSQLWarning",
+                "org.postgresql.util.ServerErrorMessage", "org.mariadb.jdbc.Connection", "org.mariadb.jdbc.client.Context",
                 "org.sqlite.SQLiteConnection", "org.apache.commons.dbcp2.PoolableConnection",
                 "org.apache.tomcat.jdbc.pool.PooledConnection")) {
             hints.reflection().registerTypeIfPresent(loader, type, INVOKE_PUBLIC_METHODS);
@@ -34,6 +35,12 @@ final class JdbcHints implements RuntimeHintsRegistrar {
         hints.reflection()
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.ProxyConnection", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.PoolEntry", INVOKE_DECLARED_METHODS)
-                .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD));
+                .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD))
+                .registerTypeIfPresent(loader, "org.springframework.transaction.interceptor.TransactionAspectSupport")
+                .registerTypeIfPresent(loader, "org.springframework.orm.jpa.JpaTransactionManager$JpaTransactionObject",
+                        type -> type.withField(SpringInternals.JPA_FIELD))
+                .registerTypeIfPresent(loader,
+                        "org.springframework.orm.jpa.hibernate.HibernateTransactionManager$HibernateTransactionObject",
+                        type -> type.withField(SpringInternals.HIBERNATE_FIELD));
     }
 }

@@ -1,0 +1,41 @@
+package dev.braid.spring.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.reflection;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.hibernate.HibernateTransactionManager;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+
+/** Tests the reflection hints for native images against the real classes. */
+class JdbcHintsTest {
+
+    private final RuntimeHints hints = new RuntimeHints();
+
+    @BeforeEach
+    void register() {
+        new JdbcHints().registerHints(hints, getClass().getClassLoader());
+    }
+
+    @Test
+    void the_hints_cover_the_warnings_of_postgresql() throws ClassNotFoundException {
+        assertThat(hints)
+                .matches(reflection().onType(Class.forName("org.postgresql.PGStatement")))
+                .matches(reflection().onMethodInvocation("org.postgresql.util.PSQLWarning", "getServerErrorMessage"))
+                .matches(reflection().onMethodInvocation("org.postgresql.util.ServerErrorMessage", "getRoutine"));
+    }
+
+    @Test
+    void the_hints_cover_the_private_members_that_the_rollback_rule_reads() throws ClassNotFoundException {
+        String jpa = JpaTransactionManager.class.getName() + "$JpaTransactionObject";
+        String hibernate = HibernateTransactionManager.class.getName() + "$HibernateTransactionObject";
+
+        assertThat(hints)
+                .matches(reflection().onType(TransactionAspectSupport.class))
+                .matches(reflection().onFieldAccess(jpa, SpringInternals.JPA_FIELD))
+                .matches(reflection().onFieldAccess(hibernate, SpringInternals.HIBERNATE_FIELD));
+    }
+}
