@@ -2,8 +2,10 @@ package dev.braid.test;
 
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Observer.StageWaits;
@@ -91,6 +93,28 @@ class ObservedStagesTest {
 
         assertThat(tenths(stage("ordered").forWindow())).isEqualTo(10);
         assertThat(tenths("ordered")).containsExactly(0L, 0L);
+    }
+
+    @VirtualTimeTest
+    void a_wait_for_the_window_counts_if_the_deadline_cuts_it_short() {
+        assertThatThrownBy(() -> Pipeline.from(ELEMENTS)
+                .parallel(policy.withName("hung"), element -> work(element, element == 20 ? 60_000 : 1))
+                .under(FanOut.unlimited().withTimeout(Duration.ofSeconds(4)))
+                .count()).isInstanceOf(DeadlineExceededException.class);
+
+        assertThat(tenths(stage("hung").forWindow())).isEqualTo(10);
+    }
+
+    @VirtualTimeTest
+    void a_wait_for_the_window_counts_if_the_slow_task_fails() {
+        assertThatThrownBy(() -> Pipeline.from(ELEMENTS).parallel(policy.withName("failing"), element -> {
+            if (work(element, element == 20 ? 4_000 : 1) == 20) {
+                throw new IllegalStateException("no answer");
+            }
+            return element;
+        }).count()).hasMessage("no answer");
+
+        assertThat(tenths(stage("failing").forWindow())).isEqualTo(10);
     }
 
     @VirtualTimeTest
