@@ -49,10 +49,15 @@ test('a pipeline report lists failed elements and links to the tasks that exhaus
   await awaitText(page, '#summary', /^400 elements read, 395 results delivered; 395 tasks in .*: 393 succeeded, 2 with retries exhausted;/);
   await awaitText(page, '#retries', '2 tasks were retried; 0 finished without a reported failure.');
   await awaitText(page, '#failures .samples', 'map: element 85 (85) failed');
+  await awaitText(page, '#runs-table', '400 elements');
   await page.click('#stages-table a');
   await page.click('#states [data-only=exhausted]');
   await awaitText(page, '#tasks output', '1–2 of 2');
   await awaitText(page, '#tasks-table', 'retries exhausted after 3 attempts: returned 503');
+});
+
+test('the maximum duration includes a task that hung until the deadline', async () => {
+  await awaitText(await report('hung'), '#percentiles', /max\s*[\d.]+\ss \(cancelled\)/);
 });
 
 test('a last result that the retry rule never tested is not presented as a recovery', async () => {

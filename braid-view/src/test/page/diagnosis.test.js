@@ -5,7 +5,9 @@ import { analyze } from '../../main/resources/dev/braid/view/internal/page/analy
 import { commonText } from '../../main/resources/dev/braid/view/internal/page/causes.js';
 import { diagnose } from '../../main/resources/dev/braid/view/internal/page/diagnosis.js';
 import { causesFirst } from '../../main/resources/dev/braid/view/internal/page/stack.js';
-import { describeTimeLeft, stateOf, stateOfAll, summaryOf } from '../../main/resources/dev/braid/view/internal/page/summary.js';
+import {
+  describeMax, describeSize, describeTimeLeft, lossesOf, stateOf, stateOfAll, summaryOf,
+} from '../../main/resources/dev/braid/view/internal/page/summary.js';
 import { logOf, quick, runOf } from './logs.js';
 import { samples } from './sample.js';
 
@@ -114,6 +116,30 @@ test('a pipeline without observed stages counts its elements, not its single tas
   assert.deepEqual(
     saidOfFirst(runOf(1, [['', 9, 2]], { tasks: 1, end: { outcome: 'deadline', elements: [10, 9] } })),
     ['The deadline passed after 9 ms, with 10 elements read, 9 results delivered']);
+});
+
+test('the size of a pipeline is the number of elements that it has read', () => {
+  const log = logOf(runOf(1, [['', 9]], { tasks: 1, end: { outcome: 'completed', elements: [400, 379] } }), runOf(2, quick(3)));
+  assert.deepEqual(log.inOrder.map(describeSize), ['400 elements', '3']);
+});
+
+test('a failure that stops both a stage and its pipeline is counted once', () => {
+  const failedWith = outcome => lossesOf(logOf(
+    runOf(1, [['', 9, 1]], { tasks: 1, end: { outcome: 'failed', elements: [2, 0] } }),
+    runOf(2, [['a', 5, 1]], { in: [1, 0], end: { outcome, stage: [9, 0, 0] } })).first).failed;
+  assert.equal(failedWith('failed'), 1);
+  assert.equal(failedWith('cancelled'), 2);  // the stage tolerated its failure, and the pipeline failed elsewhere
+});
+
+test('the maximum duration is that of the slowest task, even if it was cancelled or is still running', () => {
+  const maxOf = (...lines) => {
+    const { usual, longest } = analyze(logOf(...lines));
+    return describeMax(usual, longest[0]);
+  };
+  assert.equal(maxOf(runOf(1, [['a', 22], ['b', 3600, 2]])), '3.6 s (cancelled)');
+  assert.equal(maxOf(runOf(1, [['b', 3600, 2]])), '3.6 s (cancelled)');
+  assert.equal(maxOf(runOf(1, [['a', 22]], { end: null }), { run: 1, now: 3.6e6, running: [[1, 1, 0, 'b']] }), '3.6 s (running)');
+  assert.equal(maxOf(runOf(1, [['a', 22], ['b', 5, 2]])), '22 ms');
 });
 
 test('tasks that exhausted their retries are counted separately, even when merged into blocks', () => {

@@ -2,6 +2,7 @@
 
 import { compact, duration, instant, number, plural, rate, ticks } from './text.js';
 import { sum } from './statistics.js';
+import { describeMax } from './summary.js';
 import { byId, facts } from './dom.js';
 import { colors } from './canvas.js';
 
@@ -97,8 +98,8 @@ export function showSeries(run, { width, running, ended }) {
   endedChart.show(steps(ended, width), axis, `Peak throughput: ${rate(Math.max(...ended))} tasks per second`);
 }
 
-export function showTimes(histogram, { count, ...times }) {
-  const words = Object.entries(times).map(([name, micros]) => [name, duration(micros)]);
+export function showTimes(histogram, usual, slowestTask) {
+  const words = [...['p50', 'p90', 'p95', 'p99'].map(name => [name, duration(usual[name])]), ['max', describeMax(usual, slowestTask)]];
   facts(byId('percentiles'), words);
   const data = [histogram.bars.map((_, bar) => histogram.first + bar), histogram.bars];
   timesChart.show(data, durationAxis(histogram), `Task durations: ${words.map(pair => pair.join(' ')).join(', ')}`);

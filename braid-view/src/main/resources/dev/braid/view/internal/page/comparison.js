@@ -1,10 +1,10 @@
 // Shows a comparison of two runs: the tasks that changed, and the durations before and after.
 
 import { clock, duration, middle, number, plural } from './text.js';
-import { histogramsAlike, percentiles } from './statistics.js';
+import { histogramsAlike, percentiles, slowest } from './statistics.js';
 import { titleOf } from './causes.js';
 import { changesOf } from './changes.js';
-import { totalsOf } from './summary.js';
+import { describeMax, totalsOf } from './summary.js';
 import { byId, element, fill, table, taskLink } from './dom.js';
 import { showTimesAlike } from './charts.js';
 
@@ -43,10 +43,10 @@ function showList(id, pairs, describe, none = 'None.') {
 
 function showSides(logs, times) {
   table(byId('sides'), ['Run', 'Tasks', 'Failed', 'Duration', 'p50', 'p90', 'p99', 'max', 'Started'], logs.map((log, side) => {
-    const { all, failed, length, began } = totalsOf(log.inOrder.filter(run => !run.isWrapper));
-    const { p50, p90, p99, max } = percentiles(times[side]);
+    const runs = log.inOrder.filter(run => !run.isWrapper), { all, failed, length, began } = totalsOf(runs);
+    const usual = percentiles(times[side]), { p50, p90, p99 } = usual, max = describeMax(usual, slowest(runs, 1)[0]);
     const name = element('span', { class: `swatch ${side ? 'after' : 'before'}` }, `${side ? 'After' : 'Before'}: ${middle(log.file, 40)}`);
-    return [name, number(all), number(failed), ...[length, p50, p90, p99, max].map(duration), clock(log.clockAt(began))];
+    return [name, number(all), number(failed), ...[length, p50, p90, p99].map(duration), max, clock(log.clockAt(began))];
   }));
 }
 

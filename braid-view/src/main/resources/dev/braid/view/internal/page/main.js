@@ -56,7 +56,7 @@ function refresh() {
   showCommands(analysis.scope, logs.length === 2 ? logs[0].inOrder : []);
   showTimeLeft();
   showFindings(analysis);
-  showTimes(histogram(analysis.times), analysis.usual);
+  showTimes(histogram(analysis.times), analysis.usual, analysis.longest[0]);
   if (run) showRun(run);
   if (isFirst) requestAnimationFrame(() => setTimeout(showChoiceOfLink));
   else showChoice();

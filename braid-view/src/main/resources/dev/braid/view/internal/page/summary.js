@@ -30,8 +30,10 @@ export function stateOf(run, isAlive) {
 export function lossesOf(run) {
   const runs = run.elements ? [run, ...run.allWithin.filter(inner => inner.stage)] : [run];
   const elements = test => sum(runs.flatMap(each => each.failedElements).filter(test).map(({ count }) => count));
+  // A failure that stops a stage also fails the pipeline's own task.
+  const stages = runs.slice(1), isPassedOn = stages.some(stage => stage.ended?.outcome === 'failed' && stage.counts.failed);
   return {
-    failed: sum(runs.map(each => each.counts.failed)) + elements(group => !group.isExhausted),
+    failed: sum((isPassedOn ? stages : runs).map(each => each.counts.failed)) + elements(group => !group.isExhausted),
     [EXHAUSTED]: sum(runs.map(each => each.counts.exhausted)) + elements(group => group.isExhausted),
   };
 }
@@ -78,6 +80,15 @@ export function elementsOf(runs) {
   const pipelines = runs.filter(run => run.elements), total = field => sum(pipelines.map(field));
   if (!pipelines.length) return '';
   return `${plural(total(run => run.elements.read), 'element')} read, ${plural(total(run => run.elements.delivered), 'result')} delivered`;
+}
+
+/** Describes how much work a run had. For a pipeline it counts the elements read, because its failures are elements too. */
+export const describeSize = run => run.elements ? plural(run.elements.read, 'element') : number(run.counts.all);
+
+/** Describes the longest duration. Unlike the percentiles in `usual`, it includes the `slowest` task if that is cancelled or running. */
+export function describeMax(usual, slowest) {
+  const isExcluded = ['cancelled', 'running'].includes(slowest?.outcome) && slowest.duration > (usual.max ?? 0);
+  return isExcluded ? `${duration(slowest.duration)} (${slowest.outcome})` : duration(usual.max);
 }
 
 /** Describes the median. It is shown as at least 1 µs, because shorter durations are rounded down to zero. */

@@ -4,7 +4,7 @@ import { clock, duration, middle, number } from './text.js';
 import { sum } from './statistics.js';
 import { titleOf } from './causes.js';
 import { patternsOf, search } from './search.js';
-import { lossesOf, stateOf, totalsOf } from './summary.js';
+import { describeSize, lossesOf, stateOf, totalsOf } from './summary.js';
 import { bar, byId, element, mark, runLink, taskLink } from './dom.js';
 import { PagedTable } from './pagedtable.js';
 
@@ -56,7 +56,7 @@ export function showRuns(log, shown, text) {
   runTable.show([...runs.keys()].filter(i => isWanted(runs[i])), [
     { name: 'Run', key: i => runs[i].name, cell: i => runLink(runs[i], 'runs', runs[i] === shown ? 'true' : undefined) },
     { name: 'Outcome', key: i => TONES.indexOf(states[i].tone), cell: i => mark(states[i].tone, states[i].word) },
-    ofNumber('Tasks', run => run.counts.all, number),
+    { name: 'Tasks', key: i => runs[i].elements?.read ?? runs[i].counts.all, cell: i => describeSize(runs[i]), isDescending: true },
     ofNumber('Failed', run => lossesOf(run).failed, number),
     ofNumber('Duration', run => run.length, duration),
     { name: 'Started', key: i => runs[i].began, cell: i => clock(log.clockAt(runs[i].began), { year: undefined }) },
