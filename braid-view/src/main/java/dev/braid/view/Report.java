@@ -131,7 +131,11 @@ public final class Report implements Observer {
     }
 
     /**
-     * Returns an observer that writes to {@code file}, creating or overwriting it.
+     * Returns an observer that writes to {@code file}, creating or overwriting it. Symbolic links are resolved once, by this method.
+     *
+     * <p>The file is closed while no run is active, and later runs append to it. If it was moved or deleted in the meantime, or its length
+     * or last bytes have changed, the next run starts a new file at the same path, without the earlier runs. If the file cannot be opened,
+     * a warning is logged, and runs are not recorded until it can.
      *
      * @throws UncheckedIOException if the file cannot be written
      */

@@ -35,7 +35,8 @@ public final class Trace implements Observer {
     }
 
     /**
-     * Returns an observer that writes to {@code file}, creating or overwriting it.
+     * Returns an observer that writes to {@code file}, creating or overwriting it. The file is closed while no run is active, as described
+     * in {@link Report#toFile}.
      *
      * @throws UncheckedIOException if the file cannot be written
      */

@@ -1,9 +1,8 @@
 package dev.braid.view;
 
 import dev.braid.Observer;
+import dev.braid.view.internal.file.ClosingView;
 import dev.braid.view.internal.file.FileFormat;
-import dev.braid.view.internal.file.OutputFile;
-import dev.braid.view.internal.file.PrivateFile;
 import dev.braid.view.internal.model.Recorder;
 import dev.braid.view.internal.model.RunView;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /** Creates observers that write runs to a file. */
 final class ViewFile {
@@ -24,19 +24,25 @@ final class ViewFile {
 
     private static final System.Logger LOG = System.getLogger("dev.braid.view");
 
+    /** Creates a view that reports later write failures to {@code onFailure}. */
+    interface ViewFactory {
+
+        RunView create(Consumer<IOException> onFailure) throws IOException;
+    }
+
     private ViewFile() {}
 
     /** @param method the name of the public method that was called, for use in exception messages */
     static Observer observe(String method, Path file, FileFormat format) {
         Objects.requireNonNull(file, "file");
         try {
-            return recordTo(PrivateFile.replace(file), file.toString(), format);
+            return recordTo(file.toString(), onFailure -> new ClosingView(file, format, onFailure));
         } catch (IOException e) {
             throw new UncheckedIOException(method + "(" + file + "): " + e.getMessage(), e);
         }
     }
 
-    static Observer recordTo(OutputFile file, String name, FileFormat format) throws IOException {
+    static Observer recordTo(String name, ViewFactory factory) throws IOException {
         // Log write failures later: they occur under the recorder's lock, where a slow logger would block every call that shares the file.
         Queue<IOException> unlogged = new ConcurrentLinkedQueue<>();
         Runnable logFailure = () -> {
@@ -45,8 +51,7 @@ final class ViewFile {
                 LOG.log(Level.WARNING, name + " is incomplete", failure);
             }
         };
-        RunView view = format.begin(file, unlogged::add);
-        view.flush();
+        RunView view = factory.create(unlogged::add);
         logFailure.run();
         return Recorder.withFollowUp(INTERVAL, List.of(view), logFailure);
     }

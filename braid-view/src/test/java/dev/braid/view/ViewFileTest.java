@@ -18,7 +18,8 @@ class ViewFileTest {
 
     @Test void a_blocked_logger_does_not_block_other_calls_that_share_the_file() throws Exception {
         var isFull = new AtomicBoolean();
-        FanOut calls = FanOut.limit(1).withObserver(ViewFile.recordTo(failingIf(isFull), "trace.json", FileFormat.TRACE));
+        FanOut calls = FanOut.limit(1)
+                .withObserver(ViewFile.recordTo("trace.json", onFailure -> FileFormat.TRACE.begin(failingIf(isFull), onFailure)));
         var logging = new CompletableFuture<String>();
         var released = new CompletableFuture<Boolean>();
         Logger logger = Logger.getLogger("dev.braid.view");

@@ -12,16 +12,16 @@ public enum FileFormat {
     /** An HTML report. */
     REPORT {
         @Override
-        public RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException {
-            return RunLog.begin(new ReportWriter(file, onFailure), REPORT_INTERVAL);
+        RunView begin(OutputFile file, Consumer<IOException> onFailure, long epochMillis, long epochNanos) throws IOException {
+            return new RunLog(new ReportWriter(file, onFailure), REPORT_INTERVAL, epochMillis, epochNanos, System::nanoTime);
         }
     },
 
     /** A JSON array of trace events. */
     TRACE {
         @Override
-        public RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException {
-            return new TraceLog(new TraceWriter(file, onFailure), System.nanoTime());
+        RunView begin(OutputFile file, Consumer<IOException> onFailure, long epochMillis, long epochNanos) throws IOException {
+            return new TraceLog(new TraceWriter(file, onFailure), epochNanos);
         }
     };
 
@@ -35,5 +35,10 @@ public enum FileFormat {
      * @param onFailure called once if a later write fails
      * @throws IOException if the header cannot be written
      */
-    public abstract RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException;
+    public RunView begin(OutputFile file, Consumer<IOException> onFailure) throws IOException {
+        return begin(file, onFailure, System.currentTimeMillis(), System.nanoTime());
+    }
+
+    /** Starts a file whose timestamps are relative to the given readings of the system's clocks. */
+    abstract RunView begin(OutputFile file, Consumer<IOException> onFailure, long epochMillis, long epochNanos) throws IOException;
 }

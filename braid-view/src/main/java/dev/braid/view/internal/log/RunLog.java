@@ -41,10 +41,15 @@ public final class RunLog implements RunView {
      * @param clock the recorder's clock, in nanoseconds
      */
     public RunLog(LineSink lines, Duration interval, long epochMillis, LongSupplier clock) {
+        this(lines, interval, epochMillis, clock.getAsLong(), clock);
+    }
+
+    /** Creates a log that started when {@code clock} read {@code epoch}, and writes its header. */
+    public RunLog(LineSink lines, Duration interval, long epochMillis, long epoch, LongSupplier clock) {
         this.lines = lines;
         this.interval = interval;
         this.clock = clock;
-        this.epoch = clock.getAsLong();
+        this.epoch = epoch;
         lines.add(0, JsonLine.of(json -> {
             json.writeNumberField("braid", VERSION);
             json.writeNumberField("at", epochMillis);

@@ -43,7 +43,7 @@ public final class TraceLog implements RunView {
     /**
      * Starts a trace.
      *
-     * @param epoch the current reading of the recorder's clock
+     * @param epoch the reading of the recorder's clock that timestamps are relative to
      */
     public TraceLog(LineSink events, long epoch) {
         this.events = events;
