@@ -9,6 +9,7 @@ import dev.braid.cli.console.Signals;
 import dev.braid.cli.console.SystemSignals;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.console.Version;
+import dev.braid.cli.os.CallerEnvironment;
 import dev.braid.cli.os.CommandLine;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.os.FdInput;
@@ -54,8 +55,13 @@ public final class Main {
 
     /** Runs the command and exits. */
     public static void main(String[] args) {
-        Environment.restore();
         SystemSignals signals = new SystemSignals();
+        try {
+            CallerEnvironment.restore();
+        } catch (IOException e) {
+            console(signals).printError("braid: cannot read the environment from the launcher: " + e.getMessage());
+            Runtime.getRuntime().halt(ExitStatus.NOT_STARTED);
+        }
         int status = run(CommandLine.arguments(args), console(signals));
         if (status > ExitStatus.SIGNAL_BASE) {
             // Re-raise the signal, so that a calling shell aborts its script too.

@@ -3,8 +3,8 @@ package dev.braid.cli;
 import dev.braid.cli.cluster.ClusterTraining;
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.SystemSignals;
+import dev.braid.cli.os.CallerEnvironment;
 import dev.braid.cli.os.CommandLine;
-import dev.braid.cli.os.Environment;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.process.SpawnException;
@@ -62,7 +62,7 @@ public final class Training {
 
     /** Performs the training runs. The argument {@code cluster} adds a run on a simulated cluster. */
     public static void main(String[] args) throws SpawnException, InterruptedException, IOException {
-        Environment.restore();
+        CallerEnvironment.restore(); // only loads the class: the child JVM that writes the cache needs the launcher's environment
         Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(JOB_COUNT), false));
         for (String run : RUNS) {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();

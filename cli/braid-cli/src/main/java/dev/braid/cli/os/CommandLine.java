@@ -2,7 +2,6 @@ package dev.braid.cli.os;
 
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -18,7 +17,7 @@ public final class CommandLine {
      */
     public static List<Bytes> arguments(String[] decoded) {
         try (FdInput line = FdInput.open(Bytes.of("/proc/self/cmdline"))) {
-            List<Bytes> all = split(line.readAllBytes());
+            List<Bytes> all = NativeStrings.split(line.readAllBytes());
             if (all.size() > decoded.length) {
                 return all.subList(all.size() - decoded.length, all.size());
             }
@@ -26,17 +25,5 @@ public final class CommandLine {
             // /proc is unavailable, so fall back to the decoded arguments
         }
         return Arrays.stream(decoded).map(Bytes::of).toList();
-    }
-
-    private static List<Bytes> split(byte[] terminated) {
-        List<Bytes> strings = new ArrayList<>();
-        int from = 0;
-        for (int i = 0; i < terminated.length; i++) {
-            if (terminated[i] == 0) {
-                strings.add(Bytes.of(terminated, from, i));
-                from = i + 1;
-            }
-        }
-        return strings;
     }
 }

@@ -18,14 +18,6 @@ public final class Environment {
 
     private static final int MAX_VALUE_BYTES = 2 << 20;
 
-    /** The variables that the launcher hides or overrides for this JVM. Child processes must receive the original values. */
-    private static final List<String> HIDDEN = List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "LC_ALL", "MALLOC_ARENA_MAX");
-
-    private static final String KEPT_PREFIX = "BRAID_KEPT_";
-
-    /** The marker that the launcher saves for a variable that was originally unset. */
-    private static final String UNSET = "unset";
-
     /**
      * Pointers to the variables that a child inherits unchanged. They can be cached because all children override the same variables, and
      * this process does not modify its environment while it has children.
@@ -37,30 +29,15 @@ public final class Environment {
 
     private Environment() {}
 
-    /**
-     * Restores the variables that the launcher hid or overrode, so that children inherit the original values. Must be called before any
-     * child starts.
-     */
-    public static void restore() {
-        for (String name : HIDDEN) {
-            Bytes value = get(KEPT_PREFIX + name);
-            if (!value.latin1().isEmpty()) {
-                try (Arena arena = Arena.ofConfined()) {
-                    Libc libc = new Libc(arena);
-                    if (value.latin1().equals(UNSET)) {
-                        libc.unsetVariable(NativeStrings.of(arena, Bytes.of(name)));
-                    } else {
-                        libc.setVariable(NativeStrings.of(arena, Bytes.of(name)), NativeStrings.of(arena, value));
-                    }
-                    libc.unsetVariable(NativeStrings.of(arena, Bytes.of(KEPT_PREFIX + name)));
-                }
-            }
-        }
-    }
-
     /** Returns the address of this process's {@code environ} array, for children that inherit the environment unchanged. */
     public static long address() {
         return Libc.environment();
+    }
+
+    /** Returns a C {@code envp} array that holds only the named variable, or nothing if that variable is unset or empty. */
+    public static MemorySegment only(String name, Arena arena) {
+        String value = get(name).latin1();
+        return NativeStrings.array(arena, value.isEmpty() ? List.of() : List.of(new Bytes(name + "=" + value)));
     }
 
     /**

@@ -250,6 +250,11 @@ public final class Libc {
         return ENVIRONMENT.get(JAVA_LONG, 0);
     }
 
+    /** Replaces this process's environment. The array and its variables must never be freed. */
+    static void setEnvironment(MemorySegment pointers) {
+        ENVIRONMENT.setAtIndex(JAVA_LONG, 0, pointers.address());
+    }
+
     /** Calls one of the functions that prepare the arguments for {@code posix_spawn}, and throws if it returns an error. */
     public void prepareSpawn(String function, MemorySegment prepared, long a, long b, long c) {
         int error = (int) call(function(function), prepared.address(), a, b, c, 0, 0);
@@ -310,7 +315,7 @@ public final class Libc {
     /** Terminates this process with a signal's default action, so that the parent sees that it was killed by that signal. */
     public static void dieOf(int signal) {
         Libc libc = new Libc(Arena.ofAuto());
-        libc.call(function("signal"), signal, SIG_DFL, 0, 0, 0, 0);
+        libc.resetSignal(signal);
         libc.signalSelf(signal);
     }
 
@@ -325,9 +330,14 @@ public final class Libc {
      */
     public static void suspend() {
         Libc libc = new Libc(Arena.ofAuto());
-        libc.call(function("signal"), Signal.TSTP, SIG_DFL, 0, 0, 0, 0);
+        libc.resetSignal(Signal.TSTP);
         // Unlike kill(), raise() signals the calling thread, so this thread cannot continue before the process is suspended.
         libc.call(function("raise"), Signal.TSTP, 0, 0, 0, 0, 0);
+    }
+
+    /** Restores a signal's default action. */
+    public void resetSignal(int signal) {
+        call(function("signal"), signal, SIG_DFL, 0, 0, 0, 0);
     }
 
     private void signalSelf(int signal) {
@@ -368,14 +378,6 @@ public final class Libc {
 
     public void removeFolder(MemorySegment path) {
         call(function("rmdir"), path.address(), 0, 0, 0, 0, 0);
-    }
-
-    public void setVariable(MemorySegment name, MemorySegment value) {
-        call(function("setenv"), name.address(), value.address(), 1, 0, 0, 0);
-    }
-
-    public void unsetVariable(MemorySegment name) {
-        call(function("unsetenv"), name.address(), 0, 0, 0, 0, 0);
     }
 
     /** Returns the address of a variable's value; 0 if it is not set. */

@@ -1,12 +1,15 @@
 package dev.braid.cli.os;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.braid.cli.text.Bytes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Converts byte strings to C strings. */
+/** Converts between byte strings and C strings. */
 public final class NativeStrings {
 
     private NativeStrings() {}
@@ -17,5 +20,33 @@ public final class NativeStrings {
         MemorySegment terminated = arena.allocate(bytes.length + 1L);
         MemorySegment.copy(bytes, 0, terminated, JAVA_BYTE, 0, bytes.length);
         return terminated;
+    }
+
+    /** Returns a null-terminated array of pointers to the strings. Copies them all at once, which is faster during startup. */
+    static MemorySegment array(Arena arena, List<Bytes> strings) {
+        var text = new StringBuilder();
+        for (Bytes string : strings) {
+            text.append(string.latin1()).append('\0');
+        }
+        long address = of(arena, new Bytes(text.toString())).address();
+        long[] pointers = new long[strings.size() + 1];
+        for (int i = 0; i < strings.size(); i++) {
+            pointers[i] = address;
+            address += strings.get(i).latin1().length() + 1;
+        }
+        return arena.allocateFrom(JAVA_LONG, pointers);
+    }
+
+    /** Splits consecutive NUL-terminated strings. Ignores any bytes after the last NUL. */
+    static List<Bytes> split(byte[] terminated) {
+        List<Bytes> strings = new ArrayList<>();
+        int from = 0;
+        for (int i = 0; i < terminated.length; i++) {
+            if (terminated[i] == 0) {
+                strings.add(Bytes.of(terminated, from, i));
+                from = i + 1;
+            }
+        }
+        return strings;
     }
 }

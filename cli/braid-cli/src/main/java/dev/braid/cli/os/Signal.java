@@ -8,6 +8,7 @@ public final class Signal {
     public static final int QUIT = 3;
     public static final int KILL = 9;
     public static final int TERM = 15;
+    public static final int CHLD = 17;
     public static final int CONT = 18;
     public static final int STOP = 19;
     public static final int TSTP = 20;

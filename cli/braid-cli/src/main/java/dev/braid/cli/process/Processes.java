@@ -66,6 +66,8 @@ public final class Processes implements AutoCloseable {
         JvmFiles.closeOnExec();
         Workspace workspace = borrowWorkspace();
         workspace.libc().becomeSubreaper();
+        // This process may have inherited an ignored SIGCHLD, which makes the kernel discard the exit statuses of its children.
+        workspace.libc().resetSignal(Signal.CHLD);
         spawner = new Spawner(workspace.libc(), Signal.QUIT, inheritance);
         sessions = new SessionTable(workspace.libc().pid());
         watchdog = new Watchdog(workspace, spawner, sessions, grace);

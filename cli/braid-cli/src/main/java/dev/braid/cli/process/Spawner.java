@@ -98,7 +98,10 @@ final class Spawner {
         return spawnOnce(workspace, program, actions);
     }
 
-    /** Starts a helper program with the given files as its descriptors 0, 3 and 4, and discards its output. Returns its PID. */
+    /**
+     * Starts a helper program with the given files as its descriptors 0, 3 and 4, and discards its output. Returns its PID. The helper
+     * inherits only {@code PATH}, because exported functions, shell options and variables such as {@code TMOUT} change what a script does.
+     */
     int spawnHelper(Workspace workspace, Program program, int in, int third, int fourth) throws SpawnException {
         Libc libc = workspace.libc();
         MemorySegment actions = workspace.actions();
@@ -108,7 +111,11 @@ final class Spawner {
         libc.prepareSpawn("posix_spawn_file_actions_adddup2", actions, fourth, 4, 0);
         libc.prepareSpawn("posix_spawn_file_actions_addopen", actions, 1, devNull.address(), O_WRONLY);
         libc.prepareSpawn("posix_spawn_file_actions_addopen", actions, 2, devNull.address(), O_WRONLY);
-        return spawnOnce(workspace, program, actions);
+        try (Arena callArena = Arena.ofConfined()) {
+            return spawn(workspace, program, actions, Environment.only("PATH", callArena).address());
+        } finally {
+            libc.prepareSpawn("posix_spawn_file_actions_destroy", actions, 0, 0, 0);
+        }
     }
 
     private int spawnOnce(Workspace workspace, Program program, MemorySegment actions) throws SpawnException {

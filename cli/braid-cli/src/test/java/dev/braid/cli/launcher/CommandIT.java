@@ -322,8 +322,8 @@ class CommandIT {
 
     @Test
     void JVM_options_in_the_environment_apply_only_to_the_jobs() throws Exception {
-        assertThat(shell.run("export JAVA_TOOL_OPTIONS=-Dx=1 JDK_JAVA_OPTIONS=--no-such; braid run sh -c 'echo $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS; env | grep BRAID_KEPT || echo none' ::: a"))
-                .isEqualTo(new Result(0, "-Dx=1 --no-such\nnone\n", ""));
+        assertThat(shell.run("export JAVA_TOOL_OPTIONS=-Dx=1 JDK_JAVA_OPTIONS=--no-such; braid run sh -c 'echo $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS' ::: a"))
+                .isEqualTo(new Result(0, "-Dx=1 --no-such\n", ""));
     }
 
     @Test

@@ -32,6 +32,22 @@ class FirstBuildIT {
     }
 
     @Test
+    void exported_shell_options_do_not_affect_the_build() throws Exception {
+        String script = """
+                real=$(dirname "$(type -P braid)")
+                mkdir -p tools jdk/bin cli/braid-cli/{src,target}
+                cp "$real/braid" . && cp -r "$real/cli/braid-cli/src/launcher" cli/braid-cli/src
+                touch cli/braid-cli/target/build.{lock,log}
+                printf '#!/bin/sh\\necho java\\n' >jdk/bin/java; echo JAVA_VERSION=25 >jdk/release
+                printf '#!/usr/bin/env bash\\nfalse; echo tools/* $NOT_SET >&3\\n' >tools/mvn; chmod +x tools/mvn jdk/bin/java
+                export PATH=$PWD/tools:$PATH BRAID_JAVA_HOME=$PWD/jdk
+                env SHELLOPTS=errexit:noglob:xtrace:noclobber ./braid --version 3>&1
+                """;
+
+        assertThat(new Shell(directory).run(script).out().lines()).containsExactly("tools/mvn", "java");
+    }
+
+    @Test
     void missing_modules_trigger_a_build_unless_Maven_is_still_running() throws Exception {
         String script = """
                 real=$(dirname "$(type -P braid)")
