@@ -1,5 +1,7 @@
 package dev.braid.dist;
 
+import static dev.braid.fixtures.shell.EnvironmentCheck.assertSameAsXargs;
+import static dev.braid.fixtures.shell.EnvironmentCheck.everyName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,9 +11,12 @@ import dev.braid.fixtures.otlp.OtlpReceiver;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,20 +49,28 @@ class PackageIT {
 
     @Test
     void the_command_works_in_any_locale_and_passes_the_locale_on_to_its_jobs() throws Exception {
-        String show = "braid run sh -c 'echo ${LC_ALL-none} $1; env | grep BRAID_KEPT' _ ::: ä";
+        String show = "braid run sh -c 'echo ${LC_ALL-none} $1' _ ::: ä";
 
         assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin " + show).out()).isEqualTo("none ä\n");
         assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin LC_ALL=C " + show).out()).isEqualTo("C ä\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mine", ""})
+    void jobs_get_the_callers_value_for_every_name_in_the_launcher(String value) throws Exception {
+        assertSameAsXargs(directory, everyName(value, directory.resolve("bin/braid")), "bin/braid run");
+    }
+
     @Test
-    void the_command_runs_jobs_on_a_cluster() throws Exception {
+    void the_command_runs_jobs_on_a_cluster_with_the_environment_of_the_member() throws Exception {
         String start = "braid/bin/braid secret >/dev/null; "
-                + "braid/bin/braid member --bind " + FreeAddresses.find(1).getFirst() + " 2>member & m=$!; "
+                + "lib=a env --ignore-signal=CHLD braid/bin/braid member --bind "
+                + FreeAddresses.find(1).getFirst() + " 2>member & m=$!; "
                 + "while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
         String address = "$(sed -nE 's/.*ready at ([^,]*),.*/\\1/p' member)";
 
-        assertThat(run(start + "braid/bin/braid run --cluster " + address + " echo ::: a; kill $m; wait $m")).isEqualTo(new Result(0, "a\n", ""));
+        assertThat(run(start + "braid/bin/braid run --cluster " + address + " printenv ::: lib; kill $m; wait $m"))
+                .isEqualTo(new Result(0, "a\n", ""));
     }
 
     @Test
@@ -145,6 +158,19 @@ class PackageIT {
     }
 
     @Test
+    void the_pages_in_the_tarball_have_no_broken_links() throws Exception {
+        assertNoBrokenLinks(directory.resolve("braid/share/doc/braid"));
+    }
+
+    @Test
+    void the_pages_in_the_Debian_package_have_no_broken_links() throws Exception {
+        assumeTrue(run("type -P dpkg-deb").status() == 0, "dpkg-deb is not installed");
+        run("mkdir pages && dpkg-deb --fsys-tarfile '" + MODULE + "'/target/braid_*.deb | tar x -C pages ./usr/share/doc");
+
+        assertNoBrokenLinks(directory.resolve("pages/usr/share/doc/braid"));
+    }
+
+    @Test
     void unpacking_the_tarball_preserves_the_permissions_of_existing_directories() throws Exception {
         String unpack = "tar xf '" + MODULE + "'/target/braid-*-linux-*.tar.gz -C home --strip-components=1";
 
@@ -168,6 +194,17 @@ class PackageIT {
         String smaller = "dpkg-deb -R '" + MODULE + "'/target/braid_*.deb smaller && rm -r smaller/usr/lib/braid && dpkg-deb --root-owner-group -b smaller >built && ";
 
         assertThat(run(smaller + "lintian --allow-root --display-level '>=error' smaller.deb")).isEqualTo(new Result(0, "", ""));
+    }
+
+    private static void assertNoBrokenLinks(Path pages) throws IOException {
+        Pattern relativeLink = Pattern.compile("]\\(([^):#]+)[)#]");
+        try (Stream<Path> files = Files.walk(pages)) {
+            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                assertThat(relativeLink.matcher(Files.readString(page)).results().map(link -> link.group(1))).as("links in %s", page)
+                        .allMatch(link -> Files.exists(page.resolveSibling(link)));
+            }
+        }
+        assertThat(Files.readString(pages.resolve("command.md"))).contains("](SECURITY.md)", "(`docs/cluster.md` in the source tree)");
     }
 
     private static Result run(String script) throws IOException, InterruptedException {
