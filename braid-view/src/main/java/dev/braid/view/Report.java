@@ -137,6 +137,8 @@ public final class Report implements Observer {
      * or last bytes have changed, the next run starts a new file at the same path, without the earlier runs. If the file cannot be opened,
      * a warning is logged, and runs are not recorded until it can.
      *
+     * <p>To record several policies in one file, share one observer. Two observers for the same path overwrite each other's runs.
+     *
      * @throws UncheckedIOException if the file cannot be written
      */
     public static Report toFile(Path file) {

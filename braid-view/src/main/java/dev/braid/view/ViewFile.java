@@ -5,6 +5,7 @@ import dev.braid.view.internal.file.ClosingView;
 import dev.braid.view.internal.file.FileFormat;
 import dev.braid.view.internal.model.Recorder;
 import dev.braid.view.internal.model.RunView;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -46,7 +47,7 @@ final class ViewFile {
         // Log write failures later: they occur under the recorder's lock, where a slow logger would block every call that shares the file.
         Queue<IOException> unlogged = new ConcurrentLinkedQueue<>();
         Runnable logFailure = () -> {
-            IOException failure = unlogged.poll();
+            IOException failure = unlogged.isEmpty() || isOutOfDescriptors() ? null : unlogged.poll();
             if (failure != null) {
                 LOG.log(Level.WARNING, name + " is incomplete", failure);
             }
@@ -54,5 +55,14 @@ final class ViewFile {
         RunView view = factory.create(unlogged::add);
         logFailure.run();
         return Recorder.withFollowUp(INTERVAL, List.of(view), logFailure);
+    }
+
+    /**
+     * Returns whether the process cannot open any file, in which case a warning has to wait. The first log record makes the JDK read its
+     * time zone data, and if that fails, the application's own logging stays broken.
+     */
+    private static boolean isOutOfDescriptors() {
+        var home = new File(System.getProperty("java.home", ""));
+        return home.canRead() && home.list() == null;
     }
 }
