@@ -4,6 +4,8 @@ import dev.braid.jdbc.CancellableJdbc;
 import java.util.List;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.resource.transaction.internal.SynchronizationRegistryStandardImpl;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.TransactionStatus;
@@ -90,7 +92,19 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         static boolean isClean(Object resource) {
             return resource instanceof EntityManagerHolder holder
                     && holder.getEntityManager().getDelegate() instanceof Session session
-                    && !session.isDirty();
+                    && !session.isDirty()
+                    && !hasSynchronizations(session);
+        }
+
+        /** Spring does not see the synchronizations that are registered with Hibernate, and only an internal class can count them. */
+        private static boolean hasSynchronizations(Session session) {
+            try {
+                return session.unwrap(SessionImplementor.class).getTransactionCoordinator().getLocalSynchronizations()
+                                instanceof SynchronizationRegistryStandardImpl registry
+                        && registry.getNumberOfRegisteredSynchronizations() > 0;
+            } catch (LinkageError otherVersion) {
+                return false; // they are rare, so this must not disable the rule
+            }
         }
 
         /**
