@@ -138,7 +138,8 @@ public final class ShellScript {
         }
         var prologue = new StringBuilder("export");
         for (int i = 0; i < variables.size(); i++) {
-            prologue.append(' ').append(variables.get(i)).append("=\"${").append(i + 1).append("}\"");
+            // Quote the name too. With an inherited "set -k", bash would otherwise treat the word as an assignment, not as an argument.
+            prologue.append(" \"").append(variables.get(i)).append("=${").append(i + 1).append("}\"");
         }
         return prologue + "; readonly " + String.join(" ", variables) + "; set --; ";
     }

@@ -69,6 +69,12 @@ class EnvironmentIT {
     }
 
     @Test
+    void exported_shell_options_break_neither_placeholders_nor_a_launcher_that_is_passed_to_bash() throws Exception {
+        assertThat(run("env SHELLOPTS=keyword braid run 'echo got {}; true' ::: a")).isEqualTo(new Result(0, "got a\n", ""));
+        assertThat(run("env SHELLOPTS=errexit:noglob bash braid run echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
     void exit_statuses_are_reported_even_if_the_parent_ignores_SIGCHLD() throws Exception {
         assertThat(run("env --ignore-signal=CHLD braid run 'exit {}' ::: 7").err()).contains("exit status 7");
     }
