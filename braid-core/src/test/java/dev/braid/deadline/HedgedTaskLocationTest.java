@@ -3,7 +3,6 @@ package dev.braid.deadline;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
@@ -64,7 +63,8 @@ class HedgedTaskLocationTest {
 
     @Test
     void P5_the_warning_about_a_stuck_hedged_task_refers_to_its_attempts() {
-        Simulation.inOrder(0, simulation -> catchThrowable(() -> TIMED.run(() -> simulation.sleepUninterruptibly(60))));
+        Simulation.inOrder(0, simulation -> assertThatThrownBy(() -> TIMED.run(() -> simulation.sleepUninterruptibly(60)))
+                .hasMessageContaining("deadline of 5 s"));
 
         assertThat(log.messages()).satisfiesExactlyInAnyOrder(
                 task -> assertThat(task).contains("fan-out/0 was").endsWith("still running, waiting for its attempts"),
