@@ -21,6 +21,7 @@
     <test.tags>${all.tags}</test.tags>
     <caffeine.version>3.3.1</caffeine.version>
     <guava.version>33.7.2-jre</guava.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <lucene.version>10.3.1</lucene.version>
   </properties>
 
@@ -147,6 +148,12 @@
           <groupId>org.apache.lucene</groupId>
           <artifactId>lucene-core</artifactId>
           <version>${lucene.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-compress</artifactId>
+          <version>${commons-compress.version}</version>
           <scope>test</scope>
         </dependency>
         <!-- Needed to run the programs in the manual. -->

@@ -3,6 +3,7 @@ package dev.braid.examples.gobyexample;
 import static dev.braid.channel.Case.after;
 import static dev.braid.channel.Case.receive;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
@@ -10,6 +11,7 @@ import dev.braid.FanOut;
 import dev.braid.channel.Channel;
 import dev.braid.channel.Receiver;
 import dev.braid.channel.Select;
+import dev.braid.examples.process.GracefulShutdown;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,6 +31,7 @@ import java.util.stream.IntStream;
 public final class Signals {
 
     private static final FanOut STALLS = FanOut.unlimited().withName("stalls");
+    private static final Duration MAX_WAIT = ofMinutes(10);
 
     private Signals() {}
 
@@ -65,29 +68,17 @@ public final class Signals {
         }
     }
 
-    /** Registers a shutdown hook that runs {@code close} and then waits for the registering thread to exit. */
-    private static void onShutdown(Runnable close) {
-        Thread caller = Thread.currentThread();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            close.run();
-            Context.runUnchecked(caller::join);
-        }));
-    }
-
     /** Runs the selected variant until the JVM receives a signal. */
     public static void main(String[] args) throws InterruptedException {
         Duration pause = ofMillis(500);
         switch (args.length == 1 ? args[0] : "channel") {
-            case "channel" -> {
+            case "channel" -> GracefulShutdown.run(MAX_WAIT, () -> {
                 Channel<String> closing = Channel.rendezvous();
-                onShutdown(closing::close);
-                byChannel(closing, pause, System.out::println);
-            }
-            case "context" -> {
-                var day = Context.current().withCancel();
-                onShutdown(day::cancel);
-                byContext(day, 2, pause, System.out::println);
-            }
+                try (var _ = Context.current().onCancel(_ -> closing.close())) {
+                    Context.detached().run(() -> byChannel(closing, pause, System.out::println)); // only the channel stops the loop
+                }
+            });
+            case "context" -> GracefulShutdown.run(MAX_WAIT, () -> byContext(Context.current(), 2, pause, System.out::println));
             default -> {
                 System.err.println("usage: signals channel|context");
                 System.exit(2);

@@ -241,7 +241,7 @@ class OtherPitfallsTest {
         private Settings() {}
     }
 
-    private static final class EmptyMarshaller implements MethodDescriptor.Marshaller<String> {
+    static final class EmptyMarshaller implements MethodDescriptor.Marshaller<String> {
 
         @Override
         public InputStream stream(String message) {

@@ -115,12 +115,7 @@ class SharedResourcesTest {
     @Test
     void a_prudent_logback_appender_is_never_interrupted_without_interrupts() throws Exception {
         Path log = directory.resolve("app.log");
-        var appender = new FileAppender<String>();
-        appender.setContext(new ContextBase());
-        appender.setFile(log.toString());
-        appender.setPrudent(true);
-        appender.setEncoder(new EchoEncoder<>());
-        appender.start();
+        FileAppender<String> appender = startPrudentAppender(log);
         try {
             cancelBefore(WITHOUT_INTERRUPTS, () -> appender.doAppend("interrupted: " + Thread.currentThread().isInterrupted()));
             appender.doAppend("still logging");
@@ -140,6 +135,16 @@ class SharedResourcesTest {
             assertThatThrownBy(() -> broker.send("unrelated")).isInstanceOf(IOException.class);
             assertThat(broker.hangUp()).isEqualTo("first");
         }
+    }
+
+    static FileAppender<String> startPrudentAppender(Path log) {
+        var appender = new FileAppender<String>();
+        appender.setContext(new ContextBase());
+        appender.setFile(log.toString());
+        appender.setPrudent(true);
+        appender.setEncoder(new EchoEncoder<>());
+        appender.start();
+        return appender;
     }
 
     private static void cancelBefore(FanOut policy, TaskRunnable<Exception> operation) throws InterruptedException {

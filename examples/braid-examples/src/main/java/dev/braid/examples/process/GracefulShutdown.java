@@ -1,0 +1,36 @@
+package dev.braid.examples.process;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.braid.CancellableContext;
+import dev.braid.Context;
+import dev.braid.TaskRunnable;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+/** Cancels a program's work on SIGTERM or Ctrl-C, and delays the JVM's exit until the work has cleaned up. */
+public final class GracefulShutdown {
+
+    private GracefulShutdown() {}
+
+    /**
+     * Runs {@code work} in a context that a shutdown hook cancels. Call this method once, because the hook stays registered.
+     *
+     * <p>The hook waits for the work rather than for the calling thread, which never finishes if it calls {@link System#exit}.
+     *
+     * @param maxWait how long the hook waits; without a limit, a call to {@code System.exit} inside the work would deadlock
+     */
+    public static <X extends Exception> void run(Duration maxWait, TaskRunnable<X> work) throws X, InterruptedException {
+        CancellableContext session = Context.current().withCancel();
+        var finished = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            session.cancel();
+            Context.runUnchecked(() -> finished.await(maxWait.toMillis(), MILLISECONDS));
+        }));
+        try {
+            session.run(work);
+        } finally {
+            finished.countDown();
+        }
+    }
+}

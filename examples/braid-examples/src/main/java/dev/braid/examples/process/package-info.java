@@ -1,0 +1,5 @@
+/** Stops child processes on cancellation, and cancels work when the JVM shuts down. */
+@NullMarked
+package dev.braid.examples.process;
+
+import org.jspecify.annotations.NullMarked;
