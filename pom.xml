@@ -758,7 +758,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
             <version>3.11.0</version>
             <configuration>
               <java>
-                <!-- There is no formatter, because it would run on Maven's own JDK, and JDK 17 cannot parse Java 25. -->
+                <!-- No formatter is configured; lines are wrapped by hand. -->
                 <importOrder>
                   <wildcardsLast>false</wildcardsLast>
                   <order>\#,</order>
@@ -1216,8 +1216,8 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- Builds the command's distribution packages, without tests. -Donly=dist builds only what they need; -Pdist also builds the
-           rest of the library. -->
+      <!-- Builds the command's distribution packages, without tests. Both -Donly=dist and -Pdist also build the whole library,
+           but only -Pdist keeps the checks profile active. -->
       <id>dist</id>
       <activation>
         <property>

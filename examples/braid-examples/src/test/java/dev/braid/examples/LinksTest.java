@@ -27,7 +27,8 @@ class LinksTest {
 
     static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(Manual.pages());
-        for (String directory : List.of(".", "cli/braid-cli/results", "testing/braid-benchmarks/results", "testing/braid-clients")) {
+        for (String directory : List.of(
+                ".", "cli/braid-cli/results", "testing/braid-benchmarks/results", "testing/braid-clients", "testing/braid-verification")) {
             try (Stream<Path> files = Files.list(Manual.ROOT.resolve(directory))) {
                 files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
             }
