@@ -167,6 +167,122 @@
  *
  * <p><b>Run services with {@code -XX:+ExitOnOutOfMemoryError}.</b> JDK 25 allocates memory after unmounting a virtual thread. If that
  * fails, the thread never runs again and the call hangs. No library can recover such a thread.
+ *
+ * <h2 id="forms">Forms</h2>
+ *
+ * <table class="striped">
+ * <caption>Methods that run tasks (forms)</caption>
+ * <thead>
+ * <tr><th scope="col">Method</th><th scope="col">Returns</th><th scope="col">When a task fails</th></tr>
+ * </thead>
+ * <tbody>
+ * <tr><th scope="row">{@link dev.braid.FanOut#map map}</th><td>all results, in input order</td><td>cancels the rest, throws the
+ *     failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#forEach forEach}</th><td>nothing</td><td>cancels the rest, throws the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#collect collect}</th><td>the results, collected in input order</td>
+ *     <td>cancels the rest, throws the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#stream stream}</th><td>a lazy stream of the results, in completion order</td>
+ *     <td>cancels the rest, throws the failure to the stream's reader</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#outcomes outcomes}</th><td>an {@link dev.braid.Outcome} for each task, in input order</td>
+ *     <td>continues; the outcome holds the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#firstSuccess firstSuccess}</th><td>the first result; cancels the rest</td>
+ *     <td>continues; throws the first failure once all tasks have failed</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#quorum quorum}</th><td>the first {@code k} results, in completion order; cancels the
+ *     rest</td>
+ *     <td>continues; throws the first failure once {@code k} results are impossible</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#call call}, {@link dev.braid.FanOut#run run}</th><td>one call's result; nothing for
+ *     {@code run}</td>
+ *     <td>throws the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#all all}</th><td>the results of two to five different calls, combined</td>
+ *     <td>cancels the rest, throws the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#race race}</th><td>the first result of two to five different calls; cancels the rest</td>
+ *     <td>continues; throws the first failure once all calls have failed</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#parts parts}</th><td>a response built from required and optional parts</td>
+ *     <td>continues if the part is optional; otherwise cancels the rest, throws the failure</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#scope scope}</th><td>the result of a block that forks tasks</td>
+ *     <td>cancels the rest, throws the failure from the next join or when the block exits</td></tr>
+ * <tr><th scope="row">{@link dev.braid.FanOut#scopeRun scopeRun}</th><td>nothing</td><td>like {@code scope}</td></tr>
+ * </tbody>
+ * </table>
+ *
+ * <p>{@link dev.braid.TaskForms} declares the first seven methods, and {@link dev.braid.CallForms} declares the rest.
+ *
+ * <h2 id="nesting-order">Nesting order of options</h2>
+ *
+ * <p>Options always nest in the same order, from the outside in: the deadline and failure tolerance, the concurrency limit and per-key
+ * limit, retries, hedging, permits, rate limits, and the task timeout. Retries enclose the options after them because they repeat the whole
+ * attempt. Permits come before tokens because attempts could otherwise take their tokens, queue for permits, and then start in a burst. The
+ * task timeout is innermost because it should measure the service, not the queue.
+ * <ul>
+ * <li>A task keeps its slot until it finishes, including during backoff and other waits, and even if it ignores cancellation. A task that
+ *     {@link dev.braid.FanOut#withLimitPer withLimitPer} has deferred holds no slot.
+ * <li>An attempt holds its permits until its outcome is recorded, so no waiting task starts after a failure or a winner has cancelled the
+ *     run. A failed attempt releases its permits, but its token is spent.
+ * <li>If the task timeout and the deadline expire together, the deadline wins.
+ * <li>In a {@link dev.braid.Scope}, the options for tasks and attempts apply to the forks, not to the block.
+ * </ul>
+ *
+ * <h2 id="thread-reuse">Thread reuse</h2>
+ *
+ * <p>In {@code stream}, {@code collect}, parallel stages, and runs over an iterator or stream, idle threads wait for the next task instead
+ * of exiting. This is not a guarantee. Each run or stage keeps at most 1,024 idle threads, and the JVM at most 256 idle platform threads.
+ * None are kept with {@link dev.braid.FanOut#threadPerTask() threadPerTask()}, or by a stage that only reads a {@code groupBy} group.
+ *
+ * <h3 id="pipes">Reading from a pipe</h3>
+ *
+ * <p>A {@link java.io.PipedInputStream}, which SSH clients use, fails its writer once its last reader has exited, and <b>the input may then
+ * appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole pipe. Before
+ * {@code balance}, with {@code threadPerTask()}, or if you may exceed the bounds above, read it on a single thread with
+ * {@code Pipeline.lines(in).buffer(n)}.
+ *
+ * <h2 id="executors">Executors</h2>
+ *
+ * <p>{@link dev.braid.FanOut#executor()} gives the main rules for executors. This section adds the details.
+ *
+ * <h3>Executor threads</h3>
+ *
+ * <p>Do not rely on thread reuse to cache a resource: a thread exits as soon as it finds no task to run. With an observer, a timeout or
+ * deadline, retries, hedging, permits or a rate limit, every task gets a new thread.
+ *
+ * <h3>Cancellation and shutdown</h3>
+ *
+ * <p>Cancelling a future before its task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of
+ * {@code invokeAll} and {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if
+ * you run them. It returns only queued tasks. A task that has left the queue counts as running, even while it waits for permits or a rate
+ * limit: its future fails, or its command runs in a cancelled context.
+ *
+ * <p>When the {@linkplain dev.braid.FanOut#withBaseContext base context} is cancelled, queued tasks are treated as if their deadline had
+ * passed: a submitted task fails without running, and a command passed to {@code execute} runs in a cancelled context. New submissions are
+ * then rejected until those tasks have finished and the policy supplies a new base context.
+ *
+ * <h3 id="load-shedding">Overload and load shedding</h3>
+ *
+ * <p>{@link dev.braid.Permits} and rate limits skip tasks that have too little time left only if this policy has a timeout. The queue for
+ * the concurrency limit never skips tasks.
+ *
+ * <p>{@code execute} throws {@link dev.braid.QueueFullException} if a {@linkplain dev.braid.Permits#withMaxWaiting bounded permit queue}
+ * would overflow, counting the tasks that were accepted but have not reached it yet. Tasks that first have to wait for the concurrency
+ * limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly concurrently, and a
+ * command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists {@code QueueFullException} turns
+ * the check off. {@code submit} reports a full queue through its future instead. To queue a burst instead of rejecting it, set a
+ * concurrency limit that is no greater than the number of permits plus the queue's bound.
+ *
+ * <h3>Failures before a command starts</h3>
+ *
+ * <p>An accepted command runs in a cancelled context if it finds the permit queue full after all, for example because of other callers or a
+ * shrinking pool, or if a key function, a cost function or a propagator throws. That exception is the context's cause, and goes to the
+ * uncaught exception handler. The command then has no permits or tokens, and may lack the propagated state, so check for cancellation
+ * before doing work that depends on them.
+ *
+ * <h3>Blocked submissions</h3>
+ *
+ * <p>If the policy has a {@linkplain dev.braid.FanOut#withWindow window}, a submission may have to wait for space in the queue. An
+ * interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the interrupt
+ * status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
+ *
+ * <p>If submissions are blocked for the {@linkplain dev.braid.FanOut#withGrace grace period} while no task finishes, a warning is logged.
+ * While the executor stays busy, another stall is logged only if it lasts twice as long as the last one that was logged. If tasks normally
+ * outlast the grace period, increase it.
  */
 @NullMarked
 package dev.braid;

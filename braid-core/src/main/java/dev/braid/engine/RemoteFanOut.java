@@ -36,29 +36,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The function, the elements and the results are serialized. Each task gets its own copy of its element, but the tasks on one member
  * share a copy of the function, so the objects that it captures must be thread-safe. The caller receives copies of the results, and shares
  * no memory with tasks. Anything that cannot be serialized is rejected with an {@link dev.braid.EngineException} that identifies the class
- * and the field, if possible before anything is sent. If a member cannot deserialize an element, the task moves to another member, and
- * fails if none is left. As with any serialized record, a reference to an {@code Optional} from within its own value arrives as null. A
- * {@code Path} is sent as text, so a JVM needs a UTF-8 locale to receive non-ASCII names.
+ * and the field, if possible before anything is sent.
  *
- * <p>Prefer records if members may run different versions of your code. Their components can be added or removed, whereas almost any change
- * breaks an ordinary class without a {@code serialVersionUID}. A member that lacks the function's classes, or uses another version of
- * Braid's protocol, is skipped with a warning.
- *
- * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts it, and the
- * task then counts as cancelled. A cancelled call still waits for smaller results, and for all results if the policy
- * {@linkplain FanOut#handlingDiscarded handles discarded ones}. Set a concurrency limit to keep that wait short. If a heap cannot hold both
- * an object and its serialized form, the task fails with a message that gives the size. Allow about 1 Mbit/s of bandwidth per caller.
- *
- * <h2>Exceptions</h2>
- *
- * <p>The first failure to reach the caller is thrown, with its type and remote stack trace. If an exception cannot be serialized, or the
- * caller lacks or rejects its custom class, it is replaced. The replacement has the original's message and stack trace, but none of its
- * other fields. Its class is the nearest JDK superclass, so {@code Retry.on(IOException.class)} still matches, and a suppressed exception
- * gives the original class and the reason. If that superclass is {@code Exception} or {@code RuntimeException}, the replacement is an
- * {@code EngineException} with these details in its message. To keep your own class, make its unserializable fields {@code transient}.
- *
- * <p>The wrappers, causes and suppressed exceptions of a replaced exception are kept, except for a wrapper that needs its cause's exact
- * class. A chain that takes more than 1 MB becomes a single {@code EngineException} if any part of it cannot be sent.
+ * <p>The first failure to reach the caller is thrown, with its type and remote stack trace. An exception that cannot be transferred is
+ * {@linkplain dev.braid.engine##exceptions replaced} with one that has the same message and stack trace.
  *
  * <h2>Policy options</h2>
  *
@@ -70,66 +51,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A deadline is sent as the remaining time, so clock skew does not matter. A task timeout is measured on the member.
  *
- * <p>A caller keeps up to 2,048 tasks or 32 MB in flight per member, but always at least one task per slot. Without a concurrency limit,
- * the default window is 8,192 results. Set a limit if elements or results are large. The engine does not need a thread to wait for each
- * task.
- *
- * <p>Because each call gets all of a member's slots, nested calls cannot deadlock on them, but concurrent calls multiply the connections,
- * memory and file handles that a member needs.
- *
- * <h2>Rate limits</h2>
- *
- * <p>A rate limit applies to the times at which functions start on members. A task that had to wait for a slot, a resource or a member is
- * counted when it is finally sent, and a rerun takes new tokens. If a member or the network hangs, tasks that arrive more than about 200 ms
- * late are returned to the caller and counted again. That tolerance grows for large tasks and slow links, and doubles for a minute after it
- * is exceeded. These corrections do not apply to rates of 100,000 tasks per second or more.
- *
- * <p>A task on a member cannot reach its caller's rate: {@code settle} throws, and {@code pause} affects only the member's JVM and logs a
- * warning. A rate that the member uses for its own local calls works as usual. To settle or pause the caller's rate, let a local task under
- * that rate make a remote call with a single element.
- *
- * <p>If a local task starts with such a call, it takes new tokens for a rerun or after waiting through an outage, but not after waiting for
- * a resource or a shared limit. There are two exceptions, in which tokens are taken only once. One is {@code Rate.call}, which limits only
- * the start of its block. The other is a long-term quota, which can take over a minute to recover from a burst. The task may have taken
- * those tokens for something other than the remote call, so Braid does not risk such a long wait to take them again.
- *
- * <h2>Load balancing</h2>
- *
- * <p>Members report how many tasks they have from all callers. For each task, the caller compares the member to which it has sent the least
- * work with a random one, and picks the less busy of the two. A suppressed exception in each failure identifies the member.
- *
- * <p>Slots may stay idle if tasks have {@linkplain #withAffinity affinity} or avoid a failing member.
- *
- * <p>A retry prefers a member that has not run the task yet. It waits for a slot there about as long as another attempt and its backoff
- * would take, or indefinitely if it needs all its remaining attempts to reach those members. The same applies when a local task is retried
- * and makes a call with a single remote task.
- *
- * <p>Between attempts, a task lends its slot to another task, within the call's concurrency limit and window. Up to three tasks per slot
- * can wait this way. Slots are lent only while later attempts succeed, so backoff still slows the call down during an outage or overload.
- * Once a retry has failed, or while failures are rising, a task that has lent its slot saves its remaining attempts: it waits until another
- * task succeeds, and takes that task's slot. If no task succeeds, one of the waiting tasks retries occasionally.
- *
- * <h2>Outlier detection</h2>
- *
- * <p>A member that fails far more tasks than the others is taken out of rotation, and one warning is logged. Six consecutive exceptions are
- * enough if the other members have none; a {@code CancellationException} does not count. Each caller tracks this separately for each
- * function and remembers it between calls. The member then receives single tasks as probes until they succeed. The backoff between probes
- * grows to 30 seconds, or to twice the duration of a task. Probes are real tasks, so configure retries if no task may fail.
- *
- * <p>The {@linkplain #withAffinity owner of a key} and the last suitable member always keep their tasks, including retries. If nearly all
- * members are broken, none is taken out of rotation. When tasks fail everywhere, the first member to report failures is skipped only until
- * the others fail too, and nothing is logged.
+ * <p>Set a concurrency limit if elements or results are large, because the caller keeps
+ * {@linkplain dev.braid.engine##resource-use many tasks in flight}.
  *
  * <h2>At-least-once execution</h2>
  *
  * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
  * deserialize because a class is missing or has a different version. The task fails after three unreadable results, or after three to six
  * lost members if it is the likely cause. Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
- *
- * <p>A crash loses all tasks on a member, and the more there are, the more crashes it takes to find the task that causes them. A task that
- * was lost twice is a suspect. Each member at first reruns only one suspect, and accepts one more for each suspect that finishes. If no
- * member has joined or come back since the first loss, Braid is more cautious, to protect the remaining members. As long as several remain,
- * each reruns only one suspect at a time, alongside other tasks, and the third crash fails that suspect.
  *
  * <h2>Cancellation</h2>
  *
@@ -138,14 +67,17 @@ import org.jspecify.annotations.Nullable;
  * its lease expires, after 10 seconds without contact with their caller.
  *
  * <p>A member starts nothing once the cancellation reaches it, and <b>elements that were sent but not started are lost</b>, even with
- * {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be lost too. A task is
- * classified as failed or cancelled when its response arrives. Members repeat interrupts as in a local call, and both the member and the
- * caller log stuck tasks.
+ * {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be lost too.
  *
- * <p>When a call gives up on an unreachable member, it logs the unconfirmed tasks. By then the member has cancelled them and starts no
- * more, because its lease runs from the last response that the caller received. A task can still outlive the call if it ignores
- * cancellation or its process is paused. Until the lease expires, so can a task on a member that the engine no longer lists. If a paused
- * caller resumes after the lease has expired, it receives the finished results and restarts the other tasks.
+ * <p>A task on an unreachable member {@linkplain dev.braid.engine##cancellation can outlive the call}, for example if it ignores
+ * cancellation.
+ *
+ * <h2>Further details</h2>
+ *
+ * <p>The package documentation covers {@linkplain dev.braid.engine##serialization class versions and large objects},
+ * {@linkplain dev.braid.engine##rate-limits rate limits}, {@linkplain dev.braid.engine##load-balancing load balancing},
+ * {@linkplain dev.braid.engine##outlier-detection outlier detection} and
+ * {@linkplain dev.braid.engine##member-crashes tasks that crash their members}.
  */
 public final class RemoteFanOut {
 

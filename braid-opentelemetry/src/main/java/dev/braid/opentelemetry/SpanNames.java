@@ -7,7 +7,7 @@ import static io.opentelemetry.api.common.AttributeKey.stringKey;
 
 import io.opentelemetry.api.common.AttributeKey;
 
-/** The names of span attributes and events. {@link Tracing} explains them. */
+/** The names of span attributes and events. The {@linkplain dev.braid.opentelemetry package documentation} explains them. */
 final class SpanNames {
 
     // From the semantic conventions

@@ -29,32 +29,8 @@ import java.util.function.LongSupplier;
  * <h2>Spans and attributes</h2>
  *
  * <p>Spans are named after the policy: {@code crawl} for a run, {@code crawl task} for a task, and {@code crawl attempt} for an attempt.
- *
- * <table class="striped">
- * <caption>Span attributes</caption>
- * <tr><th>Attribute</th><th>Span</th><th>Description</th></tr>
- * <tr><td>{@code braid.run.name}</td><td>All</td><td>Policy name</td></tr>
- * <tr><td>{@code braid.run.limit}</td><td>Run</td><td>Concurrency limit, if any</td></tr>
- * <tr><td>{@code braid.run.tasks}</td><td>Run</td><td>Number of tasks, if known</td></tr>
- * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}, {@code .not_started}</td><td>Run</td><td>Task counts,
- *     including tasks without spans</td></tr>
- * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the succeeded tasks returned a result that
- *     {@code onResult} {@linkplain dev.braid.Observer.OfTask#exhausted tested and rejected}, if any</td></tr>
- * <tr><td>{@code braid.stage.failures.NAME}</td><td>Pipeline</td><td>Number of failed elements in the stage {@code NAME}</td></tr>
- * <tr><td>{@code braid.run.tasks.traced}</td><td>Run</td><td>Number of tasks with spans</td></tr>
- * <tr><td>{@code braid.run.end}</td><td>Run</td><td>{@code completed}, {@code satisfied} (had enough results), {@code failed},
- *     {@code deadline_exceeded}, {@code interrupted} or {@code cancelled} (externally)</td></tr>
- * <tr><td>{@code code.function.name}, {@code code.file.path}, {@code code.line.number}</td><td>Run</td><td>Call site</td></tr>
- * <tr><td>{@code braid.task.index}</td><td>Task</td><td>Zero-based index</td></tr>
- * <tr><td>{@code braid.task.wait}</td><td>Task</td><td>Seconds spent waiting to start</td></tr>
- * <tr><td>{@code braid.task.outcome}</td><td>Task, attempt</td><td>{@code success}, {@code failure} or {@code cancelled}</td></tr>
- * <tr><td>{@code braid.task.attempts}</td><td>Task</td><td>Number of attempts excluding hedges, if more than one</td></tr>
- * <tr><td>{@code braid.task.stuck}</td><td>Task</td><td>Whether the cancelled task outlasted the grace period</td></tr>
- * <tr><td>{@code braid.attempt.number}</td><td>Attempt</td><td>Starts at 1</td></tr>
- * <tr><td>{@code braid.attempt.hedge}</td><td>Attempt</td><td>Whether the attempt is a hedge</td></tr>
- * <tr><td>{@code error.type}</td><td>Failed spans</td><td>Canonical exception class name (binary name for local and anonymous
- *     classes)</td></tr>
- * </table>
+ * The package documentation lists their {@linkplain dev.braid.opentelemetry##span-attributes attributes}, and explains which span is the
+ * {@linkplain dev.braid.opentelemetry##parent-spans parent} in retries, remote tasks and pipelines.
  *
  * <h2>Span sampling</h2>
  *
@@ -68,19 +44,6 @@ import java.util.function.LongSupplier;
  * produce about 1,340 spans, or at most 2,040 if many fail and are retried. This fits in the 2,048-span queue of the SDK's batch
  * processor, apart from spans created on demand. The counts on the run span always cover all tasks.
  *
- * <h2>Parent spans</h2>
- *
- * <p>Spans started during a first attempt are children of the task span, because it is not yet known whether another attempt will follow.
- * The Java agent does not allow task spans to be created on demand. With the agent, spans started by an unsampled task are therefore
- * children of the run span.
- *
- * <p>Spans started by a {@linkplain dev.braid.FanOut#on remote task} belong to the caller's trace. Their parent is the task span, or the
- * run span if the task does not have one yet.
- *
- * <p>Pipeline stages are children of the caller's span. If the pipeline runs {@code under} a traced policy, they are children of the task
- * span that represents the whole pipeline. The exception is a stage that another stage starts, such as one upstream of a buffer: its span
- * is a sibling of that task span.
- *
  * <h2>Failures and cancellation</h2>
  *
  * <p>A failed span has status ERROR and an {@code error.type}, as does a task that {@linkplain dev.braid.Observer.OfTask#exhausted
@@ -93,32 +56,8 @@ import java.util.function.LongSupplier;
  * stack traces.</b> To get span events as well, set the environment variable {@code OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN} or the system
  * property {@code otel.semconv.exception.signal.opt-in} to {@code logs/dup} before calling {@link #of(OpenTelemetry)}.
  *
- * <table class="striped">
- * <caption>Log records</caption>
- * <tr><th>Log record</th><th>Level</th><th>Emitted when</th></tr>
- * <tr><td>{@code braid.task.exception}</td><td>ERROR, or WARN if handled</td><td>A task fails. The record belongs to its last attempt
- *     span, if any. A task that returns a rejected result logs a WARN.</td></tr>
- * <tr><td>{@code braid.stage.exception}</td><td>WARN</td><td>A pipeline element fails, and the stage ({@code braid.stage.name})
- *     continues. Only the first 10 per stage are logged.</td></tr>
- * <tr><td>{@code braid.attempt.exception}</td><td>WARN</td><td>An attempt fails, but another follows or succeeds.</td></tr>
- * <tr><td>{@code braid.run.exception}</td><td>ERROR, or WARN if handled</td><td>A run fails with an exception that no task logged at this
- *     level, such as from a deadline or scope body.</td></tr>
- * <tr><td>{@code braid.task.cancelled}, {@code braid.run.cancelled}</td><td>DEBUG</td><td>A task or run is cancelled
- *     ({@code braid.cause.type}, {@code braid.cause.message}).</td></tr>
- * <tr><td>{@code braid.task.stuck}</td><td>WARN</td><td>A cancelled task outlasts the grace period ({@code braid.task.late},
- *     {@code code.stacktrace}).</td></tr>
- * </table>
- *
- * <p>An exception is logged as a warning instead of an error if the call is expected to handle it. This applies to:
- * <ul>
- * <li>optional parts, tasks of {@code outcomes}, {@code firstSuccess}, {@code quorum} and {@code race}, and tasks whose policy tolerates
- *     failures;
- * <li>tasks of a pipeline stage that is followed by an error-handling stage such as {@code recover}, even if that stage rethrows;
- * <li>a deadline after which the call returns a partial result;
- * <li>runs nested in any of these tasks, or in an attempt whose policy retries or hedges.
- * </ul>
- * If the run fails anyway, for example because too many tasks failed, its exception is logged again as an error. Braid cannot see your
- * {@code catch} blocks, so all other failures are errors even if you catch them. The level does not affect span status or metrics.
+ * <p>An exception is logged as an error, or as a warning if the call is expected to handle it. The package documentation lists the
+ * {@linkplain dev.braid.opentelemetry##log-records log records and their levels}.
  */
 public final class Tracing implements Observer {
 

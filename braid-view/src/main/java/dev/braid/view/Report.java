@@ -23,104 +23,23 @@ import java.nio.file.Path;
  * {@link dev.braid.FanOut#withLimitPer} are shown if they are strings, numbers or similar JDK value types. Names, keys and exception
  * messages may contain secrets, so the file is readable only by its owner.
  *
- * <p>Failures are grouped by type, message and root cause. Grouping ignores the task's name and any numbers, IDs, paths, addresses and
- * quoted text in the message, except for HTTP status codes. Stack traces are limited to 100 frames per exception. They are kept for the
- * first failure in each group and for the longest-running cancelled tasks.
- *
- * <p>A task that was queued for at least 1 ms shows its longest wait, with the pool's state at the start of that wait: {@code 900 ms
- * waiting for database permits (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
- * headline.
- *
  * <p>An instance can be shared by any number of policies, whose runs all go to the same file.
  *
- * <h2>Reading a report</h2>
- *
- * <p>The headline diagnoses the main problem: a hung task, the most common failure, retries, queueing for permits, a slow pipeline stage,
- * head-of-line blocking or a killed program.
- *
- * <ul>
- * <li>The timeline shows concurrent tasks on separate rows (lanes). Drag to pan, zoom with Ctrl+scroll or {@code +} and {@code -}, and move
- *     between tasks with the arrow keys. Shift+drag shows the task count, throughput, median and maximum duration, and failures for a
- *     range.
- * <li>The task table presents the same data as text, for keyboard and screen reader users. Tasks that never started are not listed, but the
- *     summary counts them if the size of the input is known.
- * <li>A task's details include its local start time, each attempt's failure, and the stack trace with its root cause first.
- * <li>Failures include tasks that {@linkplain dev.braid.Observer.OfTask#exhausted exhausted their retries}. A pipeline's failed elements
- *     are grouped by stage and type, with the first 10 as samples.
- * <li>Search covers names, messages, stack traces, output and commands. You can filter for failed, exhausted, retried, cancelled or running
- *     tasks, and filter or compare by key, host or cluster member.
- * <li>Links preserve the selection and filters, as in {@code run.html#run=3&task=17}.
- * <li>Several runs, including nested calls, open in an overview that combines their totals, failures and slowest tasks.
- * <li>A parallel pipeline stage shows how long it was busy and how long it {@linkplain dev.braid.Observer.StageWaits waited}. Only idle
- *     lanes count as waiting, so time spent queued for the stage's own permits, rate limit or per-key limit counts as busy.
- * </ul>
- *
- * <p>Markup and control characters in a task's text have no effect in the browser.
+ * <p>The package documentation explains how to {@linkplain dev.braid.view##reading-a-report read a report}, and specifies its
+ * {@linkplain dev.braid.view##report-data-format data format}.
  *
  * <h2>Size limits</h2>
  *
  * <p>For each run, the report lists the first 100,000 tasks, plus the 1,000 slowest, the first 10,000 that failed and the first 10,000 that
  * were retried. The remaining tasks are merged into blocks, which count toward totals but cannot be searched, filtered or compared. Once a
- * run has written 16 million characters of output and stack traces, each further one keeps only its first and last 500 characters.
+ * run has written 16 million characters of output and stack traces, each further output or stack trace keeps only its first and last 500
+ * characters.
+ *
+ * <p>Stack traces are limited to 100 frames per exception. They are kept for the first failure in each group of similar failures, and for
+ * the longest-running cancelled tasks.
  *
  * <p>A report of 10,000 tasks that are named by file path is under 1 MB. The file keeps growing for as long as tasks run, so use a
  * {@link LivePage} for an endless run.
- *
- * <h2>Report data format</h2>
- *
- * <p>A report consists of the viewer followed by JSON Lines in {@code <script type="application/x-ndjson">} elements. Because each report
- * embeds its own viewer, old reports keep working. Times are in microseconds, and timestamps are relative to the header's {@code at}. They
- * can be negative in a report built from several earlier runs.
- *
- * <table class="striped">
- * <caption>Records</caption>
- * <tr><th>Record</th><th>Fields</th></tr>
- * <tr><td>Header (first line)</td><td>{@code braid} (format version, currently 1), {@code at} (milliseconds since the Unix
- *     epoch)</td></tr>
- * <tr><td>Run started</td><td>{@code run} (ID), {@code began}, {@code called} (for a stage, when its pipeline was called), {@code name},
- *     {@code limit}, {@code tasks}, {@code in} (enclosing run and task)</td></tr>
- * <tr><td>{@code braid run} command line</td><td>{@code run}, and either {@code command} or, if that is unknown,
- *     {@code firstJob}</td></tr>
- * <tr><td>Failure cause</td><td>{@code run}, {@code cause} (ID), {@code kind}, {@code text} (optionally followed by {@code \nCaused by: }
- *     and the root cause), {@code detail}, {@code pattern} (the text with {@code …} replacing variable parts)</td></tr>
- * <tr><td>Sample of a failed element</td><td>{@code run}, {@code failedIn} (stage), {@code kind}, {@code text}, {@code note} (identifies
- *     the element), {@code detail}</td></tr>
- * <tr><td>Task update</td><td>{@code run}, {@code now}, {@code total}, {@code left} (time remaining), {@code stage}, {@code elements},
- *     {@code failedElements}, {@code exhausted} (how many of the succeeded tasks so far exhausted their retries), {@code queues} (task
- *     counts by wait reason), {@code running}, {@code ended}, {@code blocks}, {@code times}, {@code failures}, {@code retries},
- *     {@code dropped} (the number of tasks dropped so far, which are also in {@code blocks}), {@code summary} (dashboard only; replaces the
- *     run's earlier task updates)</td></tr>
- * <tr><td>Run finished</td><td>{@code run}, {@code end}, {@code stage}, {@code elements}, {@code failedElements}, {@code exhausted},
- *     {@code outcome}, {@code cause}, {@code succeeded}, {@code failed}, {@code cancelled}, {@code notStarted}</td></tr>
- * </table>
- *
- * <p>These values are positional arrays:
- *
- * <table class="striped">
- * <caption>Positional arrays</caption>
- * <tr><th>Value</th><th>Elements</th></tr>
- * <tr><td>{@code stage}</td><td>Pipeline ID, time waiting for input, time blocked on output, time blocked on the window</td></tr>
- * <tr><td>{@code elements}</td><td>Numbers of elements read and results delivered so far</td></tr>
- * <tr><td>{@code failedElements} entry</td><td>Stage, exception class, count so far, whether the elements exhausted their retries instead
- *     of failing</td></tr>
- * <tr><td>{@code running} entry</td><td>Index, lane, start, name, an object with {@code key}</td></tr>
- * <tr><td>{@code ended} entry</td><td>Index, lane, start, duration, outcome (0 succeeded, 1 failed, 2 cancelled), name, an object with
- *     {@code cause}, {@code text}, {@code detail}, {@code command}, {@code exhausted}, {@code waited}, {@code queued}, {@code attempts},
- *     {@code member} and {@code key}</td></tr>
- * <tr><td>{@code queued}</td><td>Duration of the longest wait for permits or a rate limit, its reason</td></tr>
- * <tr><td>{@code attempts} entry</td><td>Start, duration, outcome, whether it was a hedge, cause, text</td></tr>
- * <tr><td>{@code blocks} entry</td><td>Lane, start, duration, numbers of succeeded, failed and cancelled tasks, sum of their
- *     durations</td></tr>
- * <tr><td>{@code times}</td><td>Alternating duration buckets and counts, for tasks in blocks. Bucket <i>b</i> starts at 2^(<i>b</i>/8)
- *     µs.</td></tr>
- * <tr><td>{@code failures}</td><td>Alternating cause IDs and counts, for tasks in blocks</td></tr>
- * <tr><td>{@code retries}</td><td>Numbers of tasks in blocks that were retried, finished without a reported failure after a retry, were
- *     hedged, and were won by the hedge</td></tr>
- * </table>
- *
- * <p>Unknown and empty values are omitted, as are {@code text} and {@code detail} if they match the cause's. Names and {@code queued}
- * reasons may be prefix-compressed: {@code [9,"b.c"]} means the first nine characters of the previous one in the list, followed by
- * {@code b.c}. A comparison contains two logs, each preceded by a line with a {@code file} field.
  */
 public final class Report implements Observer {
 
