@@ -29,13 +29,13 @@ public final class DeadlineExceededException extends RuntimeException {
     private final long done;
     private final ArrayList<String> running;
 
-    /** -1 if unknown. */
+    /** The number of tasks that had not started, or -1 if unknown. */
     private final long waiting;
 
     /** Identifies the deadline: all exceptions about the same deadline share this object. */
     private final transient Object deadline;
 
-    /** Null if the exception has an ordinary message, as a serialized copy does. */
+    /** The lazily built message, or null if this exception has a plain string message, as a deserialized copy does. */
     private final transient @Nullable DeferredMessage deferred;
 
     static {
@@ -63,8 +63,8 @@ public final class DeadlineExceededException extends RuntimeException {
     }
 
     /**
-     * Creates an exception that reports no tasks, for example for a test stub. It belongs to no deadline of Braid's, so a task that throws
-     * it has failed.
+     * Creates an exception that reports no tasks, for example for a test stub. The exception is not associated with any Braid deadline, so
+     * a task that throws it counts as failed.
      */
     public DeadlineExceededException(String message) {
         super(message);

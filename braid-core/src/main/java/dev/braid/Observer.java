@@ -124,7 +124,8 @@ public interface Observer {
 
         /**
          * Called once if the run is a whole pipeline, which is observed through {@link dev.braid.pipeline.Pipeline#under}. Such a run has a
-         * single task, so its task counts say nothing about its elements. Runs after {@link Observer#observe} and on the same thread.
+         * single task, so its task counts do not reflect the number of elements. Runs after {@link Observer#observe} and on the same
+         * thread.
          *
          * @param progress the pipeline's counts; may be retained and read from any thread until the run finishes
          */
@@ -143,10 +144,11 @@ public interface Observer {
         default void elementFailed(String stage, Throwable failure) {}
 
         /**
-         * Like {@link #elementFailed}, for an element whose {@linkplain OfTask#exhausted retries are exhausted}, and whose rejected result
-         * is passed on. The default implementation delegates to that method.
+         * Like {@link #elementFailed}, but called when an element's {@linkplain OfTask#exhausted retries are exhausted} and its rejected
+         * result is passed downstream. The default implementation delegates to that method.
          *
-         * <p>The element counts again if a later stage throws for that result. With {@link Retry#failWhenExhausted}, it fails only once.
+         * <p>The element is reported a second time if a later stage throws while processing that result. With
+         * {@link Retry#failWhenExhausted}, it fails only once.
          */
         default void elementExhausted(String stage, RetriesExhaustedException reason) {
             elementFailed(stage, reason);
@@ -313,8 +315,8 @@ public interface Observer {
         Duration forOutput();
 
         /**
-         * Returns how long the stage could start no task because its {@linkplain FanOut#withWindow window} was full of results that waited
-         * for a slow task before them (head-of-line blocking). Always zero for a stage that is unordered or has a per-key limit.
+         * Returns how long the stage was unable to start tasks because its {@linkplain FanOut#withWindow window} was full of results
+         * waiting for an earlier, slow task (head-of-line blocking). Always zero for a stage that is unordered or has a per-key limit.
          */
         default Duration forWindow() {
             return Duration.ZERO;
@@ -330,7 +332,7 @@ public interface Observer {
         /** Returns how many elements the pipeline has read from its sources. */
         long read();
 
-        /** Returns how many elements its last stage has emitted. */
+        /** Returns how many elements the pipeline's last stage has emitted. */
         long delivered();
 
         /** Returns the counts of the stages that have started tasks or in which elements have failed. */
@@ -400,7 +402,8 @@ public interface Observer {
      * @param elapsed the time from the start of the run until its last task finished
      * @param end the reason the run finished
      * @param cause the cancellation cause, if any: the first failure, a deadline, an interrupt, cancellation of the enclosing context, or
-     *     having enough results. If a collector's finisher or closing the input fails the call, it is that exception
+     *     having enough results. If a collector's finisher or closing the input fails the call, the cause is the exception that was thrown
+     *     there
      */
     record Summary(
             long succeeded,

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Outcomes {
 
-    /** How many failures are named in a message. */
+    /** The maximum number of failures that an exception message lists. */
     private static final int NAMED = 3;
 
     private Outcomes() {}
@@ -73,7 +73,7 @@ public final class Outcomes {
         return ((Outcome.Failure<?>) failure).exception();
     }
 
-    /** Returns the value of each outcome of the given kind, under its key. */
+    /** Selects the outcomes of the given kind, applies {@code value} to each, and returns the results under their original keys. */
     private static <K, O, V extends @Nullable Object> Map<K, V> select(
             Map<? extends K, ? extends O> outcomes, Class<?> kind, Function<? super O, ? extends V> value) {
         List<Map.Entry<K, V>> selected = new ArrayList<>();

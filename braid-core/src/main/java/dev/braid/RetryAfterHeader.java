@@ -47,7 +47,7 @@ public final class RetryAfterHeader {
             try {
                 return Optional.of(Duration.between(now, format.parse(text, Instant::from)));
             } catch (DateTimeException e) {
-                // maybe in the next format
+                // The value is not in this format, so try the next one.
             }
         }
         return Optional.empty();
@@ -55,7 +55,8 @@ public final class RetryAfterHeader {
 
     /** Returns the three formats of RFC 9110, section 5.6.7. The last two are obsolete, but must be accepted. */
     private static List<DateTimeFormatter> dateFormats(Instant now) {
-        LocalDate earliest = now.atOffset(ZoneOffset.UTC).toLocalDate().minusYears(49); // a year of two digits is at most 50 years ahead
+        // A two-digit year is interpreted as at most 50 years in the future.
+        LocalDate earliest = now.atOffset(ZoneOffset.UTC).toLocalDate().minusYears(49);
         return List.of(
                 DateTimeFormatter.RFC_1123_DATE_TIME,
                 new DateTimeFormatterBuilder()

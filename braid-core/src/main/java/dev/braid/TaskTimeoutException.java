@@ -19,10 +19,13 @@ public final class TaskTimeoutException extends RuntimeException {
 
     private final Duration timeout;
 
-    /** Null if the exception has an ordinary message, as a serialized copy does. */
+    /** The lazily built message, or null if this exception has a plain string message, as a deserialized copy does. */
     private final transient @Nullable DeferredMessage deferred;
 
-    /** What the attempt threw before it was cancelled, if anything; written by its thread before it throws this exception. */
+    /**
+     * The exception that the overdue attempt threw before Braid cancelled it, if any. The attempt's thread sets this field before it throws
+     * this timeout exception.
+     */
     private @Nullable Throwable originalFailure;
 
     static {

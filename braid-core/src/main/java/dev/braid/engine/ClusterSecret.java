@@ -153,7 +153,7 @@ public final class ClusterSecret {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
             return text.replace("\uFEFF", "").replace("\r\n", "\n").strip().getBytes(StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
-            return content.clone(); // binary, so every byte counts
+            return content.clone(); // binary content is used unchanged
         }
     }
 

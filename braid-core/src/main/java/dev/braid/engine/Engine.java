@@ -53,7 +53,7 @@ public abstract class Engine {
         }
     });
 
-    /** Creates an engine without a secret. It can use only members that have none. */
+    /** Creates an engine without a secret. It can use only members that have no secret either. */
     protected Engine() {
         this(null);
     }
@@ -63,7 +63,7 @@ public abstract class Engine {
      *
      * @param secret authenticates all requests and responses; null for none
      */
-    @SuppressWarnings("this-escape") // the signer calls nothing before the first request
+    @SuppressWarnings("this-escape") // the signer does not call this engine until the first request
     protected Engine(@Nullable ClusterSecret secret) {
         this.signer = new RequestSigner(ClusterSecret.taskKey(secret), this::send, member -> members().contains(member));
     }

@@ -173,10 +173,10 @@ public final class RemoteFanOut {
      * }</pre>
      *
      * @param key returns an element's key, or null if the task may run anywhere. It should be fast: the caller applies it once to each
-     *     element, one at a time. If it throws, or the policy has a per-key limit, each attempt calls it
+     *     element, one at a time. If it throws, or the policy has a per-key limit, it is called for each attempt
      * @see Engine#groupByOwner
      */
-    @SuppressWarnings("unchecked") // a task of another type fails
+    @SuppressWarnings("unchecked") // an element of the wrong type fails its task
     @CheckReturnValue
     public <T> RemoteFanOut withAffinity(Function<? super T, ? extends @Nullable Object> key) {
         return with(forms.options().withAffinity((Function<Object, ? extends @Nullable Object>) Objects.requireNonNull(key, "key")));

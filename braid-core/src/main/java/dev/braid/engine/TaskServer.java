@@ -84,7 +84,8 @@ public final class TaskServer implements AutoCloseable {
 
     /**
      * {@linkplain #close Closes} this server, if it is still open, and returns its replacement, with the given settings. Unlike a new
-     * server, the replacement counts the resources of this server's cancelled tasks until they finish. Does not block.
+     * server, the replacement treats the resources held by this server's cancelled tasks as in use until those tasks finish. Does not
+     * block.
      *
      * @param secret the replacement's secret; null for none, even if this server has one
      */

@@ -106,7 +106,7 @@ public final class CancellableJdbc {
 
     /**
      * Returns whether the calling code is in a task or in a scope's block. Elsewhere, no statement is cancelled, so a
-     * framework may hand out the originals.
+     * framework may hand out unwrapped JDBC objects.
      */
     public static boolean appliesToCaller() {
         return InterruptTarget.ofCaller() != null;

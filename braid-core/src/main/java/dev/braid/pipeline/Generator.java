@@ -27,9 +27,10 @@ public interface Generator<T> {
          * returns. Later elements are lost, so a generator that registers a callback must wait for its last call.
          *
          * <p>Once the pipeline needs no more elements, this method drops them. It throws in the generator and its tasks, but not on other
-         * threads, which may be shared, so stop your own threads in the generator's {@code finally} block. To give it time, each call on
-         * such a thread pauses for 2 ms, until the generator returns or 100 ms have passed. <b>If unsubscribing takes longer, a producer
-         * can drain its queue and lose every message.</b> To lose only the buffered ones, check for the stop before taking each message:
+         * threads, which may be shared, so stop your own threads in the generator's {@code finally} block. To give that block time to run,
+         * each call on such a thread pauses for 2 ms, until the generator returns or 100 ms have passed. <b>If unsubscribing takes longer,
+         * a producer can drain its queue and lose every message.</b> To lose only the buffered ones, check for cancellation before taking
+         * each message:
          *
          * <pre>{@code
          * Context generator = Context.current(); // on the generator's thread
@@ -47,7 +48,7 @@ public interface Generator<T> {
          * }</pre>
          *
          * @throws InterruptedException if the calling thread is interrupted while it waits or after the pipeline has stopped, or if the
-         *     generator or one of its tasks emits after the stop
+         *     generator or one of its tasks emits after the pipeline has stopped
          */
         void emit(T element) throws InterruptedException;
     }

@@ -10,8 +10,9 @@ import io.opentelemetry.context.Context;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Observes an attempt and records its span. A first attempt that succeeds alone has none, because it would repeat the span of its task. Whether
- * it does is known only at its end, so what its function traces is below the task.
+ * Observes an attempt and records its span. A first attempt that succeeds without being hedged gets no span, because that span would
+ * duplicate the task span. This is known only when the attempt finishes, so any spans that a first attempt's function starts are children
+ * of the task span.
  */
 final class AttemptSpan implements Observer.OfAttempt {
 
@@ -28,7 +29,7 @@ final class AttemptSpan implements Observer.OfAttempt {
         this.attempt = attempt;
         this.startedAt = run.clock().now();
         this.span = new LazySpan(task.span(), this::builder);
-        this.context = FailureSeverity.handled(createContext()); // another attempt may succeed
+        this.context = FailureSeverity.handled(createContext()); // log failures as warnings, because another attempt may succeed
     }
 
     private boolean isFirst() {
@@ -78,7 +79,10 @@ final class AttemptSpan implements Observer.OfAttempt {
         }
     }
 
-    /** Whether the attempt needs a span because it differs from its task: there were several attempts, or it failed. */
+    /**
+     * Returns whether this attempt gets its own span, and if so charges that span to the run's budget. An attempt qualifies if its task has
+     * a span, and it either failed or is one of several attempts.
+     */
     private boolean isWanted(Outcome<?> outcome) {
         boolean differsFromTask = !isFirst() || task.isHedged() || outcome instanceof Outcome.Failure<?>;
         return differsFromTask && task.span().isStarted() && run.budget().takeAttemptSpan();

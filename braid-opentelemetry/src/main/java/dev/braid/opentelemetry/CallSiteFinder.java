@@ -9,22 +9,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the line that called a run: the innermost frame on the stack that belongs neither to Braid nor to the JDK. */
+/** Finds the call site that started a run: the innermost frame on the stack that belongs neither to Braid nor to the JDK. */
 final class CallSiteFinder {
 
     private static final StackWalker WALKER = StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE));
     private static final Optional<CodeSource> CORE = source(Observer.class);
     private static final Optional<CodeSource> THIS_MODULE = source(CallSiteFinder.class);
 
-    /** The prefix of all packages of the library, computed, because shading may have relocated them. */
+    /** The prefix of Braid's package names. It is computed at runtime, because shading may have relocated the packages. */
     private static final String PACKAGES = Observer.class.getPackageName() + ".";
 
-    /** The prefix of the packages of the command {@code braid}, which are not user code either. */
+    /** The package prefix of the {@code braid} command-line tool, whose frames do not count as user code either. */
     private static final String COMMAND_PACKAGES = "dev.braid.cli.";
 
     private CallSiteFinder() {}
 
-    /** Sets the attributes of the call site in {@code span}, if it is on the stack of the current thread. */
+    /** Adds the call site's attributes to {@code span}. Does nothing if the current thread's stack contains no user code. */
     static void describe(SpanBuilder span) {
         WALKER.walk(frames -> frames.filter(CallSiteFinder::isUserCode).findFirst()).ifPresent(frame -> {
             span.setAttribute(SpanNames.CODE_FUNCTION, frame.getClassName() + "." + frame.getMethodName());
@@ -42,12 +42,13 @@ final class CallSiteFinder {
             return false;
         }
         Optional<CodeSource> source = source(frame.getDeclaringClass());
-        boolean isFromBraidsJar = source.equals(CORE) || source.equals(THIS_MODULE); // the library and the program may be in one jar
+        // Braid and the application may share one jar, so the package name is checked too.
+        boolean isFromBraidsJar = source.equals(CORE) || source.equals(THIS_MODULE);
         return source.isPresent() && !(isFromBraidsJar && frame.getClassName().startsWith(PACKAGES));
     }
 
     private static Optional<CodeSource> source(Class<?> type) {
         return Optional.ofNullable(type.getProtectionDomain().getCodeSource())
-                .filter(source -> Objects.nonNull(source.getLocation())); // generated classes have none
+                .filter(source -> Objects.nonNull(source.getLocation())); // generated classes have no location
     }
 }

@@ -13,7 +13,10 @@ import java.io.Serializable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The context of one thread, to be made current in another that has none of its own. Other machines receive its {@link SentTrace}. */
+/**
+ * A captured OpenTelemetry context, which is made current on another thread unless that thread has its own. When it is sent to a cluster
+ * member, it is serialized as a {@link SentTrace}.
+ */
 final class CapturedContext implements Propagator.Snapshot, Serializable {
 
     private static final long serialVersionUID = 1;
@@ -37,7 +40,7 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
         return sent();
     }
 
-    // Two are equal if other machines receive the same.
+    // Two captured contexts are equal if they serialize to the same SentTrace.
 
     @Override
     public boolean equals(Object other) {
@@ -49,7 +52,7 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
         return sent().hashCode();
     }
 
-    /** The ids of a span and the baggage, as other machines receive them. */
+    /** The serialized form of a context, which is sent to cluster members: the span's IDs and the baggage. */
     record SentTrace(String trace, String span, byte flags, HashMap<String, String> state, HashMap<String, String> baggage)
             implements Propagator.Snapshot, Serializable {
 

@@ -5,7 +5,10 @@ import io.opentelemetry.api.logs.LogRecordBuilder;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Names log records. OpenTelemetry 1.49 has no {@code setEventName}, so there the name goes into the attribute that preceded it. */
+/**
+ * Sets the event name of a log record. OpenTelemetry 1.49 has no {@code setEventName}, so on that version the name is stored in the older
+ * {@code event.name} attribute.
+ */
 final class EventNames {
 
     private static final AttributeKey<String> ATTRIBUTE = AttributeKey.stringKey("event.name");

@@ -10,18 +10,18 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.TimeUnit;
 
-/** Records exceptions and events, as log records and, if wanted, on spans. */
+/** Emits exceptions and events as log records and, if so configured, also as span events. */
 record Events(Logger logger, ExceptionSignal signal) {
 
     /** The logger of an SDK that exports no log records. */
     private static final Logger DISCARDING = LoggerProvider.noop().get(Tracing.SCOPE);
 
-    /** Records an exception, unless a span further inside has recorded it at this severity or above. {@code span} must not have ended. */
+    /** Records an exception, unless a nested span has already recorded it at this severity or above. {@code span} must not have ended. */
     void exception(String name, Severity severity, Context context, Span span, Throwable thrown, long epochNanos) {
         exception(name, severity, context, span, thrown, Attributes.empty(), epochNanos);
     }
 
-    /** As {@link #exception}, for an element that has failed in a stage of a pipeline that continues. */
+    /** Like {@link #exception}, for an element that failed in a pipeline stage without stopping the pipeline. */
     void stageException(String stage, Context context, Span span, Throwable thrown, long epochNanos) {
         exception(SpanNames.STAGE_EXCEPTION, Severity.WARN, context, span, thrown, Attributes.of(SpanNames.STAGE_NAME, stage), epochNanos);
     }
@@ -30,7 +30,7 @@ record Events(Logger logger, ExceptionSignal signal) {
         if (!RecordedFailures.isNew(context, thrown, severity)) {
             return;
         }
-        if (logger != DISCARDING) { // a stack trace costs microseconds
+        if (logger != DISCARDING) { // formatting a stack trace takes microseconds, so skip it if the record would be discarded
             emit(name, severity, context, attributes(thrown).toBuilder().putAll(more).build(), epochNanos);
         }
         if (signal == ExceptionSignal.LOGS_AND_SPANS) {
@@ -55,7 +55,7 @@ record Events(Logger logger, ExceptionSignal signal) {
                 .emit();
     }
 
-    /** Returns what {@code LogRecordBuilder.setException} would set, which the API has from 1.60 on. */
+    /** Returns the attributes that {@code LogRecordBuilder.setException} would set. That method requires OpenTelemetry 1.60 or later. */
     private static Attributes attributes(Throwable thrown) {
         StringWriter stack = new StringWriter();
         thrown.printStackTrace(new PrintWriter(stack));

@@ -3,16 +3,16 @@ package dev.braid.opentelemetry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place where exceptions and events are recorded.
+ * Specifies where exceptions and events are recorded.
  *
  * @see <a href="https://opentelemetry.io/docs/specs/semconv/exceptions/">Semantic conventions for exceptions</a>
  */
 enum ExceptionSignal {
 
-    /** Log records only, as the conventions ask of new instrumentations. */
+    /** Log records only, as the semantic conventions recommend for new instrumentation. */
     LOGS,
 
-    /** Log records and span events, for back ends that show spans only. */
+    /** Log records and span events, for backends that show only spans. */
     LOGS_AND_SPANS;
 
     private static final String VARIABLE = "OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN";

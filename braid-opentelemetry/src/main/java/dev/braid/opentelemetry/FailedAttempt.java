@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A failed attempt. Its span stays open until it is known whether the task has failed with the same exception. */
 record FailedAttempt(Span span, Context context, Throwable failure, long endedAt) {
 
-    /** Records the failure and ends the span. {@code taskFailure} is the exception with which the task has failed, if it has. */
+    /** Records the failure and ends the span. {@code taskFailure} is the task's final exception, or null if the task has not failed. */
     void end(Events events, @Nullable Throwable taskFailure, Severity taskSeverity) {
         try {
             if (failure == taskFailure) {

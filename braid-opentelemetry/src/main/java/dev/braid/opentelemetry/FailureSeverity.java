@@ -5,10 +5,10 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.ContextKey;
 
 /**
- * Decides whether a failure is logged as a warning or as an error. The semantic conventions ask for a warning if the exception is expected
- * to be handled. That expectation is part of the context, so it also applies to the runs that an optional task calls.
+ * Decides whether a failure is logged as a warning or as an error. The semantic conventions call for a warning if the exception is expected
+ * to be handled. That expectation is part of the context, so it also applies to the runs that an optional task starts.
  *
- * <p>Waiting to see whether the outermost call fails would be exact, but would delay the log records of a long run until its end.
+ * <p>Waiting to see whether the outermost call fails would be exact, but would delay the log records of a long run until it finishes.
  */
 final class FailureSeverity {
 

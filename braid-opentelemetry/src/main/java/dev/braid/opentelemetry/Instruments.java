@@ -11,8 +11,8 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 
 /**
- * The instruments of all runs. {@link Metrics} lists them, and Micrometer's metrics are the same. They have the same attributes as
- * spans, plus two more.
+ * The metric instruments that all runs share. {@link Metrics} documents them, and the Micrometer module reports the same metrics. They use
+ * the span attribute keys, plus the two keys declared here.
  */
 record Instruments(
         DoubleHistogram taskDuration,

@@ -15,21 +15,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A span that starts only when it is needed: when its id is asked for, for example by a child. Until then it collects attributes. If it is
- * closed before it has started, it acts as its parent.
+ * A span that starts only when it is needed: when its ID is requested, for example by a child span. Until then it buffers attributes. If it
+ * is closed before it has started, it delegates to its parent.
  *
  * <p>A million tasks must not create a million spans, because the SDK's batch processor drops whatever overflows its fixed-size queue.
  * Whether a task deserves a span is known only when it finishes, but its function needs a parent span from the start. A sampler cannot
  * solve this: it decides up front, and dropping a parent orphans its children. The SDK has neither tail sampling nor discardable spans.
  *
  * <p>So the first tasks and a sample of the rest get a span immediately. The others get a lazy span, which also starts if the task fails or
- * turns out to be slow. This does not work under the Java agent, which asks every span for its id right away.
+ * turns out to be slow. This does not work under the Java agent, which asks every span for its ID right away.
  */
 final class LazySpan implements Span {
 
     /**
-     * Set while Braid gives the calling thread a context, or takes it back. Micrometer's listener puts the ids of each such context into the
-     * MDC, which is no reason to start its span.
+     * Set while Braid makes a context current on this thread or restores the previous one. Micrometer's listener reads the span's IDs on
+     * each such switch to put them into the MDC, and that read must not start a lazy span.
      */
     private static final ThreadLocal<@Nullable Boolean> SWITCHING = new ThreadLocal<>();
 
@@ -48,8 +48,8 @@ final class LazySpan implements Span {
     }
 
     /**
-     * Whether a context can hold a span that has not started. With the Java agent it cannot: the agent translates each span in a context
-     * into one of its own, and asks for its id.
+     * Returns whether a span can be stored in a context without being started. Under the Java agent it cannot, because the agent converts
+     * each span in a context to its own type and requests the span's ID.
      */
     static boolean worksInContexts() {
         AtomicBoolean idRequested = new AtomicBoolean();
@@ -61,7 +61,7 @@ final class LazySpan implements Span {
         return !idRequested.get();
     }
 
-    /** Calls {@code change}, which may ask for the ids of lazy spans: those that have not started give the ids of their parents. */
+    /** Calls {@code change} without starting any lazy span. During the call, an unstarted span reports its parent's IDs. */
     static <T> T withoutStarting(Supplier<T> change) {
         SWITCHING.set(true);
         try {
@@ -71,12 +71,12 @@ final class LazySpan implements Span {
         }
     }
 
-    /** Returns the ids of any span without starting it. */
+    /** Returns the IDs of any span without starting it. */
     static SpanContext idsOf(Span span) {
         return span instanceof LazySpan lazy ? lazy.startedContext() : span.getSpanContext();
     }
 
-    /** Returns the span; starts it if necessary, even after {@link #close()}. */
+    /** Returns the underlying span, starting it if necessary, even after {@link #close()}. */
     synchronized Span getOrStart() {
         if (span != null) {
             return span;
@@ -96,12 +96,12 @@ final class LazySpan implements Span {
         return started;
     }
 
-    /** Returns the ids of this span, or of its parent if this one has not started. */
+    /** Returns the IDs of this span, or of its parent if this one has not started. */
     synchronized SpanContext startedContext() {
         return (span == null ? parent : span).getSpanContext();
     }
 
-    /** As {@link #getOrStart()}, but returns null after {@link #close()}. */
+    /** Like {@link #getOrStart()}, but returns null after {@link #close()}. */
     synchronized @Nullable Span getOrStartUnlessClosed() {
         return closed ? null : getOrStart();
     }
@@ -110,14 +110,15 @@ final class LazySpan implements Span {
         return span != null;
     }
 
-    /** Ends the time in which use starts the span; after this, only {@link #getOrStart()} does. */
+    /** Stops this span from starting on demand. After this call, only {@link #getOrStart()} can start it. */
     synchronized void close() {
         closed = true;
     }
 
     /**
-     * Returns the span, started if necessary, or the parent: after {@link #close()}, in {@link #withoutStarting}, and while the span is
-     * being started, because span processors that are called then may ask for the current span, which is this one.
+     * Returns the underlying span, starting it if necessary. An unstarted span returns its parent instead after {@link #close()}, inside
+     * {@link #withoutStarting}, and while it is being started. The last case prevents recursion: span processors run during the start and
+     * may query the current span, which is this one.
      */
     private synchronized Span startedOrParent() {
         return span == null && (closed || starting || SWITCHING.get() != null) ? parent : getOrStart();

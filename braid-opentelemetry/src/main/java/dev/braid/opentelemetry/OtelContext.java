@@ -8,13 +8,13 @@ import io.opentelemetry.context.Scope;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** Makes contexts current, and puts their ids into the MDC. */
+/** Makes OpenTelemetry contexts current, and optionally puts their trace and span IDs into the MDC. */
 final class OtelContext {
 
     private OtelContext() {}
 
     /** Makes {@code context} current in the calling thread. */
-    @SuppressWarnings("MustBeClosedChecker") // the returned object closes it
+    @SuppressWarnings("MustBeClosedChecker") // the returned Restore closes the scope
     static Propagator.Restore makeCurrent(Context context) {
         Scope scope = LazySpan.withoutStarting(context::makeCurrent);
         return () -> LazySpan.withoutStarting(() -> {
@@ -24,14 +24,15 @@ final class OtelContext {
     }
 
     /**
-     * As {@link #makeCurrent(Tracing, Context)}, with the ids of {@code span}, or of {@code fallback} if {@code span} has not been started.
+     * Like {@link #makeCurrent(Tracing, Context)}, but takes the IDs for the MDC from {@code span}, or from {@code fallback} if
+     * {@code span} has not started.
      */
     static Propagator.Restore makeCurrent(Tracing tracing, Context context, LazySpan span, Span fallback) {
         Propagator.Restore restore = makeCurrent(context);
         return addIds(tracing, restore, span.isStarted() ? span : fallback);
     }
 
-    /** Makes {@code context} current, and puts the ids of its span into the MDC if {@code tracing} wants them there. */
+    /** Makes {@code context} current, and puts its span's IDs into the MDC if {@code tracing} has that option enabled. */
     static Propagator.Restore makeCurrent(Tracing tracing, Context context) {
         return addIds(tracing, makeCurrent(context), Span.fromContext(context));
     }
@@ -48,7 +49,7 @@ final class OtelContext {
         }
     }
 
-    /** A class of its own, so that SLF4J is loaded only if it is used. */
+    /** Puts trace and span IDs into the MDC. This is a separate class so that SLF4J is loaded only if it is used. */
     private static final class MdcIds {
 
         private static final String TRACE = "trace_id";

@@ -9,16 +9,17 @@ import java.util.Deque;
 import java.util.Objects;
 
 /**
- * The failures that were recorded in a run and in the runs that its tasks called. A failure passes from an attempt to its task, to the run,
- * and to the task that called the run; the first of these that has a span records it. A warning is repeated as an error if the
- * failure turns out not to be handled.
+ * Tracks the failures that have been recorded in a run and its nested runs, to avoid duplicates. A failure propagates from an attempt to
+ * its task, then to the run, and then to the task that started the run. The first of these that has a span records it. A failure that was
+ * logged as a warning is logged again as an error if it turns out not to be handled.
  */
 final class RecordedFailures {
 
     private static final ContextKey<RecordedFailures> KEY = ContextKey.named("braid-recorded-failures");
 
     /**
-     * The number of failures kept, the most recent ones. The failure that ends a run is among them, unless hundreds of tasks fail after it.
+     * The number of recent failures to remember. The failure that stops a run is still among them when the run finishes, unless hundreds of
+     * tasks fail after it.
      */
     private static final int CAPACITY = 256;
 
@@ -33,12 +34,15 @@ final class RecordedFailures {
         return context.get(KEY) != null;
     }
 
-    /** Returns the context for a run that is called in {@code caller}; nested runs share one object. */
+    /** Returns {@code caller} with a new {@code RecordedFailures} added, unless it already has one. Nested runs thus share an instance. */
     static Context in(Context caller) {
         return caller.get(KEY) == null ? caller.with(KEY, new RecordedFailures()) : caller;
     }
 
-    /** Adds {@code failure}; returns whether it was not recorded at this severity or above in the runs around {@code context}. */
+    /**
+     * Marks {@code failure} as recorded. Returns false if the runs that enclose {@code context} have already recorded it at this severity
+     * or above.
+     */
     static boolean isNew(Context context, Throwable failure, Severity severity) {
         RecordedFailures recorded = context.get(KEY);
         return recorded == null || recorded.add(failure, severity);
@@ -55,7 +59,10 @@ final class RecordedFailures {
         return true;
     }
 
-    /** When a deadline has passed, the run throws another exception than the one it was cancelled with, with the same message. */
+    /**
+     * Returns whether two exceptions represent the same failure. Deadline exceptions are compared by message, because a run that misses its
+     * deadline throws a different instance from the one that it was cancelled with.
+     */
     private static boolean isSame(Throwable one, Throwable other) {
         return one == other
                 || (one instanceof DeadlineExceededException

@@ -3,7 +3,10 @@ package dev.braid.opentelemetry;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
-/** The clock of a run's spans: wall time at the start of the run, plus elapsed monotonic time. So no span ends before it begins. */
+/**
+ * The clock for a run's spans. It adds the elapsed monotonic time to the wall-clock time at the start of the run, so no span can end before
+ * it starts.
+ */
 final class RunClock {
 
     private final LongSupplier nanoTime;

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Measures one run. The attributes that its tasks share are built once. */
+/** Records the metrics of one run. The attributes that its tasks share are built once. */
 final class RunMetrics implements OfRun {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -33,8 +33,8 @@ final class RunMetrics implements OfRun {
     private final Function<Throwable, String> errorTypes;
 
     /**
-     * Whether waiting tasks are counted: if the number of tasks is known from the start, or from the first fork on. Written by the forking
-     * threads.
+     * Whether this run updates the count of waiting tasks. True from the start if the number of tasks is known, and otherwise set by any
+     * thread that forks a task.
      */
     private volatile boolean waitingCounted;
 
@@ -60,7 +60,9 @@ final class RunMetrics implements OfRun {
         return metrics;
     }
 
-    /** Exports the counters with the value zero: a series that begins at one shows no increase. */
+    /**
+     * Initializes the counters to zero. If a series first appeared with the value 1, that first increment would not show as an increase.
+     */
     private void addZeros() {
         instruments.retries().add(0, attributes);
         instruments.hedges().add(0, hedgeAttributes(true));
@@ -88,7 +90,8 @@ final class RunMetrics implements OfRun {
             addWaiting(-1);
         }
         instruments.taskWaitTime().record(seconds(task.waited()), attributes);
-        // Last: if an instrument above throws, the end of the task is not reported, and it must not stay counted.
+        // Increment this counter last. If an instrument above throws, the task's completion is never reported, so the task would be counted
+        // as active forever.
         instruments.tasksActive().add(1, attributes);
         return new TaskMetrics();
     }
@@ -138,13 +141,19 @@ final class RunMetrics implements OfRun {
         return duration.toNanos() / NANOS_PER_SECOND;
     }
 
-    /** Measures one task. */
+    /** Records the metrics of one task. */
     private final class TaskMetrics implements OfTask {
 
-        /** The number of the last attempt that succeeded. Guarded by this: a hedge runs beside an attempt and has the same number. */
+        /**
+         * The number of the last attempt that succeeded. Guarded by this, because a hedge runs concurrently with the original attempt and
+         * has the same number.
+         */
         private int lastSucceeded;
 
-        /** The attributes of a task that returns a rejected result; used by the task's thread only. */
+        /**
+         * The attributes to record if the task exhausted its retries and returned a rejected result. Only the task's thread uses this
+         * field.
+         */
         private @Nullable Attributes exhausted;
 
         @Override

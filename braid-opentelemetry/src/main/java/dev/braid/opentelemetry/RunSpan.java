@@ -40,7 +40,7 @@ final class RunSpan implements Observer.OfRun {
     private final String attemptName;
     private final boolean nested;
 
-    /** Whether the call returns a partial result; used only by the thread that ends the run. */
+    /** Whether the call returns a partial result; used only by the thread that finishes the run. */
     private boolean partial;
 
     private RunSpan(Tracing tracing, Run run, Context caller, Function<Throwable, String> errorTypes) {
@@ -61,13 +61,14 @@ final class RunSpan implements Observer.OfRun {
         this.tasksWithoutSpans = new TasksWithoutSpans(tracing, context, exhausted);
     }
 
-    /** Starts the span of a run, below that of {@code caller}. */
+    /** Starts a run's span as a child of the span in {@code caller}, and returns the run's observer. */
     static Observer.OfRun start(Tracing tracing, Run run, Context caller, Function<Throwable, String> errorTypes) {
         RunSpan started = new RunSpan(tracing, run, caller, errorTypes);
-        return started.span.isRecording() ? started : started.tasksWithoutSpans; // their own spans and calls are not sampled either
+        // If the run is not sampled, its tasks still run in its context, so that their spans and outgoing calls are not sampled either.
+        return started.span.isRecording() ? started : started.tasksWithoutSpans;
     }
 
-    /** Tasks that run in the context of their run's span. */
+    /** Observes tasks without creating spans for them. They run in the context of the run span instead. */
     private record TasksWithoutSpans(Tracing tracing, Context context, AtomicLong exhausted) implements Observer.OfRun {
 
         @Override
@@ -158,7 +159,7 @@ final class RunSpan implements Observer.OfRun {
                 case COMPLETED, SATISFIED -> {}
             }
         });
-        // These come last, because a pipeline may have more stages than a span has room for attributes.
+        // Set these attributes last, because a pipeline with many stages may exceed the span's attribute limit.
         stageFailures.forEach((stage, count) -> span.setAttribute(SpanNames.STAGE_FAILURES_PREFIX + stage, count));
     }
 
@@ -168,7 +169,7 @@ final class RunSpan implements Observer.OfRun {
         return partial || inherited ? Severity.WARN : FailureSeverity.in(context);
     }
 
-    // For tasks and attempts
+    // Methods used by TaskSpan and AttemptSpan
 
     SpanBuilder builder(String name, Context parent, long startEpochNanos) {
         return tracing.tracer()
@@ -178,7 +179,7 @@ final class RunSpan implements Observer.OfRun {
                 .setStartTimestamp(startEpochNanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Returns the context for a function that may come to need {@code span}. */
+    /** Returns the context for a task function. It contains {@code span} if spans can start on demand, and otherwise the run span. */
     Context contextWith(LazySpan span) {
         return tracing.isLazy() ? context.with(span) : context;
     }

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Decides which tasks and attempts of a run have a span. */
+/** Decides which tasks and attempts of a run get a span. */
 final class SpanBudget {
 
     private static final int SLOWEST = 20;
 
-    /** The number of sampled tasks between one power of two and the next. */
+    /** The number of tasks sampled each time the task index doubles. */
     private static final int SAMPLES_PER_DOUBLING = 32;
 
     private final int first;
     private final AtomicInteger failuresLeft;
     private final AtomicInteger attemptsLeft;
 
-    /** The slowest tasks without a span, the quickest of them first. Guarded by itself. */
+    /** The slowest tasks that have no span, with the fastest of them at the head of the queue. Guarded by its own monitor. */
     private final PriorityQueue<TaskSpan> slowest = new PriorityQueue<>(Comparator.comparingLong(TaskSpan::elapsedNanos));
 
     /** A task must take longer than this, in nanoseconds, to be among the slowest. Written under the lock, read without it. */
@@ -30,7 +30,7 @@ final class SpanBudget {
         this.attemptsLeft = new AtomicInteger(first / 5);
     }
 
-    /** Whether the task with this index has a span from the start. */
+    /** Returns whether the task with this index gets a span as soon as it starts. */
     boolean hasSpan(long index) {
         return index < first || isSample(index);
     }
@@ -40,12 +40,12 @@ final class SpanBudget {
         return interval == 0 || index % interval == 0;
     }
 
-    /** Takes a span for a failed task that has none; returns whether one was left. */
+    /** Reserves a span for a failed task that does not have one yet. Returns false if the budget for failures is exhausted. */
     boolean takeFailureSpan() {
         return tryDecrement(failuresLeft);
     }
 
-    /** Takes a span for an attempt of a task that has one; returns whether one was left. */
+    /** Reserves a span for an attempt whose task has a span. Returns false if the budget for attempts is exhausted. */
     boolean takeAttemptSpan() {
         return tryDecrement(attemptsLeft);
     }
@@ -54,7 +54,7 @@ final class SpanBudget {
         return left.get() > 0 && left.getAndDecrement() > 0;
     }
 
-    /** Considers a task that ended without a span for the slowest. */
+    /** Remembers a task that finished without a span, if it is among the slowest so far. */
     void offer(TaskSpan task) {
         if (task.elapsedNanos() <= slowThreshold) {
             return;

@@ -19,7 +19,7 @@ final class SpanNames {
     static final AttributeKey<String> CODE_FILE = stringKey("code.file.path");
     static final AttributeKey<Long> CODE_LINE = longKey("code.line.number");
 
-    // Of a run
+    // Run attributes
     static final AttributeKey<String> RUN_NAME = stringKey("braid.run.name");
     static final AttributeKey<Long> RUN_LIMIT = longKey("braid.run.limit");
     static final AttributeKey<String> RUN_END = stringKey("braid.run.end");
@@ -31,22 +31,22 @@ final class SpanNames {
     static final AttributeKey<Long> NOT_STARTED = longKey("braid.run.tasks.not_started");
     static final AttributeKey<Long> WITH_SPAN = longKey("braid.run.tasks.traced");
 
-    // Of a pipeline
+    // Pipeline attributes
     static final AttributeKey<String> STAGE_NAME = stringKey("braid.stage.name");
     static final String STAGE_FAILURES_PREFIX = "braid.stage.failures.";
 
-    // Of a task
+    // Task attributes
     static final AttributeKey<Long> TASK_INDEX = longKey("braid.task.index");
     static final AttributeKey<Double> TASK_WAIT = doubleKey("braid.task.wait");
     static final AttributeKey<String> TASK_OUTCOME = stringKey("braid.task.outcome");
     static final AttributeKey<Long> TASK_ATTEMPTS = longKey("braid.task.attempts");
     static final AttributeKey<Boolean> TASK_STUCK = booleanKey("braid.task.stuck");
 
-    // Of an attempt
+    // Attempt attributes
     static final AttributeKey<Long> ATTEMPT_NUMBER = longKey("braid.attempt.number");
     static final AttributeKey<Boolean> ATTEMPT_HEDGE = booleanKey("braid.attempt.hedge");
 
-    // Of a cancellation
+    // Cancellation attributes
     static final AttributeKey<String> CAUSE_TYPE = stringKey("braid.cause.type");
     static final AttributeKey<String> CAUSE_MESSAGE = stringKey("braid.cause.message");
     static final AttributeKey<Double> LATE = doubleKey("braid.task.late");

@@ -9,12 +9,12 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
 import java.util.Optional;
 
-/** Records outcomes in spans, before they end. */
+/** Records outcomes on spans that have not ended yet. */
 final class SpanOutcome {
 
     private SpanOutcome() {}
 
-    /** Records the outcome of a task or an attempt, except for the exception. {@code context} contains {@code span}. */
+    /** Records the outcome of a task or attempt on {@code span}, but does not log its exception. {@code context} must contain the span. */
     static void mark(RunSpan run, Context context, Span span, Outcome<?> outcome, long epochNanos) {
         span.setAttribute(SpanNames.TASK_OUTCOME, name(outcome));
         switch (outcome) {
@@ -32,7 +32,7 @@ final class SpanOutcome {
         };
     }
 
-    /** Sets the status ERROR and {@code error.type}. */
+    /** Sets the span's status to ERROR and adds the {@code error.type} attribute. */
     static void recordFailure(RunSpan run, Span span, Throwable failure) {
         span.setStatus(StatusCode.ERROR, message(failure).orElse(""));
         span.setAttribute(SpanNames.ERROR_TYPE, run.errorType(failure));
@@ -45,7 +45,7 @@ final class SpanOutcome {
         run.events().event(event, Severity.DEBUG, context, span, attributes.build(), epochNanos);
     }
 
-    /** Returns the exception's message, if any. {@code getMessage} may be the user's code, and throw. */
+    /** Returns the exception's message, or empty if there is none or a user's override of {@code getMessage} throws. */
     private static Optional<String> message(Throwable thrown) {
         try {
             return Optional.ofNullable(thrown.getMessage());

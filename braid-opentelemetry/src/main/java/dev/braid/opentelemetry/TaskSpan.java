@@ -27,22 +27,22 @@ final class TaskSpan implements Observer.OfTask {
     private final long startedAt;
     private final LazySpan span;
 
-    /** The context of the function; written by the task's thread before the first attempt. */
+    /** The context in which the task function runs. The task's thread sets it before the first attempt. */
     private Context context;
 
     /**
-     * Failed attempts whose spans are still open. At most two attempts run at once and add here, guarded by this; the task's thread reads
-     * it after it has joined them.
+     * Failed attempts whose spans are still open. Up to two concurrent attempts add to this list while synchronized on this object. The
+     * task's thread reads the list after it has joined them.
      */
     private @Nullable List<FailedAttempt> failedAttempts;
 
-    /** Whether two attempts ran at once; written by the thread of the second, which the thread of the first joins. */
+    /** Whether the task was hedged. Written by the hedge's thread, which is joined before the task finishes. */
     private volatile boolean hedged;
 
     /** Set by the task's thread if the task returns a rejected result. */
     private @Nullable RetriesExhaustedException exhaustion;
 
-    // Set when the task has ended; the outcome only if the task has no span and may still get one
+    // These fields are set when the task finishes. The outcome is kept only if the task has no span yet and may still get one.
     private long endedAt;
     private @Nullable Outcome<?> outcome;
 
@@ -151,13 +151,13 @@ final class TaskSpan implements Observer.OfTask {
         if (span.isStarted() || (isError && run.budget().takeFailureSpan())) {
             end(ending);
         } else {
-            // Without the result, which would otherwise stay in memory
+            // Drop the result, so that this object does not keep it in memory.
             outcome = ending instanceof Outcome.Success<?> success ? new Outcome.Success<>("", success.attempts()) : ending;
             run.budget().offer(this);
         }
     }
 
-    /** Records a span for a task that ended without one, because it is among the slowest. */
+    /** Records a span for a task that finished without one but turned out to be among the slowest. */
     void recordSlow() {
         if (outcome != null) {
             end(outcome);
@@ -174,7 +174,7 @@ final class TaskSpan implements Observer.OfTask {
             SpanOutcome.mark(run, contextWithSpan, started, ending, endedAt);
             if (ending instanceof Outcome.Failure<?>(var failure, _)) {
                 run.events().exception(SpanNames.TASK_EXCEPTION, FailureSeverity.in(context), contextWithSpan, started, failure, endedAt);
-            } else if (exhaustion != null) { // a warning, because the caller gets the result and may handle it
+            } else if (exhaustion != null) { // log only a warning, because the caller gets the result and may handle it
                 SpanOutcome.recordFailure(run, started, exhaustion);
                 run.events().exception(SpanNames.TASK_EXCEPTION, Severity.WARN, contextWithSpan, started, exhaustion, endedAt);
             }
@@ -183,7 +183,7 @@ final class TaskSpan implements Observer.OfTask {
         }
     }
 
-    // For attempts
+    // Methods used by AttemptSpan
 
     /** Returns the context in which the function runs. */
     Context context() {

@@ -16,7 +16,9 @@ import java.io.Serializable;
  */
 final class TracePropagator implements Propagator {
 
-    /** Holds the span rather than a flag, because the contexts of child spans inherit the entry. */
+    /**
+     * Marks a context as propagated. The value is the propagated span rather than a flag, because child spans' contexts inherit the entry.
+     */
     private static final ContextKey<Span> PROPAGATED_SPAN = ContextKey.named("braid-propagated-span");
 
     @Override

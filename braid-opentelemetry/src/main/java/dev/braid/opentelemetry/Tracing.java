@@ -110,7 +110,7 @@ public final class Tracing implements Observer {
 
     /**
      * Returns a propagator that runs tasks in the caller's {@link Context} without creating any spans. Spans started by tasks become
-     * children of the caller's span, also on cluster members. If the policy has a {@code Tracing} observer too, the observer's spans take
+     * children of the caller's span, even on cluster members. If the policy has a {@code Tracing} observer too, the observer's spans take
      * precedence.
      */
     public static Propagator propagator() {
@@ -206,12 +206,12 @@ public final class Tracing implements Observer {
     public Optional<String> errorType(Throwable failure) {
         try {
             return errorTypes.apply(failure);
-        } catch (RuntimeException e) { // from the user's function; the span must not be lost for it
+        } catch (RuntimeException e) { // an exception from the user's function must not cause the span to be lost
             return Optional.empty();
         }
     }
 
-    /** Whether spans can be started later, when they are needed. */
+    /** Returns whether spans can be started on demand. */
     boolean isLazy() {
         return lazy;
     }

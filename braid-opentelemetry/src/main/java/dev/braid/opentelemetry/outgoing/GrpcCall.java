@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call that is cancelled with the context in which it was made. */
+/** A gRPC client call that is cancelled when the Braid context in which it was made is cancelled. */
 final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
     private static final Context.Registration ENDED = () -> false;
@@ -18,8 +18,8 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
     private final Context context;
     private final Consumer<Metadata> injectTrace;
 
-    // null → the registration (set by start()) → ENDED (set by the call's listener). If the call ends before it is registered, it is
-    // null → ENDED, and start() removes the registration.
+    // Initially null. start() stores the onCancel registration, and the call's listener replaces it with ENDED when the call closes. If the
+    // call closes first, start() finds ENDED and removes the registration itself.
     private final AtomicReference<Context.@Nullable Registration> registration = new AtomicReference<>();
 
     /** Set before this class cancels the call, by the thread that cancels the context. After that, messages are dropped. */
@@ -35,7 +35,7 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
     public void start(Listener<A> listener, Metadata headers) {
         injectTrace.accept(headers);
         super.start(new DeregisteringListener(listener), headers);
-        // Only after the start: a cancelled call cannot be started.
+        // Register only after starting the call, because a cancelled call cannot be started.
         Context.Registration registered = context.onCancel(this::cancelWithContext);
         if (!registration.compareAndSet(null, registered)) {
             registered.remove();
@@ -47,8 +47,8 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
         cancel("the caller's context was cancelled", cause);
     }
 
-    // The sender does not know of the cancel, which comes from another thread: it learns of it from the call's listener, not from an
-    // exception.
+    // Another thread may cancel the call while the sender is still using it. The sender should learn of the cancellation from the call's
+    // listener, so these methods do nothing after a cancellation instead of throwing.
 
     @Override
     public void sendMessage(Q message) {
@@ -73,7 +73,7 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
         }
     }
 
-    /** Removes the registration when the call has ended. */
+    /** Removes the {@code onCancel} registration when the call closes. */
     private final class DeregisteringListener extends SimpleForwardingClientCallListener<A> {
 
         DeregisteringListener(Listener<A> listener) {

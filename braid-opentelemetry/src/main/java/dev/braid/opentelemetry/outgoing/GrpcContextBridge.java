@@ -19,7 +19,10 @@ final class GrpcContextBridge implements Propagator {
     private final io.grpc.Context rpc = io.grpc.Context.current();
     private final CancellableContext braid;
 
-    /** Weak, because a streaming RPC can start any number of runs. A mirror stays reachable while a task or an outgoing call uses it. */
+    /**
+     * The mirrors of this RPC's context. They are weakly referenced, because a streaming RPC can start any number of runs. A mirror stays
+     * reachable while a task or an outgoing call uses it.
+     */
     private final Set<GrpcContextMirror> mirrors = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>(1)));
 
     /** Set by the one thread that handles the RPC's cancellation or completion. */
@@ -73,7 +76,10 @@ final class GrpcContextBridge implements Propagator {
         return cancelled;
     }
 
-    /** Only one thread proceeds. A second could cancel a mirror before Braid has reached all tasks, and those would count as failed. */
+    /**
+     * Passes the RPC's cancellation or completion on to Braid and the mirrors. Only the first caller proceeds. A second thread could cancel
+     * a mirror before Braid has cancelled all tasks, and the remaining tasks would then count as failed.
+     */
     private void onRpcFinished() {
         if (finished.getAndSet(true)) {
             return;

@@ -28,25 +28,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class GrpcContextMirror implements Snapshot {
 
-    /** gRPC needs a scheduler to give a context a deadline, but the source has a timer already. */
+    /** A scheduler that discards its tasks. gRPC requires a scheduler to set a deadline, but the source context already has a timer. */
     private static final ScheduledExecutorService NO_TIMER = discardingScheduler();
 
-    /** Identifies the descendants of a mirror, and keeps it reachable from them. */
+    /** Lets a context that is derived from a mirror find that mirror, and keeps the mirror reachable. */
     private static final Context.Key<@Nullable GrpcContextMirror> OWNER = Context.key("braid-mirror");
 
-    /** In a context that {@link #keysOf} returned, and in its descendants, refers to that context. */
+    /**
+     * Marks a context that {@link #keysOf} has detached. The value refers to the detached context itself, and its descendants inherit it.
+     */
     private static final Context.Key<AtomicReference<Context>> DETACHED = Context.key("braid-detached");
 
     private final Context source;
     private final Context.CancellableContext mirror;
 
-    /** If the RPC was cancelled, makes sure that {@link #onRpcFinished} follows, and returns true. */
+    /** Returns whether the RPC was cancelled and, if so, ensures that {@link #onRpcFinished} is called. */
     private final BooleanSupplier finishIfRpcCancelled;
 
     /** Registered only while tasks run, so that listeners do not accumulate during a streaming RPC. */
     private final Context.CancellationListener listener = _ -> followSource();
 
-    /** How many tasks use the mirror. A task increments it before it checks the source, and a canceller reads it afterward. */
+    /**
+     * The number of tasks that are using the mirror. A task increments the count before it checks whether the source is cancelled, and a
+     * cancelling thread reads the count after the source has been cancelled.
+     */
     private final AtomicInteger tasks = new AtomicInteger();
 
     GrpcContextMirror(Context source, BooleanSupplier finishIfRpcCancelled) {
@@ -57,7 +62,7 @@ final class GrpcContextMirror implements Snapshot {
         this.mirror = deadline == null ? keys.withCancellation() : keys.withDeadline(deadline, NO_TIMER);
     }
 
-    /** Captures the current context if it needs no new mirror, because it is derived from one or is detached. */
+    /** Captures the current gRPC context if it is derived from a mirror or is detached. Returns empty if it needs a new mirror. */
     static Optional<Snapshot> captureNested() {
         Context current = Context.current();
         GrpcContextMirror owner = OWNER.get(current);
@@ -78,10 +83,13 @@ final class GrpcContextMirror implements Snapshot {
         return enter(mirror);
     }
 
-    /** Called once. If tasks are still running, {@code braid} takes over from the source's deadline timer, which has stopped. */
+    /**
+     * Called once, when the RPC completes or is cancelled. The source's deadline timer stops at that point, so if tasks are still running,
+     * {@code braid} cancels the mirror at the deadline instead.
+     */
     void onRpcFinished(dev.braid.Context braid) {
         if (!source.isCancelled()) {
-            return; // the handler forked it
+            return; // the handler forked the source context, so it outlives the RPC
         }
         cancelWithSource();
         if (!mirror.isCancelled()) {
@@ -128,7 +136,10 @@ final class GrpcContextMirror implements Snapshot {
         return () -> context.detach(previous);
     }
 
-    /** Avoids forking a fork: executor tasks may submit each other forever, and gRPC logs an error at a depth of 1,000. */
+    /**
+     * Returns a context with the same keys but no deadline or cancellation. A context that this method has already forked is returned as
+     * is, because executor tasks may submit each other forever, and gRPC logs an error once a context has 1,000 ancestors.
+     */
     private static Context keysOf(Context context) {
         AtomicReference<Context> enclosing = DETACHED.get(context);
         if (enclosing != null && context.equals(enclosing.get())) {

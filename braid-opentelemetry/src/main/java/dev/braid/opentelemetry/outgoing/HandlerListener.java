@@ -64,7 +64,7 @@ final class HandlerListener<Q> extends ForwardingServerCallListener<Q> {
         }
     }
 
-    /** Cleanup must not be cancelled with the RPC, so its tasks get only the keys. */
+    /** Runs a cleanup callback. Cleanup must not be cancelled with the RPC, so its tasks inherit only the gRPC context's keys. */
     private static void runCleanup(Runnable callback) {
         Context outer = HandlerScope.contextForClients();
         new HandlerScope(outer, outer.withPropagator(GrpcContextMirror::captureKeys)).run(callback);

@@ -26,7 +26,7 @@ import io.grpc.ServerInterceptor;
  * caller cancels the RPC at about the same time. To respond with partial results in time, use {@link dev.braid.FanOut#withMargin}.
  *
  * <p>Interceptors that add keys can run in any order. One that shortens the deadline must run before this one, or Braid does not see its
- * deadline. gRPC runs the interceptor that was added last first, so add this one first.
+ * deadline. gRPC runs interceptors in the reverse of the order in which they were added, so add this one first.
  *
  * <p>The RPC's {@link Context} is current only during gRPC's callbacks. To continue on another thread, pass it both that context and
  * gRPC's. {@code io.grpc.Context.fork()} does not detach Braid calls; use {@link Context#detached()}. Because handlers have a context, a

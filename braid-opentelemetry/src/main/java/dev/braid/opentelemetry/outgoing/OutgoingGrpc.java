@@ -79,8 +79,8 @@ public final class OutgoingGrpc implements ClientInterceptor {
     }
 
     private static CallOptions withDeadline(Duration left, CallOptions options) {
-        // One more millisecond, because a server may round down to milliseconds: if the call ended before the context's deadline, it
-        // would count as failed.
+        // Add one millisecond, because a server may round the deadline down to whole milliseconds. A call that timed out before the
+        // context's deadline would count as failed.
         Deadline deadline = Deadline.after(left.toNanos(), TimeUnit.NANOSECONDS).offset(1, TimeUnit.MILLISECONDS);
         Deadline own = options.getDeadline();
         return options.withDeadline(own == null ? deadline : deadline.minimum(own));

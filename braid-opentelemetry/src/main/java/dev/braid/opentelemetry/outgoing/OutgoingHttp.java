@@ -92,7 +92,10 @@ public final class OutgoingHttp {
         }
     }
 
-    /** Returns the request's own timeout. Only a built request tells it, and the builder may not have an address yet. */
+    /**
+     * Returns the timeout that is already set on the builder. Only a built request exposes it, so this method builds a copy, with a
+     * placeholder URI in case none is set yet.
+     */
     private static Optional<Duration> timeout(HttpRequest.Builder request) {
         return request.copy().uri(PLACEHOLDER).build().timeout();
     }

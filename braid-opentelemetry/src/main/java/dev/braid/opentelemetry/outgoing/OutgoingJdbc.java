@@ -66,7 +66,7 @@ public final class OutgoingJdbc {
                 .collect(Collectors.joining(",", "/*", "*/"));
     }
 
-    /** Encodes quotes and slashes, so that the value ends neither itself nor the comment. */
+    /** URL-encodes the value, so that a quote or slash in it cannot terminate the quoted string or the SQL comment. */
     private static String encode(String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 @FunctionalInterface
 interface QueryTimeout extends AutoCloseable {
 
-    /** Sets the query timeout to the time that remains in the context, unless the statement's own is shorter. */
+    /** Sets the query timeout to the context's remaining time, unless the statement already has a shorter timeout. */
     static QueryTimeout set(Context context, Statement statement) throws SQLException {
         Optional<Duration> left = context.remaining();
         if (left.isEmpty()) {
@@ -30,7 +30,7 @@ interface QueryTimeout extends AutoCloseable {
                 }
             };
         } catch (SQLFeatureNotSupportedException e) {
-            return () -> {}; // the cancel still ends the statement
+            return () -> {}; // the driver has no query timeouts, but cancellation still stops the statement
         }
     }
 
