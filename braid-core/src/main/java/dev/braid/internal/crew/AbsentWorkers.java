@@ -19,7 +19,7 @@ final class AbsentWorkers {
     /** Created by the first thread that needs it, because small calls never do. Two threads may race, and one object is then dropped. */
     private volatile @Nullable ContentionBackoff backoff;
 
-    /** The number of paused threads. They will resume, so a spare that got one of their carriers is not needed. */
+    /** The number of paused threads. They will resume, so a spare thread that was scheduled on one of their carriers is not needed. */
     private final AtomicInteger count = new AtomicInteger();
 
     AbsentWorkers(Crew crew) {
@@ -47,10 +47,10 @@ final class AbsentWorkers {
         count.getAndDecrement();
     }
 
-    /** Leaves short tasks to the other threads for a while, if that is faster; returns false if it is not. */
+    /** Pauses briefly if the other threads may complete short tasks faster without this thread. Returns false if no pause is due. */
     boolean backOff(long now) {
         if (count.get() + 1 >= crew.activeThreads()) {
-            return false; // no other thread would run them
+            return false; // no other thread would run the tasks during the pause
         }
         ContentionBackoff contention = backoff;
         if (contention == null) {
@@ -68,7 +68,7 @@ final class AbsentWorkers {
         return true;
     }
 
-    /** Counts the calling thread as absent; returns whether it may pause, because there is a task for it after that. */
+    /** Counts the calling thread as absent. Returns whether it may pause, which it may only if there are tasks left to claim. */
     private boolean leave() {
         count.getAndIncrement();
         return !crew.hasNoTaskNow(); // checked after the increment, because a thread that leaves the crew wakes only counted threads

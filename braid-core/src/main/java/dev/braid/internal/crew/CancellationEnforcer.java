@@ -19,7 +19,7 @@ final class CancellationEnforcer implements Runnable {
 
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
-    /** About the CPU time that an interrupted task needs to finish. An earlier check would only compete with the tasks. */
+    /** The approximate CPU time that an interrupted task needs to finish. An earlier check would only compete with the tasks. */
     private static final long NANOS_TO_FINISH = 5_000;
 
     private final Crew crew;
@@ -44,7 +44,7 @@ final class CancellationEnforcer implements Runnable {
         this.settings = settings;
     }
 
-    /** Starts monitoring this many tasks, which were cancelled just before {@code now}. */
+    /** Starts monitoring the given number of tasks, which were cancelled just before {@code now}. */
     synchronized void begin(long now, int tasks) {
         long pause = Math.max(CancelledTask.FIRST_PAUSE_NANOS, tasks * NANOS_TO_FINISH);
         scheduleCheck(now + Math.min(pause, settings.graceNanos()));
@@ -83,7 +83,7 @@ final class CancellationEnforcer implements Runnable {
             try {
                 wait = Math.min(wait, follow(worker, now));
             } catch (OutOfMemoryError full) {
-                wait = Math.min(wait, CancelledTask.FIRST_PAUSE_NANOS); // the record or the report has to wait for the next check
+                wait = Math.min(wait, CancelledTask.FIRST_PAUSE_NANOS); // try again to record or report the task at the next check
             }
         }
         if (wait != Long.MAX_VALUE) {

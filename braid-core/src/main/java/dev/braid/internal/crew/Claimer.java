@@ -70,8 +70,8 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
     }
 
     /**
-     * Steals reserved tasks from another worker, if there are any. A worker that has reserved tasks and published none yet is about to
-     * claim them. This method waits for it, because a task claimed in the meantime could exceed the limit.
+     * Steals reserved tasks from another worker, if there are any. A worker may have reserved a batch that it has not yet claimed and
+     * published. This method then waits for that worker, because claiming a new task in the meantime could exceed the concurrency limit.
      */
     final boolean steal(Worker thief) {
         for (long spin = 0; reserved > 0; ) {

@@ -5,24 +5,24 @@ package dev.braid.internal.crew;
  * limit of 4 take about 1.8 times as long on two cores. It gains nothing under a limit of 64 or more, where batches are large.
  *
  * <p>Threads that claim from the same source and store neighboring results pass cache lines back and forth; one thread alone can be
- * several times as fast as two. The time of a single task does not show that. So from time to time a thread counts how many tasks are
- * claimed while all threads work, and how many while it pauses. If the pause costs no throughput, the next one is longer; if it does, the
- * next try is far off.
+ * several times as fast as two. Timing a single task does not reveal this. So from time to time a thread counts how many tasks are
+ * claimed while all threads work, and how many while it pauses. If the pause costs no throughput, the next pause is longer. Otherwise, the
+ * next trial is delayed with exponential backoff.
  *
  * <p>Shared by the threads of the crew and written without a lock: a race gives one wrong count, which the next count corrects.
  */
 final class ContentionBackoff {
 
-    /** Long compared with parking and waking, and with a short task. */
+    /** The minimum pause, which is long compared with both a short task and the cost of parking and waking a thread. */
     private static final long SHORTEST_PAUSE = 100_000;
 
-    /** Short compared with how late an ordinary timer may be. */
+    /** The maximum pause, which is short compared with the usual inaccuracy of a timer. */
     private static final long LONGEST_PAUSE = 800_000;
 
-    /** How long tasks are counted before a pause. */
+    /** How long throughput is measured before a pause. */
     private static final long COUNTING_NANOS = 100_000;
 
-    /** Longer tasks cost more than passing some cache lines. */
+    /** The maximum duration of a short task. For longer tasks, the work itself outweighs the cost of cache line contention. */
     private static final long SHORT_NANOS = 2_000;
 
     private static final long MILLION = 1_000_000;
@@ -30,7 +30,7 @@ final class ContentionBackoff {
 
     private long pause = SHORTEST_PAUSE;
 
-    /** How many clock readings to skip after a failed try, and how many of these are left. */
+    /** How many clock readings to skip after a failed trial, and how many of those skips remain. */
     private int skips = 1;
 
     private int skipsLeft = 1;
@@ -41,10 +41,10 @@ final class ContentionBackoff {
     /** Tasks per millisecond before the pause. */
     private long rate;
 
-    /** Whether a thread is pausing, and the tasks of the others are being counted. */
+    /** Whether a thread is pausing while the throughput of the other threads is measured. */
     private boolean pausing;
 
-    /** Returns how long to pause, 0 for not at all. Called between two tasks when the clock was read. */
+    /** Returns how long to pause, or 0 for no pause. Called between tasks, after the thread has read the clock. */
     long pauseNanos(long now, Source source) {
         if (pausing) {
             return 0;
@@ -69,7 +69,7 @@ final class ContentionBackoff {
         return pause;
     }
 
-    /** The pause has ended at {@code now}. */
+    /** Records that the pause ended at {@code now}, and adapts the next pause to the throughput that was measured during it. */
     void endPause(long now, Source source) {
         pausing = false;
         if (rate(now, source) < rate) {

@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the tasks of one source on virtual threads that it starts only as they are needed, and joins them.
  *
- * <p><b>Threads on demand.</b> A thread that has claimed a task makes sure, before it runs the task, that another thread, a <em>spare</em>,
+ * <p><b>Threads on demand.</b> Before a thread runs a task that it has claimed, it ensures that another thread, a <em>spare</em>,
  * is started and waiting for a carrier, as long as tasks remain and the limit allows one more thread. The spare does the same when it
  * arrives; the caller starts the first two threads. If the task is short, the same thread claims the next one; if it blocks, the spare
  * takes over. Starting spares one at a time leaves carriers idle, so their number doubles while new threads keep arriving and none returns
- * for a second task. It falls back to one as soon as a thread does. So a million trivial tasks need a handful of threads, and 100,000
- * sleeping ones get 100,000.
+ * for a second task. The number drops back to one as soon as a thread claims a second task. So a million trivial tasks need a handful of
+ * threads, and 100,000 sleeping tasks get 100,000 threads.
  *
  * <p><b>Batches.</b> A thread whose tasks are short claims several at once; the {@link Claimer} decides how many.
  *
  * <p><b>The state</b> is one {@code long}: the number of active threads (from their arrival until they leave), the number of spares, and
- * whether the crew is closed. It closes, permanently, when nothing can be claimed anymore and no thread is active. A spare that gets its
- * carrier later finds the crew closed and exits; nothing waits for it.
+ * whether the crew is closed. The crew closes permanently when nothing can be claimed anymore and no thread is active. A spare that gets
+ * its carrier later finds the crew closed and exits; nothing waits for it.
  *
- * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>: a thread that leaves a source, a reader that makes room in a
- * window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of the two always sees the
- * other.
+ * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>, such as a thread that has finished using a source, or a reader
+ * that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of
+ * the two always sees the other.
  *
- * <p><b>Idle threads.</b> A thread that leaves normally exits. But threads leave whenever a window is full or an iterator is in use, and a
- * {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore {@linkplain #keepThreads keep}
- * their threads: one that leaves parks in {@link IdleThreads}, until a new spare wakes it and exits in its place. Meanwhile it has no
- * {@link Worker} and is not counted in the state, so cancellation, the join and reports ignore it. A thread adds itself <em>before</em> it
- * leaves. The crew cannot have closed by then, so the thread that closes it finds and wakes every idle thread. Nor can a new thread take
- * the free slot first, so no more threads stay than the limit allows.
+ * <p><b>Idle threads.</b> Normally, a thread exits when it leaves the crew. But threads leave whenever a window is full or an iterator is
+ * in use, and a {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore
+ * {@linkplain #keepThreads keep} their threads: a departing thread parks in {@link IdleThreads} until a new spare wakes it and exits in its
+ * place. Meanwhile it has no {@link Worker} and is not counted in the state, so cancellation, the join and reports ignore it. A thread
+ * registers as idle <em>before</em> it leaves. The crew cannot have closed by then, so the thread that closes it finds and wakes every idle
+ * thread. Nor can a new thread take the free slot first, so no more threads stay than the limit allows.
  *
  * <p>Neither a timeout nor keeping only the thread that claimed last would do: behind a {@link java.io.BufferedReader}, any thread may be
  * the last that has read the pipe. Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken
@@ -97,7 +97,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private final Claimer claimer;
     private final AbsentWorkers absentWorkers;
 
-    /** The room for results, or null; written before the crew starts. */
+    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the crew starts. */
     private @Nullable ClaimBound room;
 
     /** Null if threads exit when they leave; written before the crew starts. */
@@ -114,19 +114,21 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         this.enforcer = new CancellationEnforcer(this, settings, roster.joiners);
     }
 
-    /** Tells the crew what bounds its source. */
+    /** Tells the crew which bound limits the claims on its source. */
     public void boundBy(ClaimBound room) {
         this.room = room;
     }
 
-    /** Makes threads that leave park until they are needed again or the crew closes, if the settings allow it. Called before the start. */
+    /**
+     * Makes departing threads park until they are needed again or the crew closes, if the settings allow it. Called before the crew starts.
+     */
     public void keepThreads() {
         if (!settings.threadPerTask() && settings.host().allowsIdleThreads()) {
             idleThreads = new IdleThreads();
         }
     }
 
-    /** Starts work. Does not block; without any tasks the crew is closed when this returns. */
+    /** Starts running tasks without blocking. If there are no tasks, the crew is closed by the time this method returns. */
     public void start() {
         if (limit() > 1 && source.available() > 1) {
             startTwo();
@@ -156,7 +158,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     public void join() throws InterruptedException {
         if (!isClosed()) {
             if (cancelled) {
-                source.close(); // the canceller may have run out of stack before this
+                source.close(); // the cancelling thread may have overflowed its stack before closing the source
                 closeIfDone();
             }
             roster.joiners.await(this, enforcer);
@@ -212,7 +214,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     public void cancel() {
         cancelled = true;
         source.close();
-        settings.host().mayYield(); // before any worker is cancelled
+        settings.host().mayYield(); // lets tests switch threads before any worker is cancelled
         long now = settings.host().nanoTime();
         int tasks = 0;
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
@@ -241,10 +243,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             return;
         }
         enforcing = true;
-        settings.host().mayYield(); // between cancelling the workers and cancelling nested runs
+        settings.host().mayYield(); // lets tests switch threads between cancelling the workers and cancelling nested runs
         enforcer.begin(settings.host().nanoTime(), tasks);
         if (isClosed()) {
-            enforcer.stop(); // the crew may have closed in between without seeing the flag
+            enforcer.stop(); // another thread may have closed the crew without seeing the enforcing flag
         }
     }
 
@@ -254,8 +256,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     }
 
     /**
-     * Called when a scope's owner is about to wait for its forks. If none has started yet, the owner starts the spare, as {@link #start}
-     * does, so that the first worker need not. Larger scopes are faster without this.
+     * Called when a scope's owner is about to wait for its forks. If no fork has started yet, the owner starts the spare thread, as
+     * {@link #start} does, which saves the first worker from doing so. This applies only to small scopes, because larger scopes are faster
+     * without it.
      */
     public void beforeJoiningForks() {
         if (roster.newest() == null && source.available() <= SMALL_SCOPE_FORKS) {
@@ -265,7 +268,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     private void ensureWorkers(int minSpares) {
         if (active(state) <= absentWorkers.count()) {
-            absentWorkers.wakeAll(); // no other thread is at work, and the tasks may be waiting for the absent ones
+            absentWorkers.wakeAll(); // all active threads are paused, and tasks may be waiting for them
         }
         while (true) {
             long now = state;
@@ -305,7 +308,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             settings.host().mayYield(); // the new thread may be the first to start a task
             return true;
         } catch (Throwable t) {
-            if (activate()) { // stands in for that thread; otherwise the run could return a result before the failure is recorded
+            // Count this thread as active in place of the thread that failed to start. Otherwise the run could return a result before the
+            // failure is recorded.
+            if (activate()) {
                 try {
                     work.onThreadFailed(t);
                 } finally {
@@ -326,7 +331,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     @Override
     public void run() {
         if (idleThreads != null && idleThreads.wakeOne()) {
-            return; // that thread is the spare now
+            return; // the woken thread takes this thread's place as the spare
         }
         PlatformDelegate platform = null;
         try {
@@ -348,7 +353,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
                         }
                     }
                 } catch (Throwable t) {
-                    work.onThreadFailed(t); // only lack of memory gets here: fail the run rather than lose a task
+                    work.onThreadFailed(t); // only memory exhaustion causes this; fail the run rather than lose a task
                 } finally {
                     isSpare = leaveUntilWoken();
                 }
@@ -363,7 +368,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Turns the calling spare into an active thread; returns false if the crew has closed. */
     private boolean arrive() {
         while (absentWorkers.count() > 0 && !isClosed()) {
-            settings.host().giveWay(20_000); // threads that yielded their carrier come first
+            settings.host().giveWay(20_000); // let the threads that yielded their carriers resume first
         }
         if (settings.computing() && active(state) > 0) {
             awaitShortRun(); // otherwise a platform thread would be started even for a short run
@@ -371,7 +376,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return activate();
     }
 
-    /** Waits a few microseconds without a timer, then a little longer, for a short run to finish. */
+    /** Gives a short run time to finish, by spinning for a few microseconds and then pausing briefly. */
     private void awaitShortRun() {
         long deadline = Spinner.deadline(Spinner.PARK_NANOS);
         while (!isClosed() && Spinner.pause(deadline, 0)) {}
@@ -384,7 +389,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     void onFirstTaskClaimed() {
         newWorkerStreak++;
         if (settings.computing() && settings.batches()) {
-            onTasksTimed(TimeSlice.NANOS); // assume long tasks: threads that run one task each never measure, and the window must shrink
+            // Assume long tasks, so that the window shrinks. A thread that runs only one task never measures task durations.
+            onTasksTimed(TimeSlice.NANOS);
         }
         settings.host().mayYield(); // in tests another thread may run here, between claim and start
     }
@@ -394,10 +400,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         if (newWorkerStreak != 0) {
             newWorkerStreak = 0; // written only on change, because all threads read the neighboring fields
         }
-        settings.host().mayYield(); // as above
+        settings.host().mayYield(); // in tests another thread may run here, between claim and start
     }
 
-    /** Called when a thread has measured its latest tasks. */
+    /** Called when a thread has measured the duration of its most recent tasks. */
     void onTasksTimed(long nanosPerTask) {
         if (room != null) {
             room.recordTaskNanos(nanosPerTask);
@@ -418,8 +424,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     }
 
     /**
-     * Runs a wait between two tasks of the calling thread, without starting threads to replace it. The wait must not depend on any task.
-     * Tasks still start: when it is over, this thread claims the next one.
+     * Runs {@code wait} between two tasks of the calling thread, and starts no new threads in the meantime. The wait must not depend on any
+     * task. The run still makes progress, because this thread claims the next task after the wait.
      */
     public void holdBackThreads(Runnable wait) {
         HOLDING_BACK.getAndAdd(this, 1);
@@ -471,7 +477,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     boolean claim(Worker worker, int wanted) {
         // Reserved and deferred tasks already have their place in the window.
         if (room != null && claimer.reserved() == 0 && !(source instanceof KeyedSource && source.available() > 0)) {
-            room.awaitRoom(source); // before reserving tasks or locking the iterator, which would make other threads wait too
+            room.awaitRoom(source); // Wait before reserving tasks or locking the iterator. Waiting later would block other threads too.
         }
         if (freeSlots() < 0) {
             return false;
@@ -532,7 +538,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         long now = state;
         if (active(now) == 1 && source.exhausted() && STATE.compareAndSet(this, now, now - ONE_ACTIVE | CLOSED)) {
             work.onIdle();
-            afterClose(); // one CAS for both: the last thread to leave closes the crew
+            afterClose(); // this was the last thread, so a single CAS both removed it and closed the crew
             return;
         }
         deactivate();

@@ -2,7 +2,7 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
 
-/** A crew, as code beside its tasks uses it. */
+/** The operations of a crew that are available to code outside its tasks, such as a fan-in. */
 public interface CrewControl {
 
     /** Starts threads for the tasks that can be claimed, as far as the limit allows. Does not block. */
@@ -17,10 +17,13 @@ public interface CrewControl {
     /** Returns whether as many threads are active as the limit allows. */
     boolean isAtLimit();
 
-    /** Lets another thread run tasks in place of one that is held up by something other than a task. Does not block. */
+    /** Lets an extra thread run tasks in place of a thread that is blocked outside a task. Does not block. */
     void lendSlot();
 
-    /** Ends {@link #lendSlot}: the thread that was held up continues. If another has its slot, it leaves before its next task. */
+    /**
+     * Reverses {@link #lendSlot} when the blocked thread resumes. If the crew is then over its limit, a thread leaves instead of claiming
+     * its next task.
+     */
     void takeBackSlot();
 
     /** Returns the host on which the crew runs. */

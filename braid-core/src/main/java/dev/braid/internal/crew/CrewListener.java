@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** Receives the changes in a crew's activity. All methods must be fast and must not throw. */
+/** A listener for changes in a crew's activity. All methods must be fast and must not throw. */
 public interface CrewListener {
 
     /** Called each time the concurrency limit prevents another thread from starting. */

@@ -8,10 +8,10 @@ import java.util.concurrent.ThreadFactory;
  *
  * @param limit how many threads run at once
  * @param threadPerTask whether a thread runs one task only
- * @param computing whether tasks may compute for so long that other threads must not wait for their carriers
+ * @param computing whether tasks are CPU-bound, and may run long enough to starve other virtual threads of carriers
  * @param batches whether a thread may claim several tasks at once
  * @param interrupts whether a cancelled task is interrupted
- * @param graceNanos how long after its cancel a running task is reported
+ * @param graceNanos how long a cancelled task may keep running before it is reported
  */
 public record CrewSettings(
         Host host,

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * quiet while the owner waits. Another user thread may add a task at any time; such a task belongs to the next wait. Once the owner has
  * {@linkplain #seal() sealed} the source, it is exhausted when it is quiet.
  *
- * <p>A task is counted first, then reported to observers, created and queued. So a thread that waits for quiet also waits for observers.
- * Once the source is closed and quiet, the owner freezes the count with one CAS: each task counted before was announced, and a later one is
- * neither counted nor announced.
+ * <p>A task is counted first, then reported to observers, created and queued. So a thread that waits for the source to become quiet also
+ * waits for observers. Once the source is closed and quiet, the owner freezes the count with one CAS: every task counted by then has been
+ * reported, and later tasks are neither counted nor reported.
  */
 public final class ForkSource implements Source, TaskEndListener, UninterruptibleWait.Awaitable {
 
-    /** A block that has forked fewer tasks is probably about to join, and would then have to wait for the spinning thread. */
+    /**
+     * The number of forks that must have been claimed before a thread spins while waiting for more. A scope that has forked fewer tasks is
+     * probably about to join, and would then have to wait for the spinning thread.
+     */
     private static final int MIN_FORKS_TO_SPIN = 8;
 
     /** A flag in {@link #added}, set once no more tasks are counted. */
@@ -44,10 +47,10 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     /** How many tasks were claimed; written by the claiming thread after it took the task from the queue. */
     private final AtomicLong claimed = new AtomicLong();
 
-    /** How many tasks have finished or were dropped; written last by the thread that finished or dropped one. */
+    /** How many tasks have finished or were dropped; incremented as the last step of finishing or dropping a task. */
     private final AtomicLong ended = new AtomicLong();
 
-    /** The thread that waits for quiet, or null; written by that thread before it checks. */
+    /** The thread that is waiting for the source to become quiet, or null; written by that thread before it checks the condition. */
     private volatile @Nullable Thread waiter;
 
     /** Whether the owner adds no more tasks; written by the owner. */
@@ -65,7 +68,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         this.dropped = dropped;
     }
 
-    // For the owner and the tasks
+    // Methods called by the owner and the tasks
 
     /** Adds a task, or drops it if the source is closed. The caller then calls {@link Crew#ensureWorkers()}. Does not block. */
     public void add(Object task) {
@@ -74,7 +77,10 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         }
     }
 
-    /** As {@link #add(Object)}, but counts the task before it is created. Returns null, without creating it, if the source is over. */
+    /**
+     * Like {@link #add(Object)}, but counts the task before creating it. Returns null, without creating the task, if {@link #awaitDropped}
+     * has frozen the count.
+     */
     public <F> @Nullable F add(Supplier<? extends F> factory) {
         if (!count()) {
             return null;
@@ -135,8 +141,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Waits, despite interrupts and lack of memory, until any tasks that other threads are concurrently adding or dropping have been
-     * dropped; after that, none can be added. Called by the owner once no task runs and the source is closed.
+     * Waits until all tasks that other threads are concurrently adding or dropping have been dropped, ignoring interrupts and memory
+     * exhaustion. No task can be added afterward. Called by the owner once no task is running and the source is closed.
      */
     public void awaitDropped() {
         long all;
@@ -154,7 +160,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         sealed = true;
     }
 
-    // For the crew
+    // Methods called by the crew
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
@@ -172,8 +178,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Returns the next task, or null. While the owner is in its block it may be about to add one, so this method spins for about as long as
-     * it takes to start a thread.
+     * Returns the next task, or null. While the owner is still in the scope's block, it may be about to add a task, so this method spins
+     * for about as long as it takes to start a thread.
      */
     private @Nullable Object poll() {
         for (long spin = 0; spin != Spinner.EXPIRED && !closed; spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
@@ -219,7 +225,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     @Override
     public boolean onEnded(Object task) {
-        ended.incrementAndGet(); // the owner is woken only after this thread leaves; otherwise it would have to wait a second time
+        // Leave waking the owner to onIdle(). If it were woken now, it would have to wait a second time, for this thread to leave the crew.
+        ended.incrementAndGet();
         return false;
     }
 

@@ -8,13 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** A lock-free stack of the threads that have left a {@link Crew} and wait to become its next spares. */
 final class IdleThreads {
 
-    /** Further threads exit, or a run without a limit would keep the stacks and thread-locals of its largest burst. */
+    /**
+     * The maximum number of idle threads; any others exit. Without this cap, an unlimited run would retain the stacks and thread-locals of
+     * its largest burst.
+     */
     private static final int MAX_IDLE = 1_024;
 
     /** The most recent entry, or null if no thread is idle. Updated by CAS by any thread. */
     private final AtomicReference<@Nullable IdleEntry> top = new AtomicReference<>();
 
-    /** One wait of one thread. It is never reused, so a CAS cannot mistake an old stack for a new one. */
+    /** Represents a single wait by an idle thread. Entries are never reused, which avoids the ABA problem. */
     static final class IdleEntry implements Host.IdleWait {
         private final Thread thread = Thread.currentThread();
 
@@ -34,7 +37,7 @@ final class IdleThreads {
         }
     }
 
-    /** Adds the calling thread without parking it. Returns null if there is no room for it. */
+    /** Adds the calling thread without parking it. Returns null if the stack is full or memory is exhausted. */
     @Nullable IdleEntry add() {
         try {
             var entry = new IdleEntry();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * task starts. Each task is published to other threads immediately, in case the iterator blocks before the group is full.
  *
  * <p>A thread that finds the iterator in use spins for the duration of a fast {@code next()} and then gives up ({@link Claim#NOT_NOW}). The
- * thread that uses the iterator starts another one as soon as it has its task, so no task is missed.
+ * thread that uses the iterator starts another thread as soon as it has its task, so no task is missed.
  *
  * <p>An iterator that blocks is interrupted and joined like a task. One that cannot be interrupted, such as standard input, should be read
  * by a daemon thread of its own.
@@ -55,7 +55,7 @@ public final class IteratorSource implements ElementSource {
 
     private final boolean consumes;
 
-    /** The room for results, or null; written before the first claim. */
+    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the first claim. */
     private @Nullable ClaimBound room;
 
     /** Whether a thread is using the iterator; set by CAS, cleared by a plain volatile write. */
@@ -105,9 +105,9 @@ public final class IteratorSource implements ElementSource {
      * Creates a source of the tasks that {@code tasks} returns until it returns null. A task returned after the source is closed is
      * dropped.
      *
-     * @param inGroups returns whether the next tasks may be pulled before others have started, so that more of them are dropped when the
-     *     run stops early; null if they never may. Only for CPU-bound tasks
-     * @param isAtEnd returns true only if {@code tasks} would return null; called by the thread that would call it
+     * @param inGroups returns whether the next tasks may be pulled before earlier tasks have started, in which case more are dropped if the
+     *     run stops early; null if tasks are never pulled ahead. Used only for CPU-bound tasks
+     * @param isAtEnd returns true only if {@code tasks} would return null; called by the thread that would otherwise call {@code tasks}
      */
     public IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups, BooleanSupplier isAtEnd) {
         this(tasks, inGroups, isAtEnd, false);
@@ -222,7 +222,7 @@ public final class IteratorSource implements ElementSource {
         pulling.add(first);
         group = pulling;
         while (!pulling.isFull() && continues.getAsBoolean()) {
-            claimer.onTasksHeld(); // each time, because other threads may have taken all tasks so far
+            claimer.onTasksHeld(); // repeated on every iteration, because other threads may have claimed all the tasks pulled so far
             if (pulling.size() % TASKS_PER_READING == 0 && host.workNanos() - start > GROUP_NANOS) {
                 return;
             }

@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The threads that wait for a crew to close: on a stack, not in an {@code IntrusiveList}, so that waking them needs no lock. */
+/**
+ * The threads that are waiting for a crew to close. They are kept on a stack rather than in an {@code IntrusiveList}, so that waking them
+ * needs no lock.
+ */
 final class Joiners {
 
     /** The last thread that began to wait; pushed before that thread reads the crew's state, read by the thread that closed the crew. */

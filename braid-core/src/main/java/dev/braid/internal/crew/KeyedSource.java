@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Limits how many tasks with equal keys run at once. Takes tasks from another source; a task whose key has no free slot is
  * <em>deferred</em>, and later tasks overtake it as long as there is room to defer more.
  *
- * <p><b>Looking ahead.</b> One thread at a time claims from the other source, and other threads do not queue for it, as in
- * {@link IteratorSource}. So the other source, the key function and the keys, which are user code and may block, are called without a lock,
- * in task order. The thread counts the task that it is about to claim as deferred, so the source is never {@link #exhausted()} in between.
+ * <p><b>Looking ahead.</b> One thread at a time claims from the underlying source, and other threads do not queue for it, as in
+ * {@link IteratorSource}. The underlying source, the key function and the keys, which are user code and may block, are therefore called
+ * without a lock, in task order. The thread counts the task that it is about to claim as deferred, so the source is never
+ * {@link #exhausted()} in between.
  *
  * <p><b>Handing off a slot.</b> When a task finishes, its slot goes to the first waiting task with the same key. That task is
  * <em>ready</em> from then on: any thread claims it before anything else, even while another thread blocks looking ahead. So no task
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>The window.</b> In {@code collect} and {@code stream}, a task takes its place in the window when it leaves the input, in input
  * order, and keeps it while deferred. If it did so only on starting, the window could fill with results that wait for a deferred task,
- * which could then never start. Behind a slow key, these forms therefore look ahead less far than {@code map}. Key functions must be fast,
- * because calling them concurrently would lose the order within a key.
+ * which could then never start. When one key is slow, these forms therefore have a shorter lookahead than {@code map}. Key functions must
+ * be fast, because calling them concurrently would lose the order within a key.
  *
  * <p>The other forms ({@code map}, {@code outcomes}, {@code forEach}, {@code firstSuccess} and {@code quorum}) have no result buffer to
  * bound. Given a collection or a map, they defer as many tasks as it takes to fill the concurrency limit, unless the user sets a window.
@@ -39,14 +40,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedSource implements Source, TaskEndListener {
 
-    /** A task claimed from the other source, with the slots of its key. */
+    /** A task claimed from the underlying source, together with the slots of its key. */
     public static final class KeyedTask extends IntrusiveList.Node<KeyedTask> {
 
         private final long index;
         private final Object task;
         private final @Nullable Object key;
 
-        /** Null if its key has no limit. */
+        /** The slots of the task's key, or null if the task has no per-key limit. */
         private final @Nullable KeySlots slots;
 
         private final @Nullable Throwable failure;
@@ -72,12 +73,12 @@ public final class KeyedSource implements Source, TaskEndListener {
             return task;
         }
 
-        /** Returns its key; null if it has none. */
+        /** Returns the task's key, or null if it has none. */
         public @Nullable Object key() {
             return key;
         }
 
-        /** Returns what its key function threw, or null. Such a task is not deferred; it fails with this exception. */
+        /** Returns the exception that the key function threw, or null. If there is one, the task fails with it and is not deferred. */
         public @Nullable Throwable failure() {
             return failure;
         }
@@ -88,7 +89,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
         private final Object key;
 
-        // Both are used only while the lock of the source is held.
+        // Both fields are accessed only while holding the source's lock.
         private int taken;
         private final IntrusiveList<KeyedTask> waiting = new IntrusiveList<>();
 
@@ -112,19 +113,22 @@ public final class KeyedSource implements Source, TaskEndListener {
     private final ToIntFunction<Object> limitOf;
     private final long window;
 
-    /** The slots of each key that is in use or was a moment ago; used by the thread that looks ahead. */
+    /** The slots of each key that is currently or was recently in use. Accessed by the thread that looks ahead. */
     private final Map<Object, KeySlots> slotsByKey = new HashMap<>();
 
     /** Whether a thread is looking ahead; set by CAS, cleared by a plain volatile write. */
     private volatile boolean inside;
 
-    /** Whether claims fail from now on; written by the closing thread. Never true if the other source {@linkplain #consumes consumes}. */
+    /**
+     * Whether claims fail from now on; written by the closing thread. Never true if the underlying source {@linkplain #consumes consumes}
+     * its elements.
+     */
     private volatile boolean closed;
 
     @GuardedBy("this")
     private final IntrusiveList<KeyedTask> ready = new IntrusiveList<>();
 
-    /** The keys for which tasks wait. */
+    /** The keys that have waiting tasks. */
     @GuardedBy("this")
     private final IntrusiveList<KeySlots> full = new IntrusiveList<>();
 
@@ -136,7 +140,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     @GuardedBy("this")
     private final IntrusiveList<KeyedTask> dropped = new IntrusiveList<>();
 
-    /** How many tasks are deferred: waiting ones, ready ones, and the one that is being claimed. Written under the lock. */
+    /** The number of deferred tasks, including waiting tasks, ready tasks and the task being claimed. Written under the lock. */
     private volatile long deferredCount;
 
     /** How many tasks are ready. Written under the lock. */
@@ -196,7 +200,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         return true;
     }
 
-    /** Claims tasks and defers them until one has a slot. Called by the thread that looks ahead. */
+    /** Claims and defers tasks until it finds a task whose key has a free slot. Called by the thread that looks ahead. */
     private Claim lookAhead(Worker worker) throws Throwable {
         while (reserveDeferred()) {
             Claim claim = Claim.NONE;
@@ -294,7 +298,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public void drainTo(ObjLongConsumer<Object> rest) {
-        dropDeferred(); // close leaves elements here, and may still be dropping other tasks
+        dropDeferred(); // close() does not drop elements, and may still be in the middle of dropping other kinds of tasks
         for (KeyedTask keyed = pollDropped(); keyed != null; keyed = pollDropped()) {
             rest.accept(keyed.task, keyed.index);
         }
@@ -328,7 +332,10 @@ public final class KeyedSource implements Source, TaskEndListener {
         return handedOver;
     }
 
-    /** Makes tasks ready whose limit has grown. Returns whether there were any, so that the caller must start threads. */
+    /**
+     * Makes waiting tasks ready if the limit for their key has increased. Returns whether any became ready, in which case the caller must
+     * start threads.
+     */
     public synchronized boolean applyLimits() {
         int before = readyCount;
         for (KeySlots slots = closed ? null : full.first(); slots != null; ) {
@@ -390,7 +397,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     }
 
     private synchronized void keepDropped(KeyedTask keyed) {
-        if (tasks instanceof ElementSource) { // a queue of forks learns of each dropped task at once
+        if (tasks instanceof ElementSource) { // a fork queue needs no list, because it is notified of each dropped task immediately
             dropped.add(keyed);
         }
     }
@@ -398,7 +405,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     /** Forgets keys without tasks, so that memory does not grow with the number of keys. */
     private void forgetIdle() {
         for (KeySlots slots = pollIdle(); slots != null; slots = pollIdle()) {
-            forget(slots); // stays unused: only the thread that looks ahead takes a free slot
+            forget(slots); // the key cannot come into use meanwhile, because only the thread that looks ahead acquires free slots
         }
     }
 
@@ -414,7 +421,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         return idle.poll();
     }
 
-    /** Returns whether tasks are deferred until others have finished, or are ready and have no thread yet. */
+    /** Returns whether any task is waiting for a slot of its key, or is ready but has no thread yet. */
     public boolean hasDeferredTasks() {
         return deferredCount > (inside ? 1 : 0);
     }
@@ -441,7 +448,8 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public boolean exhausted() {
-        return closed || (tasks.exhausted() && deferredCount == 0); // read in this order: the last task counts as deferred first
+        // Read in this order, because the last task is counted as deferred before the underlying source becomes exhausted.
+        return closed || (tasks.exhausted() && deferredCount == 0);
     }
 
     @Override

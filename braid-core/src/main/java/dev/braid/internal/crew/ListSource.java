@@ -11,25 +11,25 @@ import org.jspecify.annotations.Nullable;
 /** Tasks that are known in advance, claimed by a single atomic addition. */
 public final class ListSource implements ElementSource, IndexedTasks {
 
-    // Far above any list's size, and far enough below overflow for each thread that still tries to claim.
+    // Far above any list's size, yet low enough not to overflow when threads still add to it in an attempt to claim.
     private static final long CLOSED = Long.MAX_VALUE / 2;
 
     private static final VarHandle NEXT = MethodHandles.arrayElementVarHandle(long[].class);
 
-    // The counter has its cache lines to itself: all threads write it, which would slow down access to its neighbors. A few tasks do not
-    // write it often enough for the padding to pay off.
+    // All threads write the counter, so it is padded to avoid false sharing. With only a few tasks, there are too few writes for the
+    // padding to pay off.
     private static final int PADDING = 16;
     private static final int MAX_SIZE_WITHOUT_PADDING = 64;
 
     private final List<?> tasks;
 
-    /** Holds the next index to claim, at {@link #at}. Each claim adds to it; {@link #close()} sets it out of reach. */
+    /** Holds the next index to claim, at position {@link #at}. Each claim adds to it, and {@link #close()} sets it to {@link #CLOSED}. */
     private final long[] next;
 
     private final int at;
     private final int size;
 
-    /** The room for results, or null; written before the first claim. */
+    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the first claim. */
     private @Nullable ClaimBound room;
 
     /** How many tasks had been claimed when the source was closed; written once, by the first thread to close it. */

@@ -4,7 +4,7 @@ import dev.braid.internal.host.Spinner;
 
 /**
  * Claims CPU-bound tasks. A thread takes as many as it expects to complete soon, even if the concurrency limit would not let that many run
- * at once. If tasks block after all, the {@link StallWatchdog} gets the reserved ones started.
+ * at once. If tasks block after all, the {@link StallWatchdog} ensures that the reserved tasks start.
  *
  * <p>CPU-bound threads also pull elements in groups, except from an iterator, a channel or a publisher, where an element that never reaches
  * a task would be lost.
@@ -46,8 +46,9 @@ final class OptimisticClaimer extends Claimer {
     }
 
     /**
-     * Claims the first task that has not started, while more threads run than the limit allows. Any later task could block one more thread,
-     * and then more would run than the {@link StallWatchdog} guarantees. So if another thread was faster, this one retries.
+     * Claims the earliest unstarted task. Used while more threads are running than the limit allows. Claiming a later task could block yet
+     * another thread, and so exceed the bound that the {@link StallWatchdog} guarantees. The method therefore retries if it loses a race
+     * for the task.
      */
     private Claim claimFirst(Worker worker) {
         for (long spin = 0; reserved() > 0; ) {
@@ -56,10 +57,13 @@ final class OptimisticClaimer extends Claimer {
             }
             spin = Spinner.backOff(spin);
         }
-        return crew.work().claim(worker, 1); // with a batch, the thread would not leave after one task
+        return crew.work().claim(worker, 1); // claim no batch, so that the thread can leave after a single task
     }
 
-    /** Synchronized, because a batch is invisible while it changes hands, and a second thread would mistake a later one for the first. */
+    /**
+     * Takes over the earliest batch. Synchronized because a batch is invisible while it moves between workers, so a second thread could
+     * mistake a later batch for the earliest.
+     */
     private synchronized boolean takeOverFirst(Worker worker) {
         Worker first = worker;
         for (Worker next = crew.roster().newest(); next != null; next = next.next()) {

@@ -14,7 +14,7 @@ public final class Roster {
     /** All workers ever created, newest first. */
     private final AtomicReference<@Nullable Worker> newest = new AtomicReference<>();
 
-    /** The workers without a thread. Each entry is a new object, so that a CAS cannot mistake an old list for a new one. */
+    /** The workers without a thread. Each entry is a new object, which avoids the ABA problem. */
     private final AtomicReference<@Nullable FreeWorker> free = new AtomicReference<>();
 
     final Joiners joiners = new Joiners();
@@ -26,7 +26,7 @@ public final class Roster {
         return newest.get();
     }
 
-    /** Returns the threads that wait for the crew, or have waited, followed by the worker threads. For reports. */
+    /** Returns the threads that wait for the crew, or have waited, followed by the worker threads. Used in reports. */
     public List<Thread> threads() {
         List<Thread> threads = joiners.threads();
         for (Worker worker = newest(); worker != null; worker = worker.next()) {

@@ -4,10 +4,11 @@ import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Where a crew claims its tasks. All methods may be called by any thread at any time; only {@link #claim} may run user code and block.
+ * The source from which a crew claims its tasks. All methods may be called by any thread at any time; only {@link #claim} may run user code
+ * and block.
  *
  * <p>A full fence in each claim separates it from the earlier writes of its thread. So either the claim fails, or the thread that
- * {@linkplain #close() closed} the source sees all that the claiming thread had written before the claim.
+ * {@linkplain #close() closed} the source sees everything that the claiming thread had written before the claim.
  *
  * <p>A source that needs to know when its tasks finish also implements {@link TaskEndListener}.
  */
@@ -17,7 +18,7 @@ public interface Source {
      * Assigns the next task to {@code worker}, or several if the source can.
      *
      * @param maxTasks the maximum number of tasks to assign; at least 1
-     * @throws Throwable what the source threw; it is {@link #exhausted()} then
+     * @throws Throwable if reading the input fails, after which the source is {@link #exhausted()}
      */
     Claim claim(Worker worker, int maxTasks) throws Throwable;
 
@@ -29,7 +30,7 @@ public interface Source {
         return false;
     }
 
-    /** Passes on the tasks that were never claimed, with their indices. Called at most once, when the crew has closed. */
+    /** Passes the unclaimed tasks and their indices to {@code rest}. Called at most once, after the crew has closed. */
     default void drainTo(ObjLongConsumer<Object> rest) {}
 
     /** Returns how many tasks could be claimed now: 0 for none, {@code Long.MAX_VALUE} for an unknown number. */

@@ -14,7 +14,7 @@ import dev.braid.internal.host.Watchdog;
  */
 final class StallWatchdog extends Watchdog {
 
-    /** Long compared with the tasks of a batch. */
+    /** The interval between checks, which is long compared with the short tasks in a batch. */
     private static final long PERIOD_NANOS = 1_000_000;
 
     /** If no task finishes for this many periods, the running tasks may be spinning until another task starts. */
@@ -59,7 +59,10 @@ final class StallWatchdog extends Watchdog {
         return nextPause();
     }
 
-    /** Backs off exponentially, and stops after a few weeks, once no slot can be lent and still no task finishes. */
+    /**
+     * Returns the delay until the next check. If the stall persists after lending slots can no longer help, the checks back off
+     * exponentially, and stop after a few weeks.
+     */
     private long nextPause() {
         int futile = Math.max(0, stalledPeriods - 2 * MAX_COMPUTING_PERIODS);
         return futile < Integer.SIZE ? PERIOD_NANOS << futile : IDLE;
@@ -76,7 +79,7 @@ final class StallWatchdog extends Watchdog {
             lent = slots;
             crew.lendSlots(more);
         }
-        crew.ensureWorkers(); // for tasks that were pulled since the last thread left
+        crew.ensureWorkers(); // tasks may have been pulled since the last thread left
     }
 
     private boolean isStalled() {
@@ -92,13 +95,14 @@ final class StallWatchdog extends Watchdog {
     /** Returns how many more threads must run beyond the limit for the earliest unstarted task to start. */
     private int slotsToLend() {
         long first = firstHeldTask();
-        int threads = crew.activeThreads() + crew.absentWorkers().count(); // a pausing thread also counts as claiming below
+        // Paused threads are added because the loop below may subtract them as claiming threads.
+        int threads = crew.activeThreads() + crew.absentWorkers().count();
         int before = 0;
         int waiting = 0;
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             WorkerSnapshot task = worker.snapshot();
             if (task != null && task.claims()) {
-                threads -= hasUnclaimedTasks() ? 1 : 0; // it may stay in the iterator for a long time
+                threads -= hasUnclaimedTasks() ? 1 : 0; // a claiming thread may be blocked in the iterator for a long time
             } else if (task != null) {
                 before += task.index() < first ? 1 : 0;
                 waiting += task.thread().getState() == Thread.State.RUNNABLE ? 0 : 1;

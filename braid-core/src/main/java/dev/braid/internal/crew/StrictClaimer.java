@@ -35,7 +35,7 @@ final class StrictClaimer extends Claimer {
     /** Returns how many tasks the thread may claim, and reserves all but one of them. Returns 0 if reserved tasks must come first. */
     private int reserveBatch(int wanted) {
         int room = crew.freeSlots() - reserved();
-        int granted = Math.clamp(room + 1, 1, wanted); // may take all the room: the next thread steals half of it
+        int granted = Math.clamp(room + 1, 1, wanted); // the batch may use all the free slots, because the next thread can steal half of it
         reserve(granted - 1);
         if (crew.freeSlots() >= reserved()) {
             return granted;

@@ -25,7 +25,7 @@ public interface TaskEndListener {
     /** Signals that a wrapping source has queued a claimed task, which has no thread meanwhile. Called under that source's lock. */
     default void onQueued() {}
 
-    /** Signals that such a task has left its queue, to run or to be dropped. Called under the same lock. */
+    /** Signals that a wrapping source has dequeued a task in order to run or drop it. Called under that source's lock. */
     default void onDequeued() {}
 
     /** Returns whether a queued task may run in addition to the running ones, rather than in place of one that has finished. */

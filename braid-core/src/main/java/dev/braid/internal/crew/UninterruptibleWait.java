@@ -3,7 +3,7 @@ package dev.braid.internal.crew;
 /** Waits uninterruptibly, and restores the interrupt status afterward. */
 public final class UninterruptibleWait {
 
-    /** The object to wait for implements this itself, because there may be no memory for a new object. */
+    /** A blocking wait. The awaited object implements this interface directly, because there may be no memory to allocate a lambda. */
     @FunctionalInterface
     public interface Awaitable {
         void await() throws InterruptedException;

@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** The work of a crew. None of its methods may throw. */
+/** The callbacks through which a crew claims and runs its tasks. None of these methods may throw. */
 public interface Work extends CrewListener {
 
     /**
@@ -12,17 +12,17 @@ public interface Work extends CrewListener {
     /** Runs the claimed task and {@linkplain Worker#end() marks it finished}. */
     void perform(Worker worker);
 
-    /** Returns the name of a thread between two tasks. */
+    /** Returns the thread name to use between tasks. */
     default String name() {
         return "";
     }
 
-    /** Returns the name of a thread that runs the task with this index. */
+    /** Returns the thread name to use while running the task with the given index. */
     default String taskName(long index) {
         return "";
     }
 
-    /** Returns how long the worker's current code may clean up after consuming an interrupt. May be called by any thread. */
+    /** Returns how long the code running on the worker may spend on cleanup after consuming an interrupt. May be called by any thread. */
     long cleanupNanos(Worker worker);
 
     /** Creates a worker for one more thread. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state that one thread of a {@link Crew} shares with other threads: which task it runs, and whether that task was cancelled. {@link
- * WorkerLoop} is what the thread does.
+ * WorkerLoop} is the code that the thread runs.
  *
  * <p><b>Interrupts.</b> A cancellation must reach its task and no other, and must not outlast it. So the canceller and the worker's thread
  * agree by CAS on {@link #state}, which holds the number of the task (its <em>epoch</em>) and a phase:
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  * attempt runs. The shield between the two keeps an interrupt for the new epoch from being cleared along with the interrupt for the old
  * one.
  *
- * <p><b>Batches.</b> A thread whose tasks are short claims several consecutive ones at once. The number of <em>remaining</em> ones is part
- * of the same state. So one CAS finishes a task and starts the next ({@link #advance()}), and fails if a canceller came first; and any
- * other thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer} decides
- * how large a batch may be.
+ * <p><b>Batches.</b> A thread whose tasks are short claims several consecutive tasks at once. The number of <em>remaining</em> tasks is
+ * part of the same state. So one CAS finishes a task and starts the next ({@link #advance()}), and fails if a canceller came first. Also,
+ * any other thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer}
+ * decides how large a batch may be.
  */
 public abstract class Worker {
 
@@ -84,7 +84,8 @@ public abstract class Worker {
     volatile @Nullable CancelledTask cancelledTask;
 
     /**
-     * A task's index minus its epoch; written by the thread before it publishes a batch in {@link #state}, read by stealing threads after.
+     * A task's index minus its epoch. The worker's thread writes it before publishing a batch in {@link #state}, and stealing threads read
+     * it after reading the state.
      */
     private long indexOffset;
 
@@ -110,9 +111,9 @@ public abstract class Worker {
     @Nullable Claimer claimer;
 
     /**
-     * The last clock reading before the current task; {@link #NO_TASK} while the thread claims. The thread writes {@code NO_TASK} before
-     * the state leaves IDLE for a claim, and a time after {@link #indexOffset}. So a reader that reads this after the state never mistakes
-     * one task for another.
+     * The last clock reading before the current task, or {@link #NO_TASK} while the thread is claiming. The thread writes {@code NO_TASK}
+     * before the state leaves IDLE for a claim, and writes a clock reading only after it has written {@link #indexOffset}. Code that reads
+     * this field after the state therefore never mistakes one task for another.
      */
     private long startClock = NO_TASK;
 
@@ -125,7 +126,7 @@ public abstract class Worker {
         return Objects.requireNonNull(claimer);
     }
 
-    // The task
+    // The current task
 
     /** Assigns a claimed task to this worker; called by sources. */
     public final void assign(long index, Object task) {
@@ -135,15 +136,15 @@ public abstract class Worker {
         this.task = task;
     }
 
-    /** Assigns {@code count} claimed tasks of {@code tasks}, with indices from {@code first} on; called by sources. */
+    /** Assigns {@code count} consecutive claimed tasks from {@code tasks}, starting at index {@code first}. Called by sources. */
     final void assign(long first, int count, IndexedTasks tasks) {
-        if (batch != tasks) { // a write would cost a GC barrier for each claim
+        if (batch != tasks) { // an unconditional write would cost a GC barrier on each claim
             batch = tasks;
         }
         assign(first, count);
     }
 
-    /** Assigns {@code count} claimed indices from {@code first} on. */
+    /** Assigns {@code count} consecutive claimed indices, starting at {@code first}. */
     final void assign(long first, int count) {
         indexOffset = first - epochNumber(state);
         reserved = count - 1;
@@ -158,8 +159,8 @@ public abstract class Worker {
     }
 
     /**
-     * Returns the claimed task with this index. May be called by any thread, but once that task has finished, the result may be another
-     * one, or null.
+     * Returns the claimed task with this index. May be called by any thread, but once that task has finished, the result may be a different
+     * task or null.
      */
     public final @Nullable Object task(long index) {
         IndexedTasks tasks = batch;
@@ -180,7 +181,7 @@ public abstract class Worker {
         for (long spin = 0; ; ) {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {
-                spin = Spinner.backOff(spin); // the canceller will write the state back
+                spin = Spinner.backOff(spin); // the canceller is about to overwrite the state
             } else if (STATE.compareAndSet(this, now, now + tasks * ONE_REMAINING)) {
                 return;
             }
@@ -202,7 +203,7 @@ public abstract class Worker {
         return thread == Thread.currentThread();
     }
 
-    // The thread
+    // Methods called by the worker's thread
 
     final void attach(Thread thread) {
         this.thread = thread;
@@ -210,7 +211,7 @@ public abstract class Worker {
 
     void detach() {
         if (isBusy()) {
-            end(); // an exception left the task open
+            end(); // an exception prevented the task from being marked as finished
         }
         clearStartClock();
         thread = null;
@@ -226,12 +227,14 @@ public abstract class Worker {
         START_CLOCK.setRelease(this, nanos);
     }
 
-    /** Records that no task runs: from here on the thread claims, or is idle. */
+    /** Records that no task is running, because the thread is now claiming or idle. */
     final void clearStartClock() {
         START_CLOCK.setRelease(this, NO_TASK);
     }
 
-    /** Makes the current task the last one before {@link #beginNextOfBatch()}, so that the batch can move to another thread. */
+    /**
+     * Suspends the batch after the current task, until {@link #beginNextOfBatch()} is called, so that the batch can move to another thread.
+     */
     final void suspendBatch() {
         batchSuspended = true;
     }
@@ -279,7 +282,8 @@ public abstract class Worker {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {
                 spin = Spinner.backOff(spin);
-            } else if (STATE.compareAndSet(this, now, now - (now & PHASE) + IDLE + ONE_EPOCH)) { // the next index belongs to the next epoch
+            } else if (STATE.compareAndSet(this, now, now - (now & PHASE) + IDLE + ONE_EPOCH)) {
+                // The CAS advanced the epoch, and with it the task index.
                 Thread.interrupted(); // an interrupt from Braid, or one left by the task, must not reach the next task
                 return (now & PHASE) != RUNNING;
             }
@@ -293,7 +297,7 @@ public abstract class Worker {
      */
     public final void beginNextAttempt(boolean interrupt) {
         long known = startClock;
-        clearStartClock(); // for threads that read the offset now
+        clearStartClock(); // keeps snapshot() from relying on the index offset while it changes
         long last;
         for (long spin = 0; ; ) {
             last = state;
@@ -302,7 +306,7 @@ public abstract class Worker {
             }
             spin = Spinner.backOff(spin);
         }
-        indexOffset--; // keeps the index; other threads wait for the new epoch
+        indexOffset--; // keeps the index unchanged in the new epoch; other threads wait while the phase is CHANGING
         state = last - (last & PHASE) + SHIELDED + ONE_EPOCH;
         setStartClock(known);
         Thread.interrupted();
@@ -327,7 +331,7 @@ public abstract class Worker {
                 return false;
             }
             if ((theirs & PHASE) == INTERRUPTING) {
-                return false; // the canceller will write the state back, and a cancelled batch is not worth stealing
+                return false; // the canceller is about to overwrite the state, and a cancelled batch is not worth stealing
             }
             if ((theirs & PHASE) == CHANGING) {
                 spin = Spinner.backOff(spin);
@@ -357,7 +361,7 @@ public abstract class Worker {
     }
 
     private long firstRemaining(long now) {
-        return indexOffset + epochNumber(now) + ((now & PHASE) == IDLE ? 0 : 1); // an idle worker has the next epoch already
+        return indexOffset + epochNumber(now) + ((now & PHASE) == IDLE ? 0 : 1); // an idle worker is already in the next epoch
     }
 
     private void releaseIfLast(long before) {
@@ -391,7 +395,7 @@ public abstract class Worker {
         return isCancelled(state);
     }
 
-    /** As {@link #isCancelled()}, but false within a shield. */
+    /** Like {@link #isCancelled()}, but returns false inside a shield. */
     protected final boolean isCancelledOutsideOfShields() {
         long now = state;
         return isCancelled(now) && (now & PHASE) != SHIELDED_CANCELLED;
@@ -454,7 +458,10 @@ public abstract class Worker {
         return epochNumber(now) == epoch && (now & PHASE) == INTERRUPTED && running != null && !running.isInterrupted();
     }
 
-    /** Lets only the caller write the state until the phase is no longer INTERRUPTING; returns false if another thread changed it first. */
+    /**
+     * Enters the INTERRUPTING phase, during which only the caller may write the state. Returns false if another thread changed the state
+     * first.
+     */
     private boolean lockState(long now) {
         return STATE.compareAndSet(this, now, now - (now & PHASE) + INTERRUPTING);
     }
@@ -466,7 +473,7 @@ public abstract class Worker {
             if (interrupt && running != null && (handler == null || !handler.deferInterrupt())) {
                 running.interrupt();
             } else {
-                LockSupport.unpark(running); // it may be parked in a wait that checks its context
+                LockSupport.unpark(running); // the thread may be parked in a wait that checks for cancellation
             }
         } finally {
             state = now - (now & PHASE) + phase;
@@ -477,7 +484,10 @@ public abstract class Worker {
         return interruptHandler;
     }
 
-    /** Replaces the handler, and waits for a canceller that may have seen the previous one. Called by the worker's own thread. */
+    /**
+     * Replaces the interrupt handler, and waits for any canceller that may still be using the previous handler. Called by the worker's own
+     * thread.
+     */
     public final void setInterruptHandler(@Nullable InterruptHandler handler) {
         interruptHandler = handler;
         for (long spin = 0; (state & PHASE) == INTERRUPTING; ) {
@@ -537,7 +547,8 @@ public abstract class Worker {
             long begun = (long) START_CLOCK.getAcquire(this);
             long index = indexOffset + epochNumber(now);
             VarHandle.acquireFence();
-            if (epochNumber(state) == epochNumber(now) && (long) START_CLOCK.getAcquire(this) == begun) { // else the offset may be stale
+            // The offset may be stale if the epoch or the start time has changed meanwhile.
+            if (epochNumber(state) == epochNumber(now) && (long) START_CLOCK.getAcquire(this) == begun) {
                 return new WorkerSnapshot(running, epochNumber(now), index, begun, begun == NO_TASK, isCancelled(now));
             }
         }
@@ -575,8 +586,8 @@ public abstract class Worker {
     }
 
     /**
-     * Exits a {@link #shield} that returned true. Delivers a cancellation that arrived during the shield, or before it and was not
-     * consumed.
+     * Exits a {@link #shield} that returned true. Delivers the interrupt if the task was cancelled during the shield, or was cancelled
+     * earlier and had not yet consumed its interrupt.
      */
     public final void unshield(boolean interrupt) {
         restartCleanupTime();

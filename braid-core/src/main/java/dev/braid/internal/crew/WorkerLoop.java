@@ -18,15 +18,16 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Migration.</b> A long CPU-bound task starves other virtual threads of its carrier. After such a task the loop continues on a
  * platform thread, if one is available, while the virtual thread waits without a carrier.
  *
- * <p><b>Stack depth.</b> Each frame below a task takes heap while the task waits, and time in each exception that it throws. So {@link
- * Crew#run}, {@link #run} and {@link Work#perform} call one another directly, and their helpers return before the task starts.
+ * <p><b>Stack depth.</b> Each frame below a task occupies heap memory while the task is blocked, and slows down every exception that the
+ * task throws. So {@link Crew#run}, {@link #run} and {@link Work#perform} call one another directly, and their helpers return before the
+ * task starts.
  */
 public final class WorkerLoop implements Runnable {
 
     /** After this many claims, checking whether all tasks have started costs more in total than one failed claim. */
     private static final int MAX_CLAIMS_TO_CHECK_END = 10;
 
-    /** A task longer than this delays other virtual threads more than a thread that yields between tasks does. */
+    /** The threshold for a long task. Such a task delays other virtual threads even if its thread yields between tasks. */
     private static final long LONG_TASK_NANOS = 1_000_000;
 
     private final Crew crew;
@@ -68,7 +69,7 @@ public final class WorkerLoop implements Runnable {
         attach().run(this);
     }
 
-    /** Makes the calling thread the worker's, and returns the scoped values with which to {@link #run} the loop. */
+    /** Attaches the calling thread to the worker, and returns the scoped values to bind while calling {@link #run}. */
     ScopedValue.Carrier attach() {
         Thread thread = Thread.currentThread();
         worker.attach(thread);
@@ -90,7 +91,7 @@ public final class WorkerLoop implements Runnable {
                 if (!afterTask()) {
                     return;
                 }
-            } while (worker.isBusy()); // with the next task of the batch
+            } while (worker.isBusy()); // a busy worker has already advanced to the next task of its batch
             worker.clearStartClock();
             if (mayMigrate && migrateIfDue()) {
                 return;
@@ -110,7 +111,7 @@ public final class WorkerLoop implements Runnable {
         boolean isSliceNew = false;
         if (!worker.beginNextOfBatch()) {
             if (slice == null && claims > 0) {
-                slice = new TimeSlice(); // before the claim: if the heap is full, no task is lost
+                slice = new TimeSlice(); // allocate before claiming, so that no task is lost if the heap is full
                 isSliceNew = true;
             }
             if (!crew.claim(worker, crew.settings().batches() ? batchSize() : 1)) {
@@ -141,7 +142,7 @@ public final class WorkerLoop implements Runnable {
     /** Returns false if the thread should leave without another claim. */
     private boolean afterTask() {
         Thread thread = Thread.currentThread();
-        if (thread.getName() != runName) { // the task may have renamed it too
+        if (thread.getName() != runName) { // the task itself may also have renamed the thread
             thread.setName(runName);
         }
         if (!worker.isBusy() && isDone()) {
@@ -165,7 +166,7 @@ public final class WorkerLoop implements Runnable {
         return crew.settings().threadPerTask() || (claims <= MAX_CLAIMS_TO_CHECK_END && crew.isFinished());
     }
 
-    /** Reads the clock, and lets other threads go first if the slice is used up or they are faster alone. */
+    /** Reads the clock, and then yields if the time slice is used up, or pauses if the other threads are faster without this thread. */
     private void keepPace(TimeSlice slice) {
         Host host = crew.host();
         long previous = now;

@@ -1,12 +1,12 @@
 package dev.braid.internal.crew;
 
 /**
- * The activity of a worker's thread at one moment.
+ * A snapshot of what a worker's thread is doing.
  *
- * @param epoch changes when the thread begins something else
- * @param index the index of its task
- * @param since about when the task began, by the host's clock: not later, and earlier by a few short tasks at most
- * @param claims whether it runs no task and is about to get one
- * @param cancelled whether its task was cancelled
+ * @param epoch the worker's epoch, which changes when the thread moves on to other work
+ * @param index the index of the current task
+ * @param since the approximate start time of the task on the host's clock; never late, and early by at most a few short tasks
+ * @param claims whether the thread is claiming a task rather than running one
+ * @param cancelled whether the current task was cancelled
  */
 public record WorkerSnapshot(Thread thread, long epoch, long index, long since, boolean claims, boolean cancelled) {}

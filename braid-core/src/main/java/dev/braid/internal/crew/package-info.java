@@ -1,12 +1,12 @@
 /**
- * The kernel: virtual threads on demand over a source of tasks, with precisely targeted interrupts and a join. It knows nothing about
- * results.
+ * The kernel, which runs tasks on virtual threads that it starts on demand, interrupts exactly the cancelled tasks, and joins the threads.
+ * It knows nothing about results.
  *
  * <ul>
  * <li>{@link dev.braid.internal.crew.Crew} starts threads as tasks need them, and joins them. It gets the tasks from a
  *     {@link dev.braid.internal.crew.Source} and runs them through its {@link dev.braid.internal.crew.Work}.
- * <li>{@link dev.braid.internal.crew.WorkerLoop} is what each thread does. {@link dev.braid.internal.crew.Worker} is the state that the
- *     thread shares with others, with the protocol by which a cancellation interrupts exactly one task.
+ * <li>{@link dev.braid.internal.crew.WorkerLoop} is the code that each thread runs. {@link dev.braid.internal.crew.Worker} is the state
+ *     that the thread shares with other threads, and implements the protocol by which a cancellation interrupts exactly one task.
  * <li>A {@code Claimer} decides how many tasks a thread claims at once: the {@code StrictClaimer} for tasks that may block, the {@code
  *     OptimisticClaimer} with its {@code StallWatchdog} for CPU-bound ones.
  * <li>{@code CancellationEnforcer} interrupts cancelled tasks again until they finish, and reports stuck ones.

@@ -67,7 +67,7 @@ public final class CollectorFanIn<
             try {
                 deliver(index, result);
             } catch (Throwable t) {
-                control().fail(t); // the mark is gone, so the collector is not used again
+                control().fail(t); // the ring's mark was removed and is never set again, so no thread calls the collector after this
             }
         }
     }

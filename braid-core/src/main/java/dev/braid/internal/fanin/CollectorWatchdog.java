@@ -6,26 +6,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lends a thread's slot to another thread while it is blocked in the collector, because time spent in the collector does not count toward
- * the concurrency limit.
+ * Lends out the slot of a thread that is blocked in the collector, because time spent in the collector does not count
+ * toward the concurrency limit.
  *
- * <p>There is no signal that a thread has blocked, and giving up its slot for each result would cost more than a short task. So while
- * results are delivered and the limit is reached, a timer checks whether the same result is still in the collector. The timer records that
- * it lends a slot, then checks whether a thread is still in the collector; the leaving thread does the opposite: it leaves its mark, then
- * checks the record. So either the slot is not lent, or it is taken back before the thread runs its next task.
+ * <p>There is no signal that a thread has blocked, and releasing the slot for each result would cost more than a short task. So while
+ * results are being delivered and the limit is reached, a timer checks whether the collector is still processing the same result. The timer
+ * sets {@link #lent} and then checks whether a thread is still in the collector. A thread that leaves the collector uses the opposite
+ * order: it sets the mark in the {@link ResultRing} and then checks {@code lent}. So either the slot is not lent, or it is taken back
+ * before the thread runs its next task.
  */
 public final class CollectorWatchdog {
 
     private static final long PERIOD_NANOS = 1_000_000;
     private static final long NONE = -1;
 
-    /** The timer is set, and will be set again. */
+    /** The state in which a check is scheduled, and will schedule another check. */
     private static final int WATCHING = 2;
 
     /**
-     * The timer checks once more and then stops. A delivering thread takes the mark without a fence, which would cost as much as a short
-     * task. The thread may therefore not yet see that the timer is about to stop, and the timer may not yet see that the thread is
-     * delivering. Both writes are visible by the next check.
+     * The state in which the timer checks once more and then stops. A delivering thread removes the ring's mark without a fence, because a
+     * fence would cost as much as a short task. The thread may therefore not yet see that the timer is about to stop, and the timer may not
+     * yet see that the thread is delivering. Both writes are visible by the next check.
      */
     private static final int LAST_CHECK = 1;
 
@@ -53,7 +54,9 @@ public final class CollectorWatchdog {
         this.crew = crew;
     }
 
-    /** Starts the checks. Called when the limit is reached, and a thread is delivering or about to. */
+    /**
+     * Starts the periodic checks. Called when the concurrency limit is reached and a thread may be delivering results, or about to do so.
+     */
     void begin() {
         if (state.get() != WATCHING && state.getAndSet(WATCHING) == IDLE) {
             schedule();

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the results of one run. Each form of {@link dev.braid.FanOut} has its own. Several threads call these methods at once, except
- * {@link #result()}, which is called after all tasks have finished.
+ * Combines the results of one run. Each form of {@link dev.braid.FanOut} has its own fan-in. Several threads call these methods at once,
+ * except {@link #result()}, which is called after all tasks have finished.
  *
  * <p>The defaults describe a fail-fast form that returns its result after the last task. A fan-in overrides the hooks in which its form
  * differs, so the run never needs to know which form it serves.
@@ -27,7 +27,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         /** Cancels the run with a failure, or keeps the failure for later if the run was already cancelled. */
         void fail(Throwable failure);
 
-        /** Records the real failures in an exception thrown by a cancelled task. */
+        /** Records any genuine failures contained in an exception that a cancelled task threw. */
         void addThrownByCancelled(Throwable thrown);
 
         /** Counts a failure and keeps it, in case the run fails later; returns whether the run continues. */
@@ -36,7 +36,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         /** Cancels the remaining tasks because the result is complete; returns false if the run was already cancelled. */
         boolean cancelRest();
 
-        /** Returns how many attempts the current task has taken. Called by its thread. */
+        /** Returns how many attempts the current task has made. Called by the task's thread. */
         int attempts();
     }
 
@@ -66,7 +66,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return isRace();
     }
 
-    /** Returns whether the failures that the run survives reach the caller or a later pipeline stage. */
+    /** Returns whether tolerated failures are delivered to the caller or to a later pipeline stage. */
     public boolean deliversFailures() {
         return false;
     }

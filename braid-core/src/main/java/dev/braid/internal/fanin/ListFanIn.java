@@ -14,7 +14,7 @@ public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Obj
     /** The number of tasks; written by the threads that learn it. */
     private volatile long size;
 
-    /** Whether a tolerated failure left a gap; written by the thread of its task. */
+    /** Whether a tolerated failure left a gap in the results; written by the failed task's thread. */
     private volatile boolean gaps;
 
     public ListFanIn(OptionalLong size, ResultMapper<V, R> mapper) {

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The fan-in for {@code outcomes}: lets tasks settle, and collects one outcome per task, in task order. */
+/** The fan-in for {@code outcomes}, which lets tasks run to completion and collects one outcome per task, in task order. */
 public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, List<Outcome<R>>> {
 
     /** A placeholder for a cancelled task, until {@link #resultAtDeadline} supplies the cancellation cause. */

@@ -63,7 +63,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         return successes.size() == needed;
     }
 
-    /** A quorum decides for itself how many tasks may fail. */
+    /** Ignores the policy's failure tolerance, because the size of the quorum determines how many tasks may fail. */
     @Override
     public void onFailed(Object task, long index, Throwable failure) {
         boolean mustFail;

@@ -14,10 +14,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results by index, written by many threads, with one writer per index. They are read after the join, which publishes them.
+ * Stores results by index. Many threads write results, with one writer per index. Results are read after the join, which publishes them.
  *
- * <p>They are stored in blocks, so growing moves none of them, and no array is so large that a garbage collector treats each write to it as
- * a write to the old generation, which with G1 doubles the cost of a trivial task.
+ * <p>Results are stored in blocks, so growing never copies them. Blocks also avoid an array so large that the garbage collector treats each
+ * write to it as a write to the old generation. With G1, such writes double the cost of a trivial task.
  */
 public final class ResultArray {
 
@@ -57,13 +57,15 @@ public final class ResultArray {
         }
     }
 
-    /** Discards all results, and keeps no later ones. */
+    /** Discards all results, and ignores any that are set later. */
     synchronized void discard() {
         discarded = true;
         blocks = NONE;
     }
 
-    /** Returns the first {@code size} results in the JDK's unmodifiable list, whose class serialization libraries know. */
+    /**
+     * Returns the first {@code size} results, wrapped in the JDK's unmodifiable list because serialization libraries support that class.
+     */
     <R extends @Nullable Object> List<R> toList(long size) {
         return Collections.unmodifiableList(new Results<R>(blocksWith(size), Math.toIntExact(size)));
     }
@@ -81,7 +83,7 @@ public final class ResultArray {
         return count;
     }
 
-    /** Replaces each of the first {@code size} results, null for a missing one, by what {@code change} returns. */
+    /** Replaces each of the first {@code size} results by applying {@code change} to it. A missing result is passed as null. */
     void replaceAll(long size, UnaryOperator<@Nullable Object> change) {
         for (@Nullable Object[] block : blocksWith(size)) {
             Arrays.setAll(block, at -> change.apply(block[at]));

@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the value that a task returns into the result that the caller gets. The two differ for the tasks of a map, whose results come with
- * their keys. A fan-in applies this last, so retries, observers and discard handlers see only the value.
+ * Turns the value that a task returns into the result that the caller gets. The two differ if the input is a map, in which case each result
+ * is paired with its key. A fan-in applies this last, so retries, observers and discard handlers see only the value.
  *
  * @param <V> the type of the value
  * @param <R> the type of the result
  */
 public interface ResultMapper<V extends @Nullable Object, R extends @Nullable Object> {
 
-    /** What {@link #values()} returns. */
+    /** The shared instance returned by {@link #values()}. */
     ResultMapper<?, ?> VALUES = new ResultMapper<@Nullable Object, @Nullable Object>() {
         @Override
         public @Nullable Object toResult(Object task, @Nullable Object value) {

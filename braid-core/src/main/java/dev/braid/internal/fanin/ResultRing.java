@@ -6,22 +6,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds results back, each in the cell of its number. Many threads put results; one at a time takes them, in order.
+ * A ring buffer that stores each result in the cell for its sequence number. Many threads put results, while one thread at a time takes
+ * them, in order.
  *
- * <p><b>The mark.</b> A taker that finds no result leaves a mark in the cell, by CAS. So either the taker sees the result, or the thread
- * that puts it sees the mark, and delivers the result itself or wakes the taker. No other thread needs to check, and there is no lock.
+ * <p><b>The mark.</b> A taker that finds a cell empty marks it by CAS. So either the taker sees the result, or the producer sees the mark,
+ * and then delivers the result itself or wakes the taker. No other thread needs to check, and there is no lock.
  *
- * <p><b>Growing.</b> If a window bounds the numbers in use, it bounds the ring too. Otherwise the ring grows: one thread moves the content
- * of each cell, and leaves a note there; threads that find the note wait for the new ring. The content of a cell has only one possible
- * number, the first after the delivered ones that belongs there, because no later result is delivered meanwhile.
+ * <p><b>Growing.</b> If a window bounds the sequence numbers in use, it bounds the ring too. Otherwise the ring grows: one thread moves the
+ * content of each cell and leaves a {@code MOVING} sentinel behind, and threads that find the sentinel wait for the new ring. A cell's
+ * sequence number need not be stored. It must be the first undelivered number that maps to the cell, because no later result is delivered
+ * during the move.
  *
- * <p><b>Why not a queue.</b> The cost of a trivial task is mostly the wait for a cache line or, far longer, for a wakeup. A locked queue
- * that signals every result pays both several times. Here results are delivered in batches. In {@code collect}, the thread with the next
- * result delivers all that are ready. The reader of a stream or stage is not woken for each result while they arrive quickly.
+ * <p><b>Why not a queue.</b> The cost of a trivial task is dominated by waiting for a cache line or, far worse, for a wakeup. A locked
+ * queue that signals every result incurs both costs several times. This ring delivers results in batches instead. In {@code collect}, the
+ * thread that produces the next result delivers all results that are ready. The reader of a stream or stage is not woken for each result as
+ * long as results arrive quickly.
  */
 public final class ResultRing {
 
-    /** Takes the turn of a failed task, for which nothing is delivered. */
+    /** A placeholder for the result of a failed task, for which nothing is delivered. */
     public static final Object LEFT_OUT = new Object();
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(Object[].class);
@@ -40,7 +43,7 @@ public final class ResultRing {
     /** The length is a power of two. Replaced under the lock once all cells have moved. */
     private volatile @Nullable Object[] cells;
 
-    /** Creates an empty ring for the results that {@code window} holds back. */
+    /** Creates an empty ring whose buffered results are bounded by {@code window}. */
     public ResultRing(Window window) {
         this.window = window;
         this.grows = !window.isLimited() || window.maxSize() > FIXED;
@@ -48,7 +51,7 @@ public final class ResultRing {
         this.cells = new @Nullable Object[1 << (Integer.SIZE - Integer.numberOfLeadingZeros(size - 1))];
     }
 
-    /** Puts the result with this number; returns whether the taker's mark was there. */
+    /** Stores the result with the given sequence number, and returns whether the taker had marked its cell. */
     public boolean put(long number, Object result) {
         for (Object expected = null; ; ) {
             @Nullable Object[] known = cells;
@@ -67,7 +70,10 @@ public final class ResultRing {
         }
     }
 
-    /** Puts the result with this number and returns true, unless the taker's mark is there: then removes the mark and returns false. */
+    /**
+     * Stores the result with the given sequence number and returns true. If the taker has marked the cell, this method instead removes the
+     * mark and returns false, and the caller must deliver the result.
+     */
     boolean putUnlessMarked(long number, Object result) {
         if (!grows && isMarked(number)) {
             @Nullable Object[] known = cells;
@@ -81,7 +87,7 @@ public final class ResultRing {
         return true;
     }
 
-    /** Takes the result with this number; if it is not there, leaves the mark and returns null. */
+    /** Removes and returns the result with the given sequence number. If the result has not arrived, marks its cell and returns null. */
     @Nullable Object takeOrMark(long number) {
         Object next;
         do {
@@ -90,7 +96,9 @@ public final class ResultRing {
         return next;
     }
 
-    /** Takes the result with this number, the first that is held back; returns null if it is not there. */
+    /**
+     * Removes and returns the result with the given sequence number, which must be the next one due. Returns null if it has not arrived.
+     */
     public @Nullable Object take(long number) {
         while (true) {
             @Nullable Object[] known = cells;
@@ -111,7 +119,7 @@ public final class ResultRing {
         }
     }
 
-    /** Leaves the mark for the thread that puts the result with this number; returns false if the result is there. */
+    /** Marks the cell to tell the producer that the taker is waiting for this result. Returns false if the result has already arrived. */
     public boolean mark(long number) {
         while (true) {
             @Nullable Object[] known = cells;
@@ -124,13 +132,13 @@ public final class ResultRing {
         }
     }
 
-    /** Returns whether the result with this number is there. */
+    /** Returns whether the result with the given sequence number has arrived. */
     public boolean has(long number) {
         Object found = peek(number);
         return found != null && found != MARK;
     }
 
-    /** Returns whether the cell of this number holds the mark. */
+    /** Returns whether the taker has marked the cell for the given sequence number. */
     boolean isMarked(long number) {
         return peek(number) == MARK;
     }
@@ -146,12 +154,12 @@ public final class ResultRing {
         }
     }
 
-    /** Returns about how many results are there. */
+    /** Returns the approximate number of buffered results. */
     public int count() {
         return (int) Arrays.stream(cells).filter(found -> found != null && found != MARK && found != MOVING).count();
     }
 
-    /** Replaces the ring {@code known} by a larger one, unless another thread has. */
+    /** Replaces the ring {@code known} with a larger ring, unless another thread has already done so. */
     private synchronized void grow(@Nullable Object[] known) {
         if (known != cells) {
             return;

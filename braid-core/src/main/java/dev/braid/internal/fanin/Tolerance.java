@@ -20,7 +20,10 @@ public sealed interface Tolerance {
         }
     }
 
-    /** Tolerates a fraction of all tasks, rounded down. Decimal, because 0.29 of 100 tasks are 29, and 28 in binary. */
+    /**
+     * Tolerates a fraction of all tasks, rounded down. The fraction is a decimal because in binary floating point, 0.29 * 100 would round
+     * down to 28.
+     */
     record Fraction(BigDecimal part) implements Tolerance {
 
         @Override
@@ -29,7 +32,10 @@ public sealed interface Tolerance {
         }
     }
 
-    /** Returns how many failures of {@code tasks} tasks are tolerated: any number while the number of tasks is needed and unknown. */
+    /**
+     * Returns how many failures are tolerated among the given number of tasks. A fraction tolerates any number of failures as long as the
+     * number of tasks is unknown.
+     */
     default long failuresOf(OptionalLong tasks) {
         return switch (this) {
             case Count(long failures) -> failures;

@@ -10,36 +10,36 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how many results are held back: finished, but waiting for an earlier one or for the reader. No task starts while the window is
- * full.
+ * Bounds how many results are buffered while they wait for an earlier result or for the reader. No task starts while the window is full.
  *
- * <p>With a concurrency limit, a task takes its place in the window when it starts, so the window is never exceeded (P7). Without one, it
- * takes its place when it finishes, so results can exceed the window by the number of running tasks. Otherwise the window would be a hidden
- * concurrency limit, and tasks that wait for one another could deadlock (P10).
+ * <p>With a concurrency limit, a task takes its place in the window when it starts, so the window is never exceeded (P7). Without a limit,
+ * the task takes its place when it finishes, so results can exceed the window by the number of running tasks. Otherwise the window would be
+ * a hidden concurrency limit, and tasks that wait for one another could deadlock (P10).
  *
- * <p>The number held back is the difference of two counts, each with its own writers, and claiming threads remember up to which index they
- * may claim. So the cache line moves between CPUs once for a good part of the window, not for each result.
+ * <p>The number of buffered results is the difference between two counters with separate writers, and claiming threads cache the index up
+ * to which they may claim. A counter's cache line therefore moves between CPUs only once for a large part of the window, rather than once
+ * per result.
  */
 public final class Window implements ClaimBound {
 
     private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
 
-    /** The position of the count in its array, which gives it cache lines of its own: it is written with each result. */
+    /** The index of the counter in its padded array. The counter is written for every result, so it is padded to avoid false sharing. */
     private static final int AT = 16;
 
-    /** The most results that short tasks may hold back by default. */
+    /** The maximum size to which an elastic window grows while tasks are short. */
     private static final int MAX_ELASTIC = 1 << 13;
 
     /**
-     * How many batches of short tasks fit into the window, beside two for each thread: enough for them to continue until a parked reader has
-     * woken.
+     * How many batches of short tasks fit into the window, in addition to two per thread. This is enough to keep the threads busy until a
+     * parked reader has woken up.
      */
     private static final int BATCHES = 1 << 4;
 
-    /** Shorter tasks are unlikely to block, and take little longer than waking a thread. */
+    /** The threshold for a short task. Such a task is unlikely to block, and takes only slightly longer than waking a thread. */
     private static final long SHORT_TASK_NANOS = 50_000;
 
-    /** Long enough for the operating system to wake a platform reader. */
+    /** The maximum spin time, which is long enough for the operating system to wake a reader on a platform thread. */
     private static final int MAX_SPIN_NANOS = 16_000;
 
     private static final int CHECK_INTERVAL_NANOS = 300;
@@ -54,28 +54,27 @@ public final class Window implements ClaimBound {
     /** Holds the number of delivered results, at {@link #AT}; written by one thread at a time. */
     private final long[] delivered = new long[2 * AT + 1];
 
-    /** The number of results so far, if running tasks do not count; written by the threads that bring them. */
+    /** The number of results produced so far; written by the producing threads, and only if there is no concurrency limit. */
     private final AtomicLong completed = new AtomicLong();
 
     /** The number of tasks without a result to deliver; written by their threads. */
     private final AtomicLong skipped = new AtomicLong();
 
     /**
-     * A lower bound for the number of tasks that may be claimed in all. Written by claiming threads; an outdated value only costs another
-     * check.
+     * A lower bound on the total number of tasks that may be claimed. Written by claiming threads; a stale value only costs another check.
      */
     private volatile long bound;
 
-    /** Whether room must be followed by starting threads; set by threads that found none, before they check again. */
+    /** Whether threads must be started when space is freed. A thread that finds the window full sets this flag and then checks again. */
     private volatile boolean awaited;
 
     /** The approximate duration of recent tasks; written by their threads. */
     private volatile long taskNanos = TimeSlice.NANOS;
 
-    /** Whether the reader may need a worker's carrier to make room; written by the reader. */
+    /** Whether the reader may need a worker to yield its carrier before it can consume results; written by the reader. */
     private volatile boolean readerNeedsCarrier;
 
-    /** For waits for room; null if there is no reader. */
+    /** Used to spin while the window is full; null if there is no reader. */
     private @Nullable Spinner spinner;
 
     /** Creates a window of {@code size} results; without a limit, running tasks may exceed it. */
@@ -91,14 +90,14 @@ public final class Window implements ClaimBound {
     }
 
     /**
-     * Creates a window that holds back more than {@code size} results as long as tasks take microseconds. What such tasks can create in that
-     * time takes little memory.
+     * Creates a window that grows beyond {@code size} results as long as tasks take only microseconds. Such short tasks have no time to
+     * create large results, so the extra results need little memory.
      */
     public static Window elastic(long size, boolean limited) {
         return new Window(size, limited, true);
     }
 
-    /** Tells the window that a thread delivers results and does nothing else, so that short waits for room may pay. */
+    /** Tells the window that a dedicated thread reads the results, so it may be worth spinning briefly when the window is full. */
     public void expectReader() {
         spinner = new Spinner(MAX_SPIN_NANOS, 1);
     }
@@ -118,7 +117,7 @@ public final class Window implements ClaimBound {
         return taskNanos < SHORT_TASK_NANOS;
     }
 
-    /** Returns how many results may be held back now. */
+    /** Returns the current capacity of the window. */
     public long size() {
         return size;
     }
@@ -127,12 +126,12 @@ public final class Window implements ClaimBound {
         return size > minSize;
     }
 
-    /** Returns how many results may ever be held back. */
+    /** Returns the maximum capacity to which the window can grow. */
     long maxSize() {
         return elastic ? MAX_ELASTIC : size;
     }
 
-    /** Returns whether there is a limit, so that the window is never exceeded. */
+    /** Returns whether there is a concurrency limit, in which case the window is never exceeded. */
     boolean isLimited() {
         return reserving;
     }
@@ -163,7 +162,7 @@ public final class Window implements ClaimBound {
                 return;
             }
         }
-        long enough = Math.max(1, size / 8); // waiting for one would mean waiting for each
+        long enough = Math.max(1, size / 8); // wait for several free places, to avoid waiting again before every task
         spinner.spinUntil(() -> room(tasks.claimed()) >= enough, CHECK_INTERVAL_NANOS);
     }
 
@@ -179,7 +178,7 @@ public final class Window implements ClaimBound {
         long fitting = Math.clamp((BATCHES + minSize) * TimeSlice.BATCH_NANOS / taskNanos, minSize, Math.min(4 * size, maxSize()));
         if (fitting != size) {
             size = fitting;
-            bound = 0; // to be computed again
+            bound = 0; // forces the bound to be recomputed
         }
     }
 
@@ -217,8 +216,9 @@ public final class Window implements ClaimBound {
     }
 
     /**
-     * Counts a delivered result, one thread at a time; returns whether the caller must start threads. Threads with short tasks fill several
-     * places at once, so they are started once half of the window is free, or when the reader {@linkplain #isAwaited waits}.
+     * Counts a delivered result, and returns whether the caller must start threads. Called by one thread at a time. Threads with short
+     * tasks fill several places at once, so they are started only when half of the window is free, or when the reader
+     * {@linkplain #isAwaited waits}.
      */
     public boolean countDelivered() {
         long now = delivered[AT] + 1;
@@ -226,16 +226,20 @@ public final class Window implements ClaimBound {
             COUNT.setVolatile(delivered, AT, now);
             return awaited && clearAwaited();
         }
-        COUNT.setRelease(delivered, AT, now); // without a fence, so this may miss that threads await room; a later call sees it
+        // Without a fence, the check below may miss a concurrent write to awaited. A later call sees that write.
+        COUNT.setRelease(delivered, AT, now);
         return awaited && bound - now <= Math.max(size / 2, minSize) && clearAwaited();
     }
 
-    /** Returns whether threads must be started because there is room; called by the reader when it finds no result. */
+    /**
+     * Returns whether a thread has found the window full, in which case the caller must start threads. Called by the reader when it finds
+     * no result.
+     */
     public boolean isAwaited() {
         if (!elastic) {
             return false;
         }
-        VarHandle.fullFence(); // after the last count
+        VarHandle.fullFence(); // orders the last write of the delivered count before the read of awaited
         return clearAwaited();
     }
 

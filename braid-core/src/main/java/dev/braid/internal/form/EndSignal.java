@@ -7,7 +7,7 @@ import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.IntrusiveList;
 import java.util.function.BooleanSupplier;
 
-/** Lets the block of a scope and its tasks wait for some of its forks. */
+/** Lets a scope's block or tasks wait for specific forks to finish. */
 final class EndSignal {
 
     private final ScopeRun<?> scope;
@@ -40,7 +40,8 @@ final class EndSignal {
             try {
                 awaitSignal(condition);
             } catch (CancelledException | DeadlineExceededException cancelled) {
-                if (!scope.isInBlock() || !scope.isCancelled()) { // then a context within the block has aborted the wait
+                // Rethrow unless the caller is the block of a cancelled scope. A context nested in the block may have aborted the wait.
+                if (!scope.isInBlock() || !scope.isCancelled()) {
                     throw cancelled;
                 }
                 scope.join(method);
@@ -48,7 +49,7 @@ final class EndSignal {
                 if (!scope.isInBlock()) {
                     throw interrupted;
                 }
-                Thread.currentThread().interrupt(); // the join cancels the forks and throws it
+                Thread.currentThread().interrupt(); // makes the join cancel the forks and throw InterruptedException
                 scope.join(method);
             }
         }

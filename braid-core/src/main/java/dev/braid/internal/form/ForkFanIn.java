@@ -3,7 +3,7 @@ package dev.braid.internal.form;
 import dev.braid.internal.fanin.FanIn;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of a scope: records each task's outcome in its fork; fail-fast. */
+/** The fail-fast fan-in for a scope, which records each task's outcome in its fork. */
 public final class ForkFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     @Override
@@ -23,7 +23,7 @@ public final class ForkFanIn extends FanIn<@Nullable Object, @Nullable Object> {
         if (!fork(task).tolerates(failure)) {
             super.onFailed(task, index, failure);
         }
-        fork(task).announceEnd(); // after the failure has cancelled the scope
+        fork(task).announceEnd(); // notify the listener only after the failure has cancelled the scope
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
     /** How many forks the block has not taken from {@link #ended}. A fork is counted before it can finish. */
     private final AtomicLong open = new AtomicLong();
 
-    /** What {@link #next()} returns; used by the block's thread only. */
+    /** The fork whose result {@link #next()} returns; used by the block's thread only. */
     private @Nullable ForkTask<?, ?> next;
 
     ForkQueue(ScopeRun<X> scope) {
@@ -66,7 +66,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
             open.decrementAndGet();
             if (fork.state() == Fork.State.SUCCEEDED) {
                 next = fork;
-            } else if (scope.isCancelled()) { // otherwise the policy tolerates the failure
+            } else if (scope.isCancelled()) { // if the scope is not cancelled, the policy tolerated the failure
                 scope.join("completionQueue.hasNext");
             }
         }
@@ -78,7 +78,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the result of a fork of this queue
+    @SuppressWarnings("unchecked") // every fork in this queue returns an R
     public R next() throws InterruptedException {
         if (!hasNext()) {
             throw new NoSuchElementException("CompletionQueue.next of " + scope.label() + ": no forks are left; call hasNext() first");

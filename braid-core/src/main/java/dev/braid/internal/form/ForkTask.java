@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One fork: the task for the run, and its result for the user. */
+/** A single fork, which serves both as the run's task and as the user's handle to the result. */
 public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, ForkedTask {
 
     private final ScopeRun<?> scope;
 
-    /** The number of joins before the one that will cover this fork. */
+    /** How many joins had returned when this fork was created. Its result becomes accessible after the next join. */
     private final long joinsBefore;
 
     /** The function and its argument; cleared when the task has finished, because a fork may be kept much longer. */
@@ -62,7 +62,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return scope == other;
     }
 
-    // For the run
+    // Methods called by the run
 
     @Override
     public long forkedAt() {
@@ -75,7 +75,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return Objects.requireNonNull(function).apply(task());
     }
 
-    @SuppressWarnings("NullAway") // set until the fork has finished
+    @SuppressWarnings("NullAway") // the task is non-null until the fork has finished
     private T task() {
         return task;
     }
@@ -137,7 +137,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return listener != null && listener.tolerates(failure);
     }
 
-    // For the user
+    // Methods called by the user
 
     @Override
     public State state() {
@@ -203,8 +203,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     }
 
     /**
-     * Returns the final state. Throws if called before the join that covers the fork has returned, even if the state is known. It is known
-     * by then, unless another user thread forked while the scope was being joined.
+     * Returns the final state. Throws unless the scope has been joined since the fork, even if the fork has finished. After that join the
+     * state is always final, unless another user thread forked while the scope was being joined.
      */
     private State endState(String method) {
         State last = joinsBefore >= scope.joins() ? State.WAITING : state;
@@ -215,7 +215,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return last;
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // written as an R
+    @SuppressWarnings({"unchecked", "NullAway"}) // the value was stored as an R
     private R value(String method) {
         if (!scope.results().deliver(end)) {
             throw new IllegalStateException("Fork." + method + " of " + this + ": the scope " + scope.whyDiscarded()

@@ -23,7 +23,7 @@ public final class Forms {
 
     private Forms() {}
 
-    // For many elements. These forms accept all options, so they take the plan as it is.
+    // Forms that apply one function to many elements. They accept all options, so they use the plan unchanged.
 
     public static <T, R extends @Nullable Object> List<R> map(
             RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
@@ -65,7 +65,7 @@ public final class Forms {
         return new BlockingCall<T, R>(plan, "collect", tasks, function).<R, C>collect(ResultMapper.values(), collector);
     }
 
-    // For calls of different functions. Each call is a task.
+    // Forms that call different functions. Each call is a task.
 
     public static <R extends @Nullable Object> R call(RunPlan policy, String form, TaskCallable<? extends R, ?> block)
             throws InterruptedException {
@@ -87,7 +87,10 @@ public final class Forms {
         return Forms.<R>ofCalls(plan, "race", calls).<R>first(1, ResultMapper.values()).getFirst();
     }
 
-    /** Returns the plan for calls that are not the user's elements, and whose form decides which results it needs. */
+    /**
+     * Returns the plan for a form whose tasks are calls. It omits the element options because the calls are not user elements, and the
+     * failure options because the form itself decides which results it needs.
+     */
     static RunPlan planForCalls(RunPlan policy) {
         return RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results by the keys of a map whose key comparison is unknown, such as a wrapper around a case-insensitive map.
+ * Looks up results by key when it is unknown how the input map compares keys, as with a wrapper around a case-insensitive map.
  *
  * <p>The results are indexed by the comparison that the map appears to use, and a key in that index is found without the map. For any other
  * key, only the map knows which of its own keys is meant, and it has no method that returns that key. So this class gets the value from the
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * changed. A key added after the call then resolves to itself and has no result.
  *
  * <p>If that key were removed during the search, it would resolve to another key with the same value. The search therefore holds the map's
- * lock, and a concurrent map, which has none, is never searched.
+ * lock, and a concurrent map, which has no such lock, is never searched.
  */
 final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.Finder<K, R> {
 
@@ -52,7 +52,7 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
 
     static <K, R extends @Nullable Object> ResultMap.Finder<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
         Map<K, Map.Entry<K, R>> index = ResultMap.index(emptyMapLike(tasks, results), results);
-        if (index.size() < results.size()) { // the map distinguishes between more keys than it appears to
+        if (index.size() < results.size()) { // the input map distinguishes keys that the inferred comparison treats as equal
             index = ResultMap.index(new HashMap<>(), results);
         }
         if (index.size() < results.size()) {
@@ -63,7 +63,10 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
                 : new OpaqueMapFinder<K, R>(tasks, tasks, index);
     }
 
-    /** A wrapper hides that a map is sorted, but the spliterator of its keys reveals the comparator. */
+    /**
+     * Returns an empty map that compares keys as {@code tasks} appears to. A wrapper hides that a map is sorted, but its key spliterator
+     * reveals the comparator.
+     */
     @SuppressWarnings("unchecked") // the comparator accepts the existing keys
     private static <K, V> Map<K, V> emptyMapLike(Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> results) {
         Spliterator<K> keys = (Spliterator<K>) tasks.keySet().spliterator();
@@ -73,7 +76,9 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
         return ignoresCase(tasks, results) ? new TreeMap<>((Comparator<K>) String.CASE_INSENSITIVE_ORDER) : new HashMap<>();
     }
 
-    /** Returns whether the keys are strings, and the map finds each of them in a case in which it does not hold it. */
+    /**
+     * Returns whether the map appears to be case-insensitive: the keys are strings, and lookups succeed even after their case is changed.
+     */
     private static boolean ignoresCase(Map<?, ?> tasks, List<? extends Map.Entry<?, ?>> results) {
         Set<String> variants = new HashSet<>();
         for (Map.Entry<?, ?> result : results) {
@@ -107,7 +112,7 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
         }
         List<@Nullable Object> candidates = keysWithValueOf(key);
         if (candidates.stream().anyMatch(own -> isSameKey(own, key)) || candidates.stream().noneMatch(index::containsKey)) {
-            return null; // the map's own key has no result
+            return null; // the matching key in the input map has no result
         }
         if (candidates.size() > 1) {
             candidates.removeIf(candidate -> !isSameText(candidate, key));
@@ -135,7 +140,7 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     }
 
     /** Compares two keys the way the index does. */
-    @SuppressWarnings("unchecked") // the map of tasks has accepted both
+    @SuppressWarnings("unchecked") // the input map has accepted both keys
     private boolean isSameKey(@Nullable Object one, @Nullable Object other) {
         if (!(index instanceof SortedMap<K, ?> sorted)) {
             return Objects.equals(one, other);

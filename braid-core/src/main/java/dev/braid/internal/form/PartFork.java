@@ -26,7 +26,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     /** The fork, once it has finished; written by its thread before the signal. */
     private volatile @Nullable ForkTask<?, ?> ended;
 
-    /** Why the part was cancelled individually, or null; written by the cancelling thread before it cancels. */
+    /** The cause with which this part alone was cancelled, or null; written by the cancelling thread before it cancels. */
     private volatile @Nullable Throwable cancelledAlone;
 
     private PartFork(ScopeRun<?> scope, String name, PermitLoans loans, @Nullable CancellableTask cancellable) {
@@ -100,7 +100,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         }
     }
 
-    /** Completes the context of an optional part. It lasts as long as the call, like the context that required parts share. */
+    /** Completes the context of an optional part. That context lasts as long as the call, like the context that required parts share. */
     void completeContext() {
         ContextNode own = cancellable == null ? null : cancellable.contextIfCreated();
         if (own != null) {
@@ -134,7 +134,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             return;
         }
         if (scope.isInBlock() && scope.isCancelled()) {
-            scope.join("parts"); // throws the failure; after the deadline it returns
+            scope.join("parts"); // throws the failure, but returns normally if the deadline cancelled the scope
         }
         // A part can still fail after the deadline has cancelled it, but the deadline came first.
         Throwable cause = (scope.givesPartial() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
@@ -165,7 +165,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the fork's result is this part
+    @SuppressWarnings("unchecked") // this part's fork returns an R
     public Outcome<R> outcome() throws InterruptedException {
         var outcome = (Outcome<R>) awaitEnd().outcomeNow();
         Throwable cause = cancelledAlone;

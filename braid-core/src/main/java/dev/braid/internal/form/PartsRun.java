@@ -49,7 +49,7 @@ public final class PartsRun implements Parts {
         try {
             requireAll();
         } catch (Throwable thrown) {
-            scope.results().add(result); // the caller will not receive it
+            scope.results().add(result); // the caller will not receive the result, so it must be discarded
             throw thrown;
         }
         return result;
@@ -57,7 +57,7 @@ public final class PartsRun implements Parts {
 
     /** Throws unless all required parts succeed. Waits for the optional parts too, because any part may start a required one. */
     private void requireAll() throws InterruptedException {
-        if (hasUnfinishedPart()) { // otherwise a join would only rethrow what the block has already handled
+        if (hasUnfinishedPart()) { // if all parts have finished, a join would only rethrow what the block has already handled
             scope.join("parts");
         }
         for (PartFork<?> part : parts()) {
@@ -68,7 +68,7 @@ public final class PartsRun implements Parts {
     }
 
     private boolean hasUnfinishedPart() {
-        synchronized (parts) { // keeps a part from starting another one and finishing during the search
+        synchronized (parts) { // prevents a part from starting another part and finishing during the scan
             return !parts.values().stream().allMatch(PartFork::hasEnded);
         }
     }

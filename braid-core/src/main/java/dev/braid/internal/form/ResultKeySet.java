@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a map of results, by which a later call recognizes that map. The JDK's wrappers hide a map and its key set, but pass on the
- * key set's spliterator.
+ * The key set of a result map, which lets a later call recognize that its input is a result map. The JDK's wrappers hide a map and its key
+ * set, but expose the key set's spliterator.
  */
 final class ResultKeySet<K> extends AbstractSet<K> {
 
@@ -34,7 +34,7 @@ final class ResultKeySet<K> extends AbstractSet<K> {
         return isJdkWrapper && map.keySet().spliterator() instanceof KeySpliterator<?> found ? (ResultKeySet<K>) found.owner : null;
     }
 
-    /** Returns a finder for new results under these keys; null if they are compared by {@code equals}. */
+    /** Returns a finder for new results with these keys, or null if the keys are compared by {@code equals}. */
     <R extends @Nullable Object> ResultMap.@Nullable Finder<K, R> finderFor(List<Map.Entry<K, R>> results) {
         return finder == null ? null : finder.<R>forResults(results);
     }

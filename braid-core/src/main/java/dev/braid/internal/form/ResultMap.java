@@ -26,11 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results for a map of tasks, under the same keys. They keep their own order, and are looked up the way that map compares its keys,
- * which need not be {@code equals}.
+ * The results for a map of tasks, stored under the same keys. The results keep their own iteration order, but lookups compare keys the way
+ * the input map does, which need not be by {@code equals}.
  *
- * <p>A result may be the input of the next call. It then passes on its key comparison, because treating it as an opaque map would keep
- * every earlier result reachable. See {@link ResultKeySet}.
+ * <p>A result map may be the input of the next call. It then passes its key comparison on to the new results, because treating it as an
+ * opaque map would keep every earlier result reachable. See {@link ResultKeySet}.
  */
 public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<K, R> implements Serializable {
 
@@ -52,7 +52,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
     private final transient List<Map.Entry<K, R>> results;
     private final transient Finder<K, R> finder;
 
-    /** Finds results the way a map compares its keys. */
+    /** Looks up results by key, comparing keys the way the input map does. */
     interface Finder<K, R extends @Nullable Object> {
 
         /** Returns the result for a key, or null. */
@@ -82,10 +82,10 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
     }
 
     /**
-     * Returns an unmodifiable map of results, in their order.
+     * Returns an unmodifiable map that iterates over the results in the given order.
      *
-     * @param tasks the map with the keys
-     * @param results the results under its keys, not necessarily all
+     * @param tasks the input map, which determines how keys are compared
+     * @param results the results for some or all of the input map's keys
      */
     public static <K, R extends @Nullable Object> Map<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
         Finder<K, R> finder = finder(tasks, results);
@@ -127,7 +127,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return index(model instanceof IdentityHashMap ? new IdentityHashMap<>() : HashMap.newHashMap(results.size()), results);
     }
 
-    @SuppressWarnings("unchecked") // it compares with the existing keys
+    @SuppressWarnings("unchecked") // the comparator only compares keys with those of the sorted map
     private static <K, V> Map<K, V> emptyMapWithOrderOf(SortedMap<? extends K, ?> sorted) {
         return new TreeMap<>(((SortedMap<K, ?>) sorted).comparator());
     }
@@ -212,7 +212,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return new LinkedHashMap<>(this);
     }
 
-    /** The common case needs no separate list of results. */
+    /** The result map for the common case of keys that are compared by {@code equals}, which needs no separate list of results. */
     private static final class ResultHashMap<K, R extends @Nullable Object> extends LinkedHashMap<K, R> {
 
         private static final long serialVersionUID = 1;

@@ -13,15 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the actions of a policy for objects that would be lost: results that no caller gets ({@link dev.braid.FanOut#handlingDiscarded}),
- * and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). Runs them in a shield, like {@code onCancel} actions, because
- * the calling task may have been cancelled. Their exceptions are logged.
+ * and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). The actions run in a shield, like {@code onCancel} actions,
+ * because the calling task may have been cancelled. Their exceptions are logged.
  */
 public final class DiscardHandler {
 
     public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
     static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
 
-    /** The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, it cannot undo anything. */
+    /**
+     * The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, it only releases a resource and never undoes a
+     * side effect.
+     */
     public static final TaskConsumer<AutoCloseable, Exception> CLOSE = AutoCloseable::close;
 
     public static final DiscardHandler CLOSING = NONE.with(AutoCloseable.class, CLOSE);
@@ -100,7 +103,7 @@ public final class DiscardHandler {
         } catch (Throwable thrown) {
             BraidLog.log(Level.WARNING, "a handler for " + objects + " failed", thrown);
             if (thrown instanceof InterruptedException) {
-                Thread.currentThread().interrupt(); // the interrupt is not Braid's, because the shield defers those
+                Thread.currentThread().interrupt(); // the interrupt did not come from Braid, whose interrupts the shield defers
             }
         }
     }

@@ -18,12 +18,12 @@ public record ElementOptions(
 
     public static final ElementOptions NONE = new ElementOptions(null, DiscardHandler.NONE_FOR_TASKS, task -> task);
 
-    /** Returns options with a limit per key, if {@code limit} is not null, and nothing else. */
+    /** Returns options in which only the per-key limit is set, or {@link #NONE} if {@code limit} is null. */
     public static ElementOptions limitedBy(@Nullable KeyLimit limit) {
         return limit == null ? NONE : NONE.withLimitPerKey(limit);
     }
 
-    /** Returns these options for a run whose tasks wrap the elements. */
+    /** Returns a copy of these options for a run whose tasks wrap the elements, which {@code elementOf} extracts. */
     public ElementOptions foundBy(Function<Object, ? extends @Nullable Object> elementOf) {
         return this == NONE ? NONE : new ElementOptions(limitPerKey, unstartedHandler, elementOf);
     }

@@ -25,7 +25,7 @@ public sealed interface KeyLimit {
         }
     }
 
-    /** The keys stand for the members of a cluster, and each one's limit is its current capacity. */
+    /** A limit whose keys represent cluster members. The limit for each member is its current capacity. */
     record PerMember(Function<Object, ? extends @Nullable Object> key, ToIntFunction<Object> capacity) implements KeyLimit {
 
         @Override

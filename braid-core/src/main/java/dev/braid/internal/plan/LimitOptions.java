@@ -3,7 +3,7 @@ package dev.braid.internal.plan;
 import java.util.OptionalInt;
 
 /**
- * The options that bound how many tasks a run has at once.
+ * The options that bound how many tasks a run executes and buffers at once.
  *
  * @param limit the concurrency limit
  * @param window the window that the user chose, or {@link #DEFAULT_WINDOW}

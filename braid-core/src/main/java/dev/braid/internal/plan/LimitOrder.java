@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** Sorts the pools or rates of a policy into creation order. The order of the arguments then does not matter. */
+/** Sorts a policy's permit pools or rate limits into creation order, so that the order in which the user passed them does not matter. */
 public final class LimitOrder {
 
     public static final InternalAccess<ToLongFunction<Permits>> POOL_ID = new InternalAccess<>(Permits.class);

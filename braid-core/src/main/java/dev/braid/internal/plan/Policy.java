@@ -45,7 +45,7 @@ public final class Policy implements FanOut {
 
     /** Returns a plan with all options of a policy. */
     public static RunPlan planOf(TaskForms policy) {
-        return ((Policy) policy).plan; // its only implementation
+        return ((Policy) policy).plan; // Policy is the only implementation
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.braid.internal.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies one policy object, so that an overloaded limit can estimate the durations of each policy separately. Callers write its fields
- * without synchronization: a stale value only makes one more call count as a first call.
+ * Identifies a policy instance, so that load shedding can estimate call durations separately for each policy. Callers write the fields
+ * without synchronization, because at worst a stale value makes one more call count as the policy's first.
  */
 public final class PolicyIdentity {
 
@@ -18,8 +18,9 @@ public final class PolicyIdentity {
     }
 
     /**
-     * Returns the key for the durations of a call that starts now. A policy that is built for a single call never has a history of its own.
-     * So the first call of every policy counts under its name or, if it has none, as a call of the policy from which it was derived.
+     * Returns the key under which to record the durations of a call that starts now. A policy that is built for a single call would never
+     * accumulate a history. A policy's first call is therefore recorded under the policy's name or, if it is unnamed, as a call of the
+     * policy from which it was derived.
      */
     public Object keyForCall(String name) {
         PolicyIdentity policy = this;

@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes results that are IDs: strings, numbers and UUIDs. An ID stands for something outside the JVM, so undoing one also undoes
- * every equal ID. So do paths and URIs, but they cannot be mistaken for another table's IDs. Any other result is a resource in
- * itself: two equal connections both need closing.
+ * Recognizes results that are IDs: strings, numbers and UUIDs. An ID refers to something outside the JVM, such as a database row, so a
+ * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs, but unlike IDs from different tables,
+ * they cannot be equal by coincidence. Any other result is a resource in itself: two equal connections both need closing.
  */
 public final class ResultIds {
 
@@ -28,7 +28,10 @@ public final class ResultIds {
         return result != null && TYPES.contains(result.getClass());
     }
 
-    /** Returns whether undoing this result also undoes every equal one: an ID, a path or a URI. Comparing it calls no user code. */
+    /**
+     * Returns whether the result is an ID, a path or a URI, so that undoing it also undoes every equal result. Comparing such results calls
+     * no user code.
+     */
     public static boolean isComparedByValue(@Nullable Object result) {
         return isId(result) || (result != null && LOCATION_TYPES.contains(result.getClass()));
     }
@@ -39,8 +42,9 @@ public final class ResultIds {
     }
 
     /**
-     * Returns the result, or a copy if it is a small number that the JDK caches. No function can return that copy by computing the same
-     * number, so identity shows whether a function has passed order 7 on or has turned it into invoice 7.
+     * Returns the result, or a copy if it is a small number that the JDK caches. A function cannot obtain that copy by computing the same
+     * number. Object identity therefore shows whether a function passed its input through (say, order ID 7) or returned an unrelated but
+     * equal number (invoice ID 7).
      */
     @SuppressWarnings({"deprecation", "BoxedPrimitiveConstructor"}) // only the constructors bypass the cache
     public static Object uncached(Object result) {

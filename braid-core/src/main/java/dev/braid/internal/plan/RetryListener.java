@@ -1,21 +1,24 @@
 package dev.braid.internal.plan;
 
-/** Is told how the attempts of a run's tasks end, if the run has a retry policy. Called on the task's thread. */
+/** A listener for the outcomes of task attempts in a run with a retry policy. Called on the task's thread. */
 public interface RetryListener {
 
     RetryListener NONE = new RetryListener() {};
 
-    /** The attempt has failed, and the task is about to wait for its next one. */
+    /** Called when an attempt has failed and the task is about to back off before retrying. */
     default void onRetry(long index) {}
 
-    /** Returns whether the task should keep waiting after its backoff, and ask again shortly or when {@code wakeUp} is called. */
+    /**
+     * Returns whether the task should keep waiting after its backoff. If so, the task calls this method again after a short delay, or when
+     * {@code wakeUp} is run.
+     */
     default boolean prolongsBackoff(long index, Runnable wakeUp) {
         return false;
     }
 
-    /** The task has a result that the retry policy accepts. */
+    /** Called when the task has produced a result that the retry policy accepts. */
     default void onSucceeded(long index) {}
 
-    /** The task makes no more attempts. May be omitted after {@link #onSucceeded}. */
+    /** Called when the task will make no more attempts. This call may be skipped after {@link #onSucceeded}. */
     default void onFinished(long index) {}
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The options for a call as a whole: when it must finish, and who observes it.
  *
  * @param margin how long before the enclosing deadline the run times out
- * @param baseContext the context for calls made outside any context; null for one that nothing cancels
+ * @param baseContext the context for calls made outside any context; null to use the root context, which is never cancelled
  */
 public record RunOptions(
         @Nullable Duration timeout,

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permits and rates of a policy.
+ * The permits and rate limits of a policy.
  *
- * @param elementOf finds the argument of the cost functions in a task of the run
- * @param identity tells this policy from others that share its limits; equality ignores it
+ * @param elementOf extracts from a task the element that is passed to the cost functions
+ * @param identity distinguishes this policy from others that share its limits; ignored by {@code equals}
  */
 public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryOperator<Object> elementOf, PolicyIdentity identity) {
 

@@ -8,22 +8,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run describes its tasks in exceptions, logs and reports.
  *
- * @param function returns an object whose text names an element, or null for no name; null if the user gave no such function
- * @param ofValues whether the elements are the entries of a map, whose values the function receives
- * @param addsNotes whether an exception gets a note about its task. It does not if the run's tasks are parts of another task
+ * @param function the user's naming function, or null if there is none. It maps an element to an object whose text is the name, or to null
+ *     if the element has no name
+ * @param ofValues whether the elements are map entries, in which case the function receives their values
+ * @param addsNotes whether exceptions get a note that identifies their task; false if the run's tasks are parts of another task
  */
 public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> function, boolean ofValues, boolean addsNotes) {
 
     static final TaskNames DEFAULT = new TaskNames(null, false, true);
 
-    /** For elements that are names already. */
+    /** Uses each element as its own name. */
     public static final TaskNames VERBATIM = of(name -> name);
 
     static TaskNames of(Function<Object, ? extends @Nullable Object> function) {
         return new TaskNames(function, false, true);
     }
 
-    /** Returns the same names for the entries of a map. */
+    /** Returns a copy that names map entries by applying the function to their values. */
     public TaskNames forEntries() {
         return function == null ? this : new TaskNames(function, true, addsNotes);
     }
@@ -37,12 +38,12 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
         return (function == null || function == VERBATIM.function) && ElementText.isPlain(element);
     }
 
-    /** Returns the text of a task with this element as messages show it; empty if it has none. */
+    /** Returns the abbreviated description of an element that messages show, or an empty string if there is none. */
     public String brief(Object element) {
         return ElementText.brief(text(element, ElementText.BRIEF));
     }
 
-    /** Returns the whole text of a task with this element; empty if it has none. */
+    /** Returns the full description of an element, or an empty string if there is none. */
     public String text(Object element) {
         return text(element, ElementText.MAX_LENGTH);
     }
@@ -55,7 +56,7 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
             Object name = function.apply(ofValues ? ((Map.Entry<?, ?>) element).getValue() : element);
             return name == null ? "" : ElementText.ofName(name);
         } catch (ClassCastException _) {
-            return ElementText.of(element, length); // the policy also runs tasks of other types than the function takes
+            return ElementText.of(element, length); // the policy is also used for element types that the function does not accept
         } catch (Throwable _) {
             return ""; // building a message must not fail
         }

@@ -1,6 +1,6 @@
 package dev.braid.internal.run;
 
-/** The rate limit tokens of a running attempt. This layer only keeps them where a remote call can find them. */
+/** The rate limit tokens of a running attempt. This layer only stores them, so that a remote call can access them. */
 public interface AttemptTokens {
 
     long nanosSinceCharge();

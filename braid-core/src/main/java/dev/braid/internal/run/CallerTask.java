@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts and reports the work that a run's caller does itself as the run's only task. The worker only holds the task's counts and events.
- * It is not part of the crew, which must never interrupt or reset a thread that it does not own.
+ * Represents work that the caller executes on its own thread, which is counted and reported as the run's only task. The worker only holds
+ * the task's counts and events. It is not part of the crew, which must never interrupt or reset a thread that it does not own.
  */
 public record CallerTask(Thread thread, TaskWorker worker, TaskListener listener) {
 
@@ -18,14 +18,15 @@ public record CallerTask(Thread thread, TaskWorker worker, TaskListener listener
         return observation == null ? body.call() : observation.<@Nullable Object>call(body::call);
     }
 
-    /** Reports how {@link #call} has finished. */
+    /** Reports the outcome of {@link #call}. */
     public void report(Outcome<?> outcome) {
         switch (outcome) {
             case Outcome.Success<?> _ -> worker.countSuccess();
             case Outcome.Failure<?> _ -> worker.counts().addFailure();
             case Outcome.Cancelled<?> _ -> worker.counts().addCancel();
         }
-        listener.functionThrew(worker); // these two calls report any outcome; only the crew needs a faster path for successes
+        // These two calls work for any outcome, including success. Only the crew needs the faster path for successes.
+        listener.functionThrew(worker);
         listener.taskAborted(worker, 0, outcome);
     }
 }

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task, or an attempt, that can be cancelled independently of its run: by its future, its timeout, a remote caller, or the block of
- * {@code parts}. It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created only
- * when someone needs it, because creating it can take longer than the task.
+ * {@code parts}. It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created
+ * lazily, because creating it can take longer than the task.
  *
  * <p>A canceller sets the cause and then reads {@link #worker}. The worker's thread writes that field and then checks for a cause, so at
- * least one of them sees the other. The canceller reads the worker's epoch before it checks that the task is still there, so it can never
- * hit the next task. If it misses the next attempt of this one, {@link TaskWorker#endAttempt} notices.
+ * least one of them sees the other. The canceller reads the worker's epoch before it checks that the worker is still running this task, so
+ * it can never hit the next task. If the cancellation misses this task's next attempt, {@link TaskWorker#endAttempt} detects that.
  */
 public abstract class CancellableTask implements ContextSupplier {
 
-    /** Stands in for the context of a task that has finished without one. Nothing can cancel such a task anymore. */
+    /** A sentinel for a task that finished before its context was created. Such a task can no longer be cancelled. */
     private static final Object ENDED = new Object();
 
     private static final VarHandle CONTEXT;
@@ -70,7 +70,10 @@ public abstract class CancellableTask implements ContextSupplier {
         return null;
     }
 
-    /** Makes this task the innermost context of the calling thread, which is {@code runner}'s. Must be followed by {@link #leave}. */
+    /**
+     * Makes this task the innermost context of the calling thread, which must be {@code runner}'s thread. Must be followed by
+     * {@link #leave}.
+     */
     public final void enter(TaskWorker runner) {
         started = true;
         runner.enter(this);
@@ -99,14 +102,16 @@ public abstract class CancellableTask implements ContextSupplier {
         }
     }
 
-    /** Returns the task's own context, or the parent if the task has finished without one. */
+    /** Returns the task's own context, or the parent context if the task finished before its own was created. */
     @Override
     public final ContextNode context() {
         ContextNode own = ownContext();
         return own == null ? parent() : own;
     }
 
-    /** Returns the context whose cancellation cancels this task alone; null if the task has finished without one. */
+    /**
+     * Returns the context that cancels only this task, creating it if necessary. Returns null if the task finished before it was created.
+     */
     public final @Nullable ContextNode ownContext() {
         if (context == null) {
             CONTEXT.compareAndSet(this, null, new OwnContext());
@@ -114,7 +119,7 @@ public abstract class CancellableTask implements ContextSupplier {
         return contextIfCreated();
     }
 
-    /** Returns the task's own context if anyone has needed it, and null otherwise. */
+    /** Returns the task's own context, or null if it has not been created. */
     public final @Nullable ContextNode contextIfCreated() {
         return context instanceof OwnContext own ? own : null;
     }

@@ -11,18 +11,18 @@ import java.util.Set;
  *
  * <p>A pending interrupt does not show whether the task has noticed its cancellation: a closed socket leaves the status set, and so does
  * code that restores it before a {@code finally} block. So any call may be the start of the cleanup, and each <em>call site</em>,
- * identified by the whole stack, gets the cleanup time from its first use. One clock for the task could run out before {@code finally} is
- * reached, and one for each call would never stop a loop of short statements.
+ * identified by the whole stack, gets the full cleanup time, counted from its first use. A single budget for the task could run out before
+ * {@code finally} is reached, and a fresh budget for each call would never stop a loop of short statements.
  *
  * <p>The site that received the interrupt gets no time. A task that returns to it is in a loop, whose statements may be too short for a
- * cancel request to ever hit one.
+ * cancel request to ever reach them.
  *
- * <p>No rule that looks only at the calls can replace the stack. A loop that swallows exceptions makes the same calls as a {@code finally}
+ * <p>The stack is needed because the calls alone are ambiguous. A loop that swallows exceptions makes the same calls as a {@code finally}
  * block that shares its SQL, such as a status update. The loop must stay rejected, and the {@code finally} block must get through.
  */
 public final class CleanupBudget {
 
-    /** Stops a recursion, in which every call has a new stack. */
+    /** The maximum number of call sites. This stops recursive code, in which every call has a different stack. */
     private static final int MAX_SITES = 256;
 
     private final Map<Long, Long> firstUse = new HashMap<>();

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw nearly the same thing when a shared
- * resource closes, and must not crowd out the one whose rollback failed. So failures are ranked by what they add: a new stack trace, then
- * a new message (ignoring numbers), then nothing.
+ * The genuine failures thrown by a run's cancelled tasks. A thousand tasks may throw nearly the same exception when a shared resource
+ * closes, and must not crowd out the one task whose rollback failed. Failures are therefore ranked by novelty: those with a new stack trace
+ * come first, then those with a new message (ignoring numbers), and then repetitions.
  */
 final class CleanupFailures {
 

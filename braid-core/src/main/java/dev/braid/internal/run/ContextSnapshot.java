@@ -33,7 +33,7 @@ public final class ContextSnapshot {
     private static final ContextSnapshot NOTHING =
             new ContextSnapshot(null, List.of(), ContextPropagators.NONE, false, ObserverSnapshot.NONE);
 
-    /** The snapshot of one propagator; {@code source} is that propagator, for its name in messages. */
+    /** The snapshot taken by one propagator. {@code source} identifies the propagator in messages. */
     private record Captured(Object source, Propagator.Snapshot snapshot) {}
 
     /** The scoped values that were bound; null if none was. */
@@ -47,7 +47,7 @@ public final class ContextSnapshot {
     /** Whether observers may also set state, nested inside the scoped values and propagators. */
     private final boolean observed;
 
-    /** The state that observers captured on the calling thread, for a pipeline, whose stages start on other threads. */
+    /** The state that observers captured on the calling thread. Pipelines need it because their stages start on other threads. */
     private final ObserverSnapshot observerSnapshot;
 
     private ContextSnapshot(
@@ -72,12 +72,15 @@ public final class ContextSnapshot {
         return capture(plan, ContextPropagators.current(), Propagator::capture);
     }
 
-    /** As {@link #capture}, for tasks that may outlast the work of the calling thread. */
+    /** Like {@link #capture}, for tasks that may outlast the work of the calling thread. */
     public static ContextSnapshot captureDetached(RunPlan plan) {
         return capture(plan, ContextPropagators.current(), Propagator::captureDetached);
     }
 
-    /** As {@link #captureDetached}, without the context's propagators: the caller did not choose them, and they may not serialize. */
+    /**
+     * Like {@link #captureDetached}, but omits the context's propagators, which the caller did not choose and which may not be
+     * serializable.
+     */
     public static ContextSnapshot captureForCluster(RunPlan plan) {
         return capture(plan, ContextPropagators.NONE, Propagator::captureDetached);
     }
@@ -174,7 +177,7 @@ public final class ContextSnapshot {
         return this == NOTHING ? function : new PropagatingFunction<>(this, function);
     }
 
-    /** Returns the snapshot that has {@linkplain #wrap wrapped} {@code function}, or an empty one. */
+    /** Returns the snapshot with which {@code function} was {@linkplain #wrap wrapped}, or an empty snapshot if it was not wrapped. */
     public static ContextSnapshot around(TaskFunction<?, ?, ?> function) {
         return function instanceof PropagatingFunction<?, ?, ?> propagating ? propagating.snapshot : NOTHING;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * <p>Capturing another thread's stack is slow, so the process has a budget of 200 captures per second. Beyond that, a parked task's
  * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. Stuck-task reports about runnable
- * virtual threads, which may only lack a carrier, wait for the same budget.
+ * virtual threads, which may merely be waiting for a carrier, are delayed until the same budget allows a capture.
  */
 public final class DeadlineReport implements DeferredMessage {
 
@@ -79,12 +79,12 @@ public final class DeadlineReport implements DeferredMessage {
         return progress;
     }
 
-    /** Returns the {@linkplain LateTask#place location} of the detailed task with the lowest index, or an empty string. */
+    /** Returns the {@linkplain LateTask#place location} of the lowest-indexed task among those shown in detail, or an empty string. */
     public String placeOfFirstTask() {
         return detailed.stream().min(Comparator.comparingLong(LateTask::index)).map(LateTask::place).orElse("");
     }
 
-    /** Called by the thread of a cancelled task, with what the task has thrown. */
+    /** Called on a cancelled task's thread with the exception that the task threw. */
     void onTaskThrew(long index, Throwable thrown) {
         for (LateTask task : detailed) {
             if (task.index() == index) {
@@ -95,7 +95,8 @@ public final class DeadlineReport implements DeferredMessage {
 
     @Override
     public void resolveNames() {
-        for (int i = 0; i < detailed.size(); i++) { // allocates nothing, because the run must conclude even if the heap is full
+        // An indexed loop allocates no iterator. The run must conclude even if the heap is full.
+        for (int i = 0; i < detailed.size(); i++) {
             detailed.get(i).resolveName();
         }
     }

@@ -7,7 +7,7 @@ import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.plan.RunPlan;
 
-/** A run as its own tasks see it. */
+/** The operations of a run that are available to its own tasks. */
 public interface EnclosingRun {
 
     RunPlan plan();
@@ -34,10 +34,10 @@ public interface EnclosingRun {
     /** Starts threads for the tasks that can be claimed. Does not block. */
     void ensureWorkers();
 
-    /** As {@link dev.braid.internal.crew.Crew#holdBackThreads}. */
+    /** Delegates to {@link dev.braid.internal.crew.Crew#holdBackThreads}. */
     void holdBackThreads(Runnable wait);
 
-    /** Returns the label of the task that {@code worker} runs in an epoch. */
+    /** Returns the label of the task that {@code worker} runs in the given epoch. */
     TaskLabel labelOf(Worker worker, long epoch, long index);
 
     /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
@@ -46,7 +46,9 @@ public interface EnclosingRun {
     /** Called when the current task backs off between attempts. */
     void onBackoff();
 
-    /** Returns whether an observer, of this run or of its pipeline, needs to know that a task returns a rejected result. */
+    /**
+     * Returns whether an observer of this run or its pipeline must be notified when a task returns a result that its retry rule rejected.
+     */
     boolean reportsExhaustion();
 
     /** Reports that the calling task is about to return a result that its retry rule has rejected. */

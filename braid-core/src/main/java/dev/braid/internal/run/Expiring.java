@@ -1,6 +1,6 @@
 package dev.braid.internal.run;
 
-/** An attempt with a timeout, as the {@link TimeoutWatchdog} sees it. */
+/** An attempt whose timeout the {@link TimeoutWatchdog} enforces. */
 public interface Expiring {
 
     /** Returns how long the attempt may still take at {@code now}; not positive once the timeout has passed. */

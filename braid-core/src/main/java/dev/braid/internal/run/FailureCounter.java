@@ -37,16 +37,22 @@ final class FailureCounter {
             return false;
         }
         last = failure;
-        toleratedFailures.add(failure); // before another thread learns that its failure is one too many
+        toleratedFailures.add(failure); // record the failure before another thread can find that the tolerance is exceeded
         return true;
     }
 
-    /** Returns the last failure if there are too many for {@code tasks} tasks, null if not. More tasks may follow. */
+    /**
+     * Returns the last tolerated failure if the failures so far exceed the tolerance for {@code tasks} tasks, or null otherwise. More tasks
+     * may follow.
+     */
     synchronized @Nullable Throwable checkFailuresSoFar(long tasks) {
         return failed > tolerance.failuresOf(OptionalLong.of(tasks)) ? last : null;
     }
 
-    /** Sets the number of tasks once that is known; returns the last failure, once, if there are too many for it. */
+    /**
+     * Sets the total number of tasks once it is known. Returns the last tolerated failure if this call is the first to find the tolerance
+     * exceeded, or null otherwise.
+     */
     synchronized @Nullable Throwable setTaskCount(long tasks) {
         boolean known = failed > maxFailures;
         maxFailures = tolerance.failuresOf(OptionalLong.of(tasks));

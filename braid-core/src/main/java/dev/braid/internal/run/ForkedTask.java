@@ -4,7 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.plan.ElementOptions;
 import org.jspecify.annotations.Nullable;
 
-/** A task that was forked into a scope or submitted to an executor, as its run sees it. */
+/** The run's view of a task that was forked in a scope or submitted to an executor. */
 public interface ForkedTask extends Wrapper {
 
     /** Returns when the task was forked, by the host's clock; 0 if no observer receives task events. */
@@ -27,8 +27,8 @@ public interface ForkedTask extends Wrapper {
     }
 
     /**
-     * Returns the context of the call that this task belongs to. That is its run, unless each task of the run is a call by itself. Returns
-     * null if such a task never needed a context.
+     * Returns the context of the call that this task belongs to. This is the run's context, unless each task is a separate call, as in an
+     * executor. In that case, returns null if the task's context was never created.
      */
     default @Nullable ContextNode callContext(ContextNode runContext) {
         return runContext;
@@ -39,7 +39,7 @@ public interface ForkedTask extends Wrapper {
         return ofRun;
     }
 
-    /** Returns {@code options} for a run of such tasks, whose elements are their arguments. */
+    /** Adapts {@code options} to a run of forked tasks, so that each fork's argument is treated as its element. */
     static ElementOptions applyTo(ElementOptions options) {
         return options.foundBy(fork -> ((ForkedTask) fork).argument());
     }

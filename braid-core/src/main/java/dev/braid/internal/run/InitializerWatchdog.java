@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
  * Logs a warning when a static initializer deadlocks with tasks. This class decides when to look for an {@link InitializerDeadlock}.
  *
  * <p>One timer serves the whole JVM while any run is live, so a call pays for one volatile read. This is not a {@code Watchdog}, whose
- * checks run on the timer thread: capturing a stack can block, so these run on a callback thread, one after another.
+ * checks run on the timer thread: capturing a stack can block, so this class's checks run on a callback thread, one after another.
  *
  * <p>A thread that waits for a class is {@code RUNNABLE}, and so is a thread in a tight loop. Only CPU time tells the two apart,
  * and {@code java.base} measures it only for the whole process. So a check draws no conclusion unless the process has been idle since the
- * previous one. It then notes the <em>stalled</em> threads: the workers that appear to be running, and an empty virtual thread, the probe,
- * if it got no carrier. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its grace period and a thread
- * has stayed stalled for half of that; the other half allows for the JIT compiler, which keeps a new JVM busy. Each further capture waits
- * twice as long, so an initializer that is merely slow causes few of them.
+ * previous check. It then notes the <em>stalled</em> threads: the workers that appear to be running, and the probe (a virtual thread that
+ * does nothing) if it has not been scheduled. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its
+ * grace period and a thread has stayed stalled for half of that period; the other half allows for the JIT compiler, which keeps a new JVM
+ * busy. Each further capture waits twice as long, so an initializer that is merely slow causes few of them.
  *
  * <p>Since JDK 26, a virtual thread that waits for a class is usually unmounted, and only its stack distinguishes it from one that waits
  * for a socket. Capturing those stacks in every check would be expensive, so that is done only for runs that a static initializer called.
  */
 final class InitializerWatchdog implements Runnable {
 
-    /** Long enough to measure CPU time, which advances in steps of 10 to 16 ms. */
+    /** The minimum interval between checks, which is long enough to measure CPU time at its resolution of 10 to 16 ms. */
     private static final long MIN_PERIOD_NANOS = 500_000_000;
 
     private static final long MAX_PERIOD_NANOS = 5_000_000_000L;
@@ -41,10 +41,13 @@ final class InitializerWatchdog implements Runnable {
     /** Between these bounds, the period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD}. */
     private static final int AGE_DIVISOR = 10;
 
-    /** Several hundred times as long as it takes to inspect a parked thread. */
+    /** The time added to the period for each inspected thread, which is several hundred times the cost of inspecting a parked thread. */
     private static final long PERIOD_NANOS_PER_THREAD = 100_000;
 
-    /** However short the grace period, three checks must agree, because one may catch a thread in a short burst of work. */
+    /**
+     * The minimum duration of a stall. However short the grace period, three checks must agree, because a single check may catch a thread
+     * in a short burst of work.
+     */
     private static final long MIN_STALL_NANOS = 2 * MIN_PERIOD_NANOS;
 
     /** The process is idle if it uses less than a twentieth of one core. */
@@ -52,7 +55,10 @@ final class InitializerWatchdog implements Runnable {
 
     private static final Host HOST = SystemHost.INSTANCE;
 
-    /** Whether a check is scheduled or running. Set by a thread that has listed a run; cleared by a check, which then looks once more. */
+    /**
+     * Whether a check is scheduled or running. Set by a thread that has registered a run. A check that finds no live runs clears it, and
+     * then looks for runs again in case one has just started.
+     */
     private static final AtomicBoolean WATCHING = new AtomicBoolean();
 
     private final Set<String> reportedClasses = new HashSet<>();
@@ -67,7 +73,7 @@ final class InitializerWatchdog implements Runnable {
 
     private long periodNanos = MIN_PERIOD_NANOS;
 
-    /** The threads that every idle check has found stalled, for {@link #stalledNanos} of idle time. */
+    /** The threads that have been stalled in every check during the last {@link #stalledNanos} of process idle time. */
     private final Set<Thread> stalled = new HashSet<>();
 
     private long stalledNanos;
@@ -81,7 +87,7 @@ final class InitializerWatchdog implements Runnable {
             try {
                 new InitializerWatchdog().scheduleCheck();
             } catch (Throwable _) {
-                WATCHING.set(false); // there is no memory or no thread for the timer, which must not fail the run
+                WATCHING.set(false); // lack of memory or of a timer thread must not fail the run
             }
         }
     }
@@ -97,7 +103,8 @@ final class InitializerWatchdog implements Runnable {
 
     private void check() {
         if (FullHeap.isMemoryShort()) {
-            WATCHING.set(false); // a check could fill the heap, or break a class that it is the first to use; the next run starts over
+            // A check could fill the heap, or permanently break a class by failing to initialize it. The next run restarts the watchdog.
+            WATCHING.set(false);
             return;
         }
         try {
@@ -117,7 +124,7 @@ final class InitializerWatchdog implements Runnable {
             cpuTime = processCpuTime();
             scheduleCheck();
         } catch (Throwable _) {
-            WATCHING.set(false); // as above
+            WATCHING.set(false); // the next run restarts the watchdog
         }
     }
 
@@ -138,7 +145,7 @@ final class InitializerWatchdog implements Runnable {
         return ProcessHandle.current().info().totalCpuDuration().orElse(null);
     }
 
-    /** Returns the number of threads inspected. */
+    /** Looks for stalled threads and reports any deadlock. Returns the number of threads inspected. */
     private long inspect(List<LiveRun> runs) {
         Set<Thread> found = new HashSet<>(probe != null && probe.isAlive() ? List.of(probe) : List.of());
         boolean starved = !found.isEmpty();
@@ -185,7 +192,7 @@ final class InitializerWatchdog implements Runnable {
         this.backoffNanos = backoffNanos;
     }
 
-    /** Logs on a thread of its own, because the logging back end may be waiting for the same class. */
+    /** Logs on a thread of its own, because the logging backend may be waiting for the same class. */
     private void report(InitializerDeadlock deadlock) {
         if (reportedClasses.addAll(deadlock.classes())) {
             HOST.executeBlocking("braid-warning", () -> BraidLog.log(Level.WARNING, deadlock.message(), null));

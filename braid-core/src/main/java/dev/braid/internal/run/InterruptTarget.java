@@ -26,7 +26,7 @@ public interface InterruptTarget {
     /** Returns whether the calling code has been asked to stop, whether or not Braid interrupts it. */
     static boolean isCallerAskedToStop() {
         InterruptTarget caller = ofCaller();
-        boolean inContextBlock = CurrentContext.binding() != caller; // as in Context.run, which interrupts nothing
+        boolean inContextBlock = CurrentContext.binding() != caller; // for example, inside Context.run, which never interrupts
         return (caller != null && caller.isAskedToStop()) || (inContextBlock && CurrentContext.node().isCancelled());
     }
 
@@ -39,12 +39,12 @@ public interface InterruptTarget {
     @Nullable InterruptHandler interruptHandler();
 
     /**
-     * Sends all of Braid's interrupts for this thread to {@code handler}, or to the thread again if it is null. When this returns, no
-     * interrupt is on its way to the previous receiver.
+     * Redirects all of Braid's interrupts for this thread to {@code handler}, or back to the thread if {@code handler} is null. When this
+     * method returns, no interrupt is in flight to the previous receiver.
      */
     void setInterruptHandler(@Nullable InterruptHandler handler);
 
-    /** Makes the current handler leave, if there is one, because a nested call or a shield takes over. */
+    /** Deactivates the current handler, if any, because a nested call or a shield is taking over. */
     default void dismissInterruptHandler() {
         InterruptHandler handler = interruptHandler();
         if (handler != null) {

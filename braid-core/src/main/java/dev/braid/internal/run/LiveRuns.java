@@ -32,7 +32,10 @@ public final class LiveRuns {
         }
     }
 
-    /** Guarded by its own monitor. The padding follows the lock word and the list, and keeps the next stripe off their cache lines. */
+    /**
+     * A list of runs, guarded by its own monitor. The padding comes after the lock word and the list's fields, and prevents false sharing
+     * with the next stripe.
+     */
     @SuppressWarnings("unused")
     private static final class Stripe extends IntrusiveList<LiveRun> {
         private long p0, p1, p2, p3, p4, p5, p6, p7, p8, p9, p10, p11, p12, p13, p14;
@@ -70,7 +73,7 @@ public final class LiveRuns {
         return all().stream().mapToInt(LiveRun::runningTasks).sum();
     }
 
-    /** Waits until no run in {@code context} is live, but at most for {@code timeout}. Returns those that still are. */
+    /** Waits up to {@code timeout} for all runs in {@code context} to finish, and returns the runs that are still live. */
     public static List<RunInfo> join(Context context, Duration timeout) throws InterruptedException {
         Objects.requireNonNull(context, "context");
         Host host = CurrentContext.host();

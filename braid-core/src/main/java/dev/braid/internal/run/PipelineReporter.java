@@ -4,13 +4,16 @@ import dev.braid.internal.context.DeadlineProgress;
 import dev.braid.internal.host.Host;
 import java.util.function.Supplier;
 
-/** Describes the progress of a whole pipeline in the messages of its run, whose only task would always make it "0 of 1 tasks done". */
+/**
+ * Describes the progress of a whole pipeline in messages. A pipeline's run has a single task, so the default description would always be "0
+ * of 1 tasks done".
+ */
 public interface PipelineReporter {
 
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 
-    /** Returns how many elements of an unrepeatable source the finished parallel stages have dropped. */
+    /** Returns how many elements the finished parallel stages have dropped from a source that cannot be read again. */
     long dropped();
 
     /** Records the state of the pipeline now, just before its deadline cancels it. Runs no user code. */

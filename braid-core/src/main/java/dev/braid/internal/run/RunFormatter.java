@@ -47,7 +47,7 @@ public final class RunFormatter {
         return Durations.text(Durations.nanos(age));
     }
 
-    /** Formats a thread, with its stack on further lines. */
+    /** Formats a thread, followed by its stack trace with one frame per line. */
     public static String thread(Thread thread, List<StackTraceElement> stack) {
         StringBuilder text = new StringBuilder(", thread #").append(thread.threadId());
         for (StackTraceElement frame : ownFrames(stack)) {
@@ -57,8 +57,9 @@ public final class RunFormatter {
     }
 
     /**
-     * Returns the frames of the task itself. Those below are Braid's, or the JDK's between them, and differ only by policy. A task that waits
-     * before its function is called, such as for permits, has no frames of its own; then Braid's show what it waits for.
+     * Returns the task's own frames. The frames below them belong to Braid or the JDK, and depend only on the policy. A task that is
+     * waiting before its function is called, for example for permits, has no frames of its own. In that case Braid's frames are returned,
+     * because they show what the task is waiting for.
      */
     private static List<StackTraceElement> ownFrames(List<StackTraceElement> stack) {
         int end = 0;

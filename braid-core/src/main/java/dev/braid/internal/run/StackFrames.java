@@ -33,7 +33,7 @@ public final class StackFrames {
         return () -> place(stack, others.stream());
     }
 
-    /** As {@link #recordPlace}, but the result is also empty if the thread is only moving elements or waiting for another stage. */
+    /** Like {@link #recordPlace}, but the result is also empty if the thread is only moving elements or waiting for another stage. */
     static Supplier<String> recordPlaceOutsideBraid(Thread thread, Roster run) {
         StackTraceElement[] stack = thread.getStackTrace();
         List<StackTraceElement[]> others = otherStacks(stack, run);
@@ -43,7 +43,8 @@ public final class StackFrames {
     static String placeOutsideBraid(StackTraceElement[] stack, List<StackTraceElement[]> others) {
         boolean isInBraid = relevantFrames(stack).stream().limit(1).allMatch(StackFrames::isBraidInternal)
                 && Arrays.stream(stack)
-                        .takeWhile(frame -> !frame.getClassName().equals(CallerTask.class.getName())) // the rest called the sink
+                        // The remaining frames belong to the code that called the sink.
+                        .takeWhile(frame -> !frame.getClassName().equals(CallerTask.class.getName()))
                         .noneMatch(StackFrames::isUserFrame);
         return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());
     }
@@ -61,10 +62,10 @@ public final class StackFrames {
     }
 
     /**
-     * Describes a task's location, given the stacks of the run's other threads, the caller's first.
+     * Describes a task's location, given the stacks of the run's other threads, starting with the caller's.
      *
      * <p>If the function belongs to a class that another thread is initializing, the task waits for the initialization without a frame of
-     * its own: Braid's frame that calls the function is on top. If the initializer itself has called the run, it waits forever. The
+     * its own: Braid's frame that calls the function is on top. If the initializer itself started the run, the task waits forever. The
      * description therefore identifies the initializer.
      */
     public static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
@@ -94,7 +95,10 @@ public final class StackFrames {
         return ", in " + innermost + caller;
     }
 
-    /** Omits the JDK's own frames, except for one in which Braid itself reads or writes a file: nothing else would show that. */
+    /**
+     * Omits JDK-internal frames. An I/O frame that Braid calls directly is kept, because nothing else would show that Braid is reading or
+     * writing a file.
+     */
     private static List<StackTraceElement> relevantFrames(StackTraceElement[] stack) {
         return IntStream.range(0, stack.length)
                 .filter(i -> !isJdkInternal(stack[i])
@@ -103,7 +107,7 @@ public final class StackFrames {
                 .toList();
     }
 
-    /** Returns whether this is one of the JDK's own frames above the blocking method. */
+    /** Returns whether this is a JDK-internal frame, of the kind that implements a public blocking method. */
     private static boolean isJdkInternal(StackTraceElement frame) {
         String type = frame.getClassName();
         String method = frame.getMethodName();
@@ -125,7 +129,10 @@ public final class StackFrames {
         return !module.startsWith("java.") && !module.startsWith("jdk.") && !isBraidInternal(frame) && !isOfThisJar(frame);
     }
 
-    /** The class name is not enough: Braid's examples, for instance, share its package prefix but are user code. */
+    /**
+     * Returns whether the frame's class comes from Braid's own JAR. The class name is not enough, because Braid's examples, for instance,
+     * share its package prefix but are user code.
+     */
     private static boolean isOfThisJar(StackTraceElement frame) {
         if (!frame.getClassName().startsWith(BRAID)) {
             return false;
@@ -138,7 +145,7 @@ public final class StackFrames {
         }
     }
 
-    /** Returns the stack of the calling thread, from the user's method that called Braid. */
+    /** Returns the stack of the calling thread, starting at the user's method that called Braid. */
     static StackTraceElement[] ofCaller() {
         return Arrays.stream(new Throwable().getStackTrace()).dropWhile(frame -> !isUserFrame(frame)).toArray(StackTraceElement[]::new);
     }

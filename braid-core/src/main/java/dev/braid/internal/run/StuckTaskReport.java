@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a cancelled task that is still running to the log, Flight Recorder and observers. */
+/** Notifies the log, Flight Recorder and observers that a cancelled task is still running. */
 final class StuckTaskReport {
 
     private StuckTaskReport() {}

@@ -4,7 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.OptionalLong;
 
-/** One worker's counts of ended tasks. Other threads may read them at any time: exact after the join, a little late before. */
+/**
+ * Counts one worker's finished tasks. Other threads may read the counts at any time. They are exact after the join, and may be slightly
+ * stale before it.
+ */
 public final class TaskCounts {
 
     private static final VarHandle SUCCEEDED;
@@ -29,7 +32,7 @@ public final class TaskCounts {
     /** How many of the failed and cancelled tasks the fan-in has accepted. Read only after the join. */
     private long reportedWithoutResult;
 
-    /** How many of the successes were {@link SkippedElement}s. Other threads may see a change before the success that it offsets. */
+    /** How many of the successes were {@link SkippedElement}s. Other threads may see this count increase before the success count does. */
     private long skipped;
 
     void addSuccess() {
@@ -52,7 +55,7 @@ public final class TaskCounts {
         reportedWithoutResult++;
     }
 
-    /** Returns how many outcomes the fan-in has accepted. A success is counted only once it has. */
+    /** Returns how many outcomes the fan-in has accepted. This includes all successes, which are counted only after they are accepted. */
     long reported() {
         return succeeded + reportedWithoutResult;
     }
@@ -83,7 +86,7 @@ public final class TaskCounts {
         return succeeded() + failed;
     }
 
-    /** Returns how many of a run's {@code elements} are tasks, as far as that is known. */
+    /** Returns the number of {@code elements} minus those skipped so far, or an empty value if the number is unknown. */
     OptionalLong withoutSkipped(OptionalLong elements) {
         return elements.isPresent() ? OptionalLong.of(elements.getAsLong() - skipped) : elements;
     }

@@ -28,16 +28,16 @@ final class TaskDetails {
      */
     private volatile @Nullable ContextSupplier context;
 
-    /** The task's events; written by the worker's thread before {@link #running}, read by reports and the observers' watchdog. */
+    /** The task's observation; written by the worker's thread before {@link #running}, read by reports and the observers' watchdog. */
     private @Nullable TaskObservation observation;
 
     /** The task's Flight Recorder event, if tasks are being recorded; used by the worker's thread only. */
     private @Nullable Object flightEvent;
 
-    /** What the last attempt holds until its outcome is recorded; used by the worker's thread only. */
+    /** The context that holds the last attempt's permits until its outcome is recorded; used by the worker's thread only. */
     private @Nullable HoldingContext held;
 
-    /** The tokens of the running attempt; used by the worker's thread only. */
+    /** The rate limit tokens of the running attempt; used by the worker's thread only. */
     private @Nullable AttemptTokens tokens;
 
     /** Whether the task waits for permits or a rate limit before its function is called; used by the worker's thread only. */
@@ -49,13 +49,13 @@ final class TaskDetails {
     /** How many attempts have started; used by the worker's thread only. */
     private int attempts = 1;
 
-    /** The cluster members that retries should avoid; written by the threads of its remote attempts, and reset by the next task. */
+    /** The cluster members that retries should avoid; written by the threads of the task's remote attempts, and reset by the next task. */
     private volatile TriedMembers triedMembers = TriedMembers.NONE;
 
-    /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */
+    /** Decides when a task's cancellation checks yield the carrier. Created at the first check; used by the worker's thread only. */
     private @Nullable TimeSlice slice;
 
-    /** The budget of the last attempt that needed one; used by the worker's thread only. */
+    /** The most recently created cleanup budget, with the epoch of its attempt; used by the worker's thread only. */
     private @Nullable AttemptBudget cleanup;
 
     /** When the task started; written by the worker's thread before {@link #running}. */

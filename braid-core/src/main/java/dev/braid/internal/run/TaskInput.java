@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The tasks of one call, from any kind of argument.
+ * The tasks of one call, whether they come from a collection, a map, an iterator or a stream.
  *
  * @param <T> the type of the tasks in the source
- * @param source where the run claims them
- * @param closing closes the stream that they come from, if any
+ * @param source the source from which the run claims the tasks
+ * @param closing closes the stream that supplies the tasks, if there is one
  */
 @SuppressWarnings("UnusedTypeParameter")
 public record TaskInput<T>(ElementSource source, Runnable closing) {
@@ -77,7 +77,7 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         return new TaskInput<>(new IteratorSource(tasks.sequential().iterator()), tasks::close);
     }
 
-    /** Returns the same tasks; {@code first}, which must not throw, is run before the stream is closed. */
+    /** Returns a copy of this input that runs {@code first} before closing the stream. {@code first} must not throw. */
     public TaskInput<T> closingFirst(Runnable first) {
         return new TaskInput<>(source, () -> {
             first.run();
@@ -85,7 +85,7 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         });
     }
 
-    /** Returns the result of {@code factory}. If that throws, the call is rejected and the stream closed. */
+    /** Returns the result of {@code factory}. If the factory throws, closes the stream and rethrows the exception. */
     public <V> V closeOnFailure(Supplier<V> factory) {
         try {
             return factory.get();
@@ -95,7 +95,10 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         }
     }
 
-    /** Closes the stream, and then {@linkplain LocalRun#reportEnd reports the end} of its run, which has failed if closing does. */
+    /**
+     * Closes the stream, and then {@linkplain LocalRun#reportEnd reports the end} of the run. If closing throws, the run is reported as
+     * failed.
+     */
     public void closeAfter(LocalRun<?> run) {
         try {
             closing.run();
@@ -106,7 +109,7 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         run.reportEnd(null);
     }
 
-    /** As {@link #closeAfter(LocalRun)}, while {@code thrown} propagates to the caller. */
+    /** Like {@link #closeAfter(LocalRun)}, but for a call that is about to throw {@code thrown}. */
     public void closeAfter(LocalRun<?> run, Throwable thrown) {
         closeAfter(thrown);
         run.reportEnd(thrown);

@@ -11,7 +11,7 @@ public final class TaskLabel {
 
     private record UnnamedElement(Object value, TaskNames names) {}
 
-    /** Null if the task has none, or once {@link #text} is known; cleared by the thread that resolves the label. */
+    /** The task's element, or null if there is none or {@link #text} is already known; cleared by the thread that resolves the label. */
     private volatile @Nullable UnnamedElement element;
 
     /** Written before {@link #element} is cleared. */
@@ -32,14 +32,14 @@ public final class TaskLabel {
         return known != null && known.names.isPlain(known.value) ? known.names.brief(known.value) : text;
     }
 
-    /** Runs the user code, if any, that the element's text needs. Never throws. */
+    /** Computes the element's text if doing so requires user code. Never throws. */
     public void resolve() {
         UnnamedElement known = element;
         if (known != null && !known.names.isPlain(known.value)) {
             try {
                 text = known.names.brief(known.value);
             } catch (Throwable _) {
-                // The task is shown without a text.
+                // The task is shown without a description of its element.
             }
             element = null;
         }

@@ -46,7 +46,7 @@ final class TaskListeners {
             long now = clock.host.nanoTime();
             worker.recordStart(index, now);
             TaskObservation ofTask = observation.observeTask(index, clock.waitedNanos(task, now));
-            worker.setObservation(ofTask); // before any observer is called, so that the watchdog sees one that blocks
+            worker.setObservation(ofTask); // set before calling any observer, so that the watchdog can detect an observer that blocks
             Object element = Objects.requireNonNull(Wrapper.unwrap(task));
             observation.begin(ofTask, element, () -> names.text(element));
             if (termination.isOptional(task)) {

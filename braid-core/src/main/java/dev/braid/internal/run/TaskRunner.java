@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
-    /** What a runner needs from its run, in addition to what tasks need. */
+    /** The operations that a runner needs from its run, beyond those available to tasks. */
     interface Owner extends EnclosingRun, CrewListener {
 
         @Override
@@ -37,7 +37,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         /** Called when a task's failure has been recorded and has not stopped the run. */
         void onFailureSurvived(Throwable failure);
 
-        /** As {@link Work#onStuck}. */
+        /** Called when a cancelled task outlasts the grace period; see {@link Work#onStuck}. */
         void onStuck(TaskWorker worker, long epoch, Thread thread, long lateNanos);
     }
 
@@ -80,7 +80,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     @Override
     public Claim claim(Worker worker, int maxTasks) {
         if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.mustStop()) {
-            source.close(); // the cancelling thread is about to close it, but no more elements may be taken in the meantime
+            source.close(); // the cancelling thread is about to close the source, but no more elements may be taken in the meantime
         }
         Claim claim = Claim.NONE;
         try {
@@ -127,7 +127,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     public void perform(Worker crewWorker) {
         TaskWorker worker = (TaskWorker) crewWorker;
         long index = worker.index();
-        Object claimed = Objects.requireNonNull(worker.task(index)); // with the slots of its key, if any: see KeyedTaskFunction
+        Object claimed = Objects.requireNonNull(worker.task(index)); // may be wrapped in a KeyedTask; see KeyedTaskFunction
         Object task = KeyedTask.unwrap(claimed);
         try {
             if (!tryStart(worker, task, index)) {
@@ -141,7 +141,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                 return;
             }
             onReturned(worker, task, index, value);
-        } catch (Throwable thrown) { // from Braid's own code
+        } catch (Throwable thrown) { // thrown by Braid's own code, not by the task
             if (worker.isBusy()) {
                 worker.end();
             }
@@ -174,10 +174,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         worker.restoreThread();
         listener.functionReturned(worker, index);
         if (isRace) {
-            fanIn.onSucceeded(task, index, value); // this may cancel the run, and no other task may get the permits before that
+            // Record the result first. It may cancel the run, and no other task must start with these permits before then.
+            fanIn.onSucceeded(task, index, value);
             worker.releaseHeld();
         } else {
-            worker.endRecordedAttempt(); // first, because a collector or a reader may need the permits
+            worker.endRecordedAttempt(); // release the permits first, because a collector or a reader may need them
             fanIn.onSucceeded(task, index, value);
         }
         worker.countSuccess();
@@ -212,7 +213,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         Object element = Wrapper.unwrap(task); // unwrap now, because a fork drops its element when it finishes
         boolean isOptional = termination.isOptional(task);
         ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
-        termination.adoptNotes(failure, call); // before the fan-in, which may hand the exception to another thread
+        termination.adoptNotes(failure, call); // must precede the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
         worker.counts().addReportedWithoutResult();
         termination.nameTask(failure, call, index, element);
@@ -242,7 +243,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private void release(TaskWorker worker, Object claimed, long index) {
         worker.releaseHeld();
         worker.forgetTask(index);
-        if (ends.onEnded(claimed)) { // after a failure is recorded, or another task could start before the cancellation
+        // Notify the source only after any failure is recorded. Otherwise another task could start before the run is cancelled.
+        if (ends.onEnded(claimed)) {
             run.ensureWorkers();
         }
     }

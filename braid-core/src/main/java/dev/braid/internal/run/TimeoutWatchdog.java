@@ -18,7 +18,10 @@ final class TimeoutWatchdog extends Watchdog {
     /** The minimum ratio of the timer's pause to the time it takes to scan all workers. A run may have a very large number of workers. */
     private static final int PAUSE_FACTOR = 8;
 
-    /** The maximum cost of checking one worker. If a check takes longer, its thread was stalled, which is no reason to pause longer. */
+    /**
+     * The maximum assumed cost of checking one worker. A slower check means that the timer thread was stalled, which should not lengthen
+     * the next pause.
+     */
     private static final long MAX_NANOS_PER_WORKER = 1_000;
 
     private final Host host;
@@ -37,7 +40,7 @@ final class TimeoutWatchdog extends Watchdog {
 
     /** Starts watching an attempt, which must be its worker's innermost context. */
     void begin(Expiring attempt, long timeoutNanos) {
-        VarHandle.fullFence(); // so that the timer sees the attempt if this thread sees the timer
+        VarHandle.fullFence(); // Ensures that if this thread sees a scheduled timer, that timer sees the attempt.
         if (begin(timeoutNanos)) {
             first = attempt;
         }
@@ -48,14 +51,14 @@ final class TimeoutWatchdog extends Watchdog {
         Expiring passed = first;
         if (passed != null) {
             first = null;
-            passed.expire(); // even if the clock was set back meanwhile
+            passed.expire(); // expire unconditionally, even if the clock was set back meanwhile
         }
     }
 
     @Override
     protected long check() {
         long start = host.nanoTime();
-        Expiring next = null; // the one that is due next
+        Expiring next = null; // the attempt that expires next
         long maxCost = 0;
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             maxCost += MAX_NANOS_PER_WORKER;
@@ -83,6 +86,6 @@ final class TimeoutWatchdog extends Watchdog {
 
     @Override
     protected void onFailed(Throwable thrown) {
-        run.fail(thrown); // no attempt may lose its timeout
+        run.fail(thrown); // fail the run, because its timeouts might no longer be enforced
     }
 }

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The cluster members at which the attempts of a task have failed.
+ * The cluster members on which a task's attempts have failed.
  *
  * @param failedAt when the last of these attempts finished
  */

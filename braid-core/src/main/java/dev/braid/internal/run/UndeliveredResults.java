@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one run that its caller has not received, for a policy that {@linkplain dev.braid.FanOut#handlingDiscarded handles}
- * discarded results. Each form does three things with it: it {@linkplain #track tracks} the function of its tasks, {@linkplain #deliver
- * delivers} what the caller gets, and {@linkplain #discardRest discards the rest} after the join.
+ * discarded results. Each form uses this class in three steps: it {@linkplain #track tracks} the task function, {@linkplain #deliver
+ * delivers} the results that the caller receives, and {@linkplain #discardRest discards the rest} after the join.
  *
  * <p>Results are looked up by identity. That is not enough for a pipeline, in which the same ID may be a source element and a result of
  * several stages, so pipelines track each result together with its element instead.
  */
 public final class UndeliveredResults {
 
-    // A result is added when its task returns, and removed by whichever comes first: the caller gets it, or it is discarded. Both remove it
-    // under the lock, so it is never closed in the caller's hands, nor twice, even if a stream is closed while another thread reads it. The
-    // fan-ins are unaware of this and may drop results freely.
+    // A result is added when its task returns, and removed when it is delivered or discarded, whichever comes first. Removal happens under
+    // the lock, so a result is never closed twice or after delivery, even if a stream is closed while another thread reads it. The fan-ins
+    // are unaware of this and may drop results freely.
     //
     // Results that are lost before their task returns never get here and are discarded immediately: RetryLayer discards an unwanted result,
     // HedgeLayer discards the slower attempt's result, and ContextSnapshot discards a result if a propagator fails afterward.
 
-    /** For policies that handle no discarded results: does nothing. */
+    /** A no-op instance for policies without a discard handler. */
     public static final UndeliveredResults NONE = new UndeliveredResults(DiscardHandler.NONE);
 
     private final DiscardHandler handler;
@@ -116,14 +116,17 @@ public final class UndeliveredResults {
         handler.discard(value);
     }
 
-    /** Marks the values in a call's result as delivered, along with any IDs that equal them, which the losers of a race may return. */
+    /**
+     * Marks the values in a call's result as delivered. IDs that equal those values are marked too, because the loser of a race may return
+     * the same ID as the winner.
+     */
     public <A extends @Nullable Object> void deliverAll(FanIn<?, A> fanIn, A result) {
         if (this == NONE) {
             return;
         }
         synchronized (this) {
             if (undelivered.isEmpty()) {
-                return; // without allocating, because a collector's results may have filled the heap
+                return; // avoid allocating, because a collector's results may have filled the heap
             }
             fanIn.forEachValueIn(result, this::deliver);
             if (!undelivered.isEmpty()) {
@@ -138,7 +141,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** Returns a collector that collects results as {@code collector} does, and delivers the values in them. */
+    /** Wraps {@code collector} so that the value in each result is marked as delivered before it is accumulated. */
     public <R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object> Collector<R, S, C> deliverTo(
             Collector<R, S, C> collector, Function<? super R, ? extends @Nullable Object> toValue) {
         if (this == NONE) {

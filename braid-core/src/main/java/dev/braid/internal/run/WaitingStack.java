@@ -4,7 +4,7 @@ import java.util.AbstractList;
 import java.util.List;
 
 /**
- * The stack of a task that a policy is making wait, together with the reason. The reason cannot be a component of
+ * The stack of a task that is waiting because of its policy, together with the reason. The reason cannot be a component of
  * {@link dev.braid.RunInfo.TaskInfo}, because a new component would break users' record patterns.
  */
 public final class WaitingStack extends AbstractList<StackTraceElement> {

@@ -4,12 +4,12 @@ import dev.braid.TaskFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task function that needs its worker. A caller that has the worker passes it, because the first lookup of a scoped value allocates a
- * cache of 144 bytes in each thread.
+ * A task function that needs access to its worker. Callers pass the worker directly if they can, because looking it up in a scoped value
+ * allocates a 144-byte cache in each thread.
  */
 public abstract class WorkerFunction implements TaskFunction<Object, @Nullable Object, Exception> {
 
-    /** Runs {@code task} in the calling thread, which is {@code worker}'s. */
+    /** Runs {@code task} on the calling thread, which must be {@code worker}'s thread. */
     public abstract @Nullable Object apply(TaskWorker worker, Object task) throws Exception;
 
     @Override

@@ -7,7 +7,7 @@
  *     {@code TimeoutWatchdog} cancels attempts that take too long.
  * <li>{@code InitializerWatchdog} watches all live runs for an {@code InitializerDeadlock}.
  * <li>{@link dev.braid.internal.run.RunTermination} decides how the run ends and what the caller receives.
- * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has one of its own.
+ * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has its own context.
  * <li>{@link dev.braid.internal.run.RunProgress} is a read-only view of the run, from which {@code DeadlineReport}, {@code StuckTaskReport}
  *     and {@link dev.braid.internal.run.LiveRun} make their reports.
  * <li>{@link dev.braid.internal.run.TaskWorker} is the state of one thread. It knows its run only as an {@link

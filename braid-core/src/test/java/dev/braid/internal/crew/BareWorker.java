@@ -1,4 +1,4 @@
 package dev.braid.internal.crew;
 
-/** A worker without any work. */
+/** A minimal concrete worker that adds no behavior. */
 final class BareWorker extends Worker {}

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Interrupts and reports for a cancelled task that continues, on a clock that the test moves. Timers run in the thread that moves the
- * clock; where that is the task itself, the test need not wait for them.
+ * Tests how a cancelled task that keeps running is interrupted and reported, using a manual clock. Timers run on the thread that advances
+ * the clock, so if the task itself advances it, the test need not wait for them.
  */
 class CancellationEnforcerTest {
 
@@ -65,11 +65,11 @@ class CancellationEnforcerTest {
     }
 
     /**
-     * A task that swallows interrupts is checked at growing intervals. Another one that is cancelled in such an interval must not wait for
-     * its end.
+     * The enforcer checks a cancelled task at increasing intervals. A second task that is cancelled during such an interval must not have
+     * to wait for the interval to elapse.
      */
     @Test
-    void P5_a_task_that_is_cancelled_later_is_interrupted_as_often() throws Exception {
+    void P5_a_task_that_is_cancelled_later_is_interrupted_on_its_own_schedule() throws Exception {
         List<Long> interruptedAt = new ArrayList<>();
         var firstMayEnd = new CountDownLatch(1);
         var laterThread = new CompletableFuture<Thread>();
@@ -108,7 +108,7 @@ class CancellationEnforcerTest {
         assertThat(interruptedAt).containsExactly(1_700L, 1_730L, 1_760L, 1_790L, 1_820L);
     }
 
-    /** A second interrupt soon after the first would cut off what programs do in a {@code finally}. */
+    /** A second interrupt soon after the first would abort the cleanup in a {@code finally} block. */
     @Test
     void P5_cleanup_is_not_interrupted_before_the_cleanup_time_ends() {
         List<String> interrupts = new ArrayList<>();
@@ -129,14 +129,14 @@ class CancellationEnforcerTest {
         assertThat(interrupts).containsExactly("not interrupted", "interrupted");
     }
 
-    /** The cleanup time begins when the task notices its interrupt, which may be long after the cancel. */
+    /** A busy task may not notice its interrupt until long after it was cancelled. */
     @Test
-    void P5_the_cleanup_time_of_a_busy_task_begins_when_it_notices_its_interrupt() {
+    void P5_the_cleanup_time_of_a_busy_task_starts_when_it_notices_its_interrupt() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withCleanUpTime(ofSeconds(30));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(1), task -> {
-            host.advance(ofSeconds(30)); // computes
+            host.advance(ofSeconds(30)); // simulates a long computation
             assertThat(Thread.interrupted()).isTrue();
             interrupts.add(interruptAfter(ofSeconds(30)));
             interrupts.add(interruptAfter(ofSeconds(1)));
@@ -148,7 +148,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_the_cleanup_time_begins_again_after_a_shield() {
+    void P5_the_cleanup_time_restarts_after_a_shield() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -166,9 +166,9 @@ class CancellationEnforcerTest {
         assertThat(interrupts).containsExactly("not interrupted", "interrupted");
     }
 
-    /** The outer task cannot clean up before the tasks of its nested run have. */
+    /** The outer task cannot clean up until the tasks of its nested run have finished their own cleanup. */
     @Test
-    void P5_the_cleanup_time_begins_again_after_a_nested_run() {
+    void P5_the_cleanup_time_restarts_after_a_nested_run() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
@@ -178,10 +178,11 @@ class CancellationEnforcerTest {
                 return FanOut.limit(1).map(List.of(1), inner -> {
                     host.advance(ofSeconds(1));
                     while (!Thread.interrupted()) {
-                        Polling.pause(); // until it comes: the thread around this run may notice the deadline first, and cancel the run
+                        // The interrupt may be late, because the outer task's thread may notice the deadline first and cancel this run.
+                        Polling.pause();
                     }
                     while (around.isInterrupted()) {
-                        Polling.pause(); // until it notices
+                        Polling.pause(); // wait until the outer task has consumed its interrupt
                     }
                     interrupts.add(interruptAfter(ofMillis(900)));
                     return inner;
@@ -196,7 +197,7 @@ class CancellationEnforcerTest {
         assertThat(interrupts).containsExactly("not interrupted", "not interrupted", "interrupted");
     }
 
-    /** Advances the clock by {@code time}; returns whether an interrupt came. */
+    /** Advances the clock by {@code time}, and reports whether the current thread was interrupted. */
     private String interruptAfter(Duration time) {
         host.advance(time);
         return Thread.interrupted() ? "interrupted" : "not interrupted";
@@ -227,7 +228,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_a_grace_period_may_be_shorter_than_the_first_pause() {
+    void P5_a_grace_period_shorter_than_the_first_check_interval_is_honored() {
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")
                 .withTimeout(ofSeconds(1))
@@ -263,7 +264,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_without_interrupts_a_task_is_reported_and_not_interrupted() {
+    void P5_withoutInterrupts_reports_a_stuck_task_but_does_not_interrupt_it() {
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")
                 .withoutInterrupts()
@@ -288,7 +289,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_in_a_shield_a_task_is_reported_and_not_interrupted() {
+    void P5_a_task_that_is_stuck_in_a_shield_is_reported_but_not_interrupted() {
         FanOut policy = FanOut.limit(1).withName("crawl").withTimeout(ofSeconds(1)).withObserver(reporter);
         List<Boolean> flags = new ArrayList<>();
 
@@ -309,7 +310,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_an_observer_that_throws_does_not_stop_others_and_the_grace_period_begins_at_the_cancel() {
+    void P5_a_stuck_task_is_reported_one_grace_period_after_cancellation_even_if_another_observer_throws() {
         var deafStarted = new CountDownLatch(1);
         var release = new CountDownLatch(1);
         Observer broken = new Observer() {
@@ -331,7 +332,7 @@ class CancellationEnforcerTest {
                 Polling.pause();
             }
             while (host.pendingTimers() == 0) {
-                Polling.pause(); // until the canceller, which has cancelled the context, has also set a timer for this task
+                Polling.pause(); // wait until the cancelling thread has also scheduled the enforcer's timer
             }
             host.advance(ofSeconds(5));
             assertThat(release.getCount()).isZero();
@@ -343,7 +344,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P9_if_both_pass_together_the_runs_deadline_goes_before_the_tasks_timeout() {
+    void P9_the_run_deadline_takes_precedence_over_a_simultaneous_task_timeout() {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(2)).withTaskTimeout(ofSeconds(2));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.outcomes(List.of(1, 2), task -> {
@@ -356,7 +357,7 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P2_a_fail_fast_form_throws_the_timeout_of_a_task() {
+    void P2_a_fail_fast_form_throws_TaskTimeoutException_when_a_task_times_out() {
         FanOut policy = FanOut.limit(1).withName("crawl").withTaskTimeout(ofSeconds(2));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(1, 2), task -> {

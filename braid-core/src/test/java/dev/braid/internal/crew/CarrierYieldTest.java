@@ -14,10 +14,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Workers that pause to leave their carrier to other virtual threads, and when they return. */
+/** Tests when workers pause to yield their carrier to other virtual threads, and when they resume. */
 class CarrierYieldTest {
 
-    /** Has a worker wait for its carrier for an hour, so that a test hangs if nothing ends the wait. */
+    /** A host on which yielding parks the worker for an hour, so that a test hangs unless something wakes the worker. */
     private static final Host BUSY_HOST = new ManualHost() {
         @Override
         public void yieldCarrier() {
@@ -25,7 +25,7 @@ class CarrierYieldTest {
         }
     };
 
-    /** Otherwise a call could return long after its last task has ended. */
+    /** If the worker paused, a call could return long after its last task had finished. */
     @Test
     void P4_a_worker_without_further_work_does_not_pause() {
         var crew = Crews.of(new NoWork(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
@@ -35,9 +35,9 @@ class CarrierYieldTest {
         assertThat(crew.isClosed()).isFalse();
     }
 
-    /** More work can arrive, as in a scope, whose join waits for the worker. */
+    /** More tasks may still arrive, as in a scope. A pause would delay the scope's join, which waits for the worker. */
     @Test
-    void P4_a_worker_without_work_for_the_moment_does_not_pause() {
+    void P4_a_worker_does_not_pause_while_the_source_is_temporarily_empty() {
         var crew = Crews.of(new NoWorkYet(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
 
         crew.absentWorkers().yieldCarrier(new TimeSlice());
@@ -46,7 +46,7 @@ class CarrierYieldTest {
     }
 
     @Test
-    void P4_a_cancel_wakes_a_pausing_worker() throws InterruptedException {
+    void P4_cancellation_wakes_a_paused_worker() throws InterruptedException {
         var work = new YieldingWork(1_000, 1);
         var crew = Crews.of(work, Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
         crew.start();
@@ -59,7 +59,7 @@ class CarrierYieldTest {
     }
 
     @Test
-    void P4_the_end_of_the_last_task_wakes_a_pausing_worker() throws InterruptedException {
+    void P4_finishing_the_last_task_wakes_a_paused_worker() throws InterruptedException {
         var work = new YieldingWork(4, 2);
         var crew = Crews.of(work, Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 2));
         crew.start();
@@ -72,7 +72,7 @@ class CarrierYieldTest {
     }
 
     @Test
-    void P4_the_end_of_the_last_task_so_far_wakes_a_pausing_worker() throws InterruptedException {
+    void P4_finishing_the_last_available_task_wakes_a_paused_worker_even_if_more_may_arrive() throws InterruptedException {
         var idle = new CountDownLatch(1);
         var work = new YieldingWork(4, 2) {
             @Override
@@ -96,7 +96,7 @@ class CarrierYieldTest {
     }
 
     @Test
-    void P4_new_threads_start_after_pausing_workers_have_returned() throws InterruptedException {
+    void P4_new_threads_start_after_paused_workers_have_resumed() throws InterruptedException {
         var work = new YieldingWork(1, 1);
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), 1));
         crew.absentWorkers().yieldCarrier(new TimeSlice());
@@ -107,7 +107,7 @@ class CarrierYieldTest {
         assertThat(work.ended).hasValue(1);
     }
 
-    /** Work that has no task for the moment. */
+    /** A source that is temporarily empty but not exhausted. */
     private static final class NoWorkYet extends NoWork {
 
         @Override
@@ -126,7 +126,7 @@ class CarrierYieldTest {
         }
     }
 
-    /** The first worker runs two tasks and then pauses for an hour, while a second worker, if the crew may have one, runs the others. */
+    /** The first worker runs two tasks and then pauses for an hour. A second worker, if the limit allows one, runs the remaining tasks. */
     private static class YieldingWork extends NoWork {
 
         private final int tasks;

@@ -23,8 +23,8 @@ class ContentionBackoffTest {
     };
 
     /**
-     * Works for a millisecond, in which tasks advance at one speed with this worker and at another while it pauses. Returns how long it
-     * paused.
+     * Simulates one millisecond of work, and returns how long the worker paused. The arguments are the crew's throughput while this worker
+     * is running and while it is paused.
      */
     private long pausedNanos(double tasksPerMicroTogether, double tasksPerMicroAlone) {
         long end = now + 1_000 * MICRO;

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** Races of a crew that only tests with their own {@link Work} can provoke. */
+/** Tests races in a crew that can be provoked only with a custom {@link Work}. */
 class CrewTest {
 
     /**
-     * A worker finds no task because another one is in the source. Before it has left, the other one has come out and started no further
-     * worker, because the limit was reached. So the leaving worker has to start one.
+     * Worker A finds no task because worker B is using the source. Before A has left the crew, B finishes its claim, but starts no new
+     * worker because A still counts toward the limit. A must therefore start a worker when it leaves.
      */
     @Test
     void P4_a_leaving_worker_starts_another_if_new_work_has_arrived() throws InterruptedException {
@@ -39,7 +39,9 @@ class CrewTest {
         assertThat(crew.isClosed()).isTrue();
     }
 
-    /** The worker that closes the crew stops the enforcer a moment later. The caller must not return before its timer is gone. */
+    /**
+     * The worker that closes the crew stops the enforcer only afterward. The join must not return before the enforcer's timer is cancelled.
+     */
     @Test
     void P1_no_timer_remains_after_the_join_even_if_the_worker_that_closes_the_crew_is_slow() throws InterruptedException {
         var timers = new AtomicInteger();
@@ -96,13 +98,13 @@ class CrewTest {
                 while (!worker.isCancelled()) {
                     Thread.onSpinWait();
                 }
-                Crews.await(closed); // until the timer is set
+                Crews.await(closed); // wait until the enforcer's timer is scheduled
                 worker.end();
             }
 
             @Override
             public void onIdle() {
-                Crews.await(joined); // the crew is closed, and the caller not yet woken
+                Crews.await(joined); // stall after the crew has closed but before the caller is woken
             }
         };
         var crew = Crews.of(
@@ -122,9 +124,9 @@ class CrewTest {
         joined.countDown();
     }
 
-    /** To start a thread takes longer than to run a short task. */
+    /** Starting a thread takes longer than running a short task. */
     @Test
-    void the_first_task_begins_before_its_thread_starts_another() {
+    void the_first_thread_runs_its_task_before_starting_another_thread() {
         var events = new ArrayList<String>();
         var work = new NoWork() {
             long claimed;
@@ -211,9 +213,9 @@ class CrewTest {
         assertThat(crew.roster().newest()).isNotNull().extracting(Worker::thread).as("the thread of the worker").isNull();
     }
 
-    /** An error outside of the tasks, such as a lack of memory, must fail the run, or a task would be lost silently. */
+    /** An error outside a task, such as running out of memory, must fail the run. Otherwise a task would be lost silently. */
     @Test
-    void P4_an_error_outside_of_the_tasks_fails_the_run() {
+    void P4_an_error_outside_a_task_fails_the_run() {
         var thrown = new ArrayList<Throwable>();
         var error = new OutOfMemoryError();
         var work = new NoWork() {
@@ -244,11 +246,11 @@ class CrewTest {
     }
 
     /**
-     * The limit allows four workers. One has claimed tasks 0 and 1 and not yet assigned them, so the fourth may only take task 1. If it
-     * took task 4, a task 0 that waits for task 1 would wait forever.
+     * The limit allows four workers. The first worker has claimed tasks 0 and 1 but not yet assigned them, so the fourth worker must wait
+     * and steal task 1. If it claimed task 4 instead, task 0 could wait forever for task 1.
      */
     @Test
-    void P8_at_the_limit_a_worker_waits_for_tasks_that_another_has_claimed_and_not_begun() throws InterruptedException {
+    void P8_at_the_limit_a_worker_waits_to_steal_a_reserved_task_instead_of_claiming_a_new_one() throws InterruptedException {
         var work = new SlowClaimWork();
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), 4));
 
@@ -259,11 +261,11 @@ class CrewTest {
     }
 
     /**
-     * As many workers as there are carriers wait for a batch that another one has reserved and not yet assigned. If they waited by
-     * yielding, that one, parked in its source, would never get a carrier.
+     * One worker per carrier waits for a batch that another thread has reserved but not yet assigned. If the workers only yielded while
+     * waiting, that thread, which is parked in its source, would never get a carrier.
      */
     @Test
-    void P4_a_worker_that_waits_for_tasks_of_another_releases_its_carrier() throws InterruptedException {
+    void P4_a_worker_releases_its_carrier_while_waiting_to_steal_reserved_tasks() throws InterruptedException {
         int carriers = Runtime.getRuntime().availableProcessors();
         var workers = new CopyOnWriteArrayList<Thread>();
         var allWait = new CountDownLatch(1);
@@ -302,7 +304,7 @@ class CrewTest {
 
     /** The caller need not wait until there is a carrier for the first worker. */
     @Test
-    void P4_a_cancel_ends_a_run_that_has_not_begun() {
+    void P4_cancellation_closes_a_crew_whose_first_thread_has_not_run_yet() {
         var crew = Crews.of(new DeferredClaimWork(), Crews.settings(task -> new Thread(), 1));
         assertThat(crew.isClosed()).isFalse();
         crew.start();
@@ -322,7 +324,7 @@ class CrewTest {
         };
     }
 
-    /** Five tasks, of which the first four wait until four have begun. The first worker claims two and assigns them late. */
+    /** Five tasks, each of which waits until four tasks have started. The first worker claims two tasks but is slow to assign them. */
     private static final class SlowClaimWork extends NoWork {
 
         private final AtomicInteger next = new AtomicInteger();
@@ -344,7 +346,7 @@ class CrewTest {
             if (next.compareAndSet(0, maxTasks)) {
                 worker.claimer().crew.ensureWorkers();
                 Crews.await(fourThreads);
-                // The others claim what they can, then wait: in their tasks, or for this claim.
+                // Let the other workers claim what they can, until each is blocked either in its task or waiting for this claim.
                 threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(CrewTest::awaitParked);
                 worker.assign(0, maxTasks);
                 return Claim.TASK;
@@ -409,7 +411,7 @@ class CrewTest {
         }
     }
 
-    /** Three tasks. The second worker to ask gets none for the moment, and leaves only when the second task runs. */
+    /** Three tasks. The second claim returns {@code NOT_NOW}, and its worker does not leave the crew until the second task is running. */
     private static final class DeferredClaimWork extends NoWork {
 
         private final AtomicInteger claims = new AtomicInteger();
@@ -473,7 +475,10 @@ class CrewTest {
         }
     }
 
-    /** Waits until {@code thread} is parked, with or without a time limit. Parks too, which leaves the carrier to that thread. */
+    /**
+     * Waits until {@code thread} is parked, with or without a timeout. The caller parks between checks, so that {@code thread} can use its
+     * carrier.
+     */
     private static void awaitParked(Thread thread) {
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {
             assertThat(thread.isAlive()).as("the worker waits and does not leave").isTrue();
@@ -482,7 +487,7 @@ class CrewTest {
     }
 
     @Test
-    void P4_a_kept_thread_whose_claims_fail_lets_other_threads_run() {
+    void P4_a_reused_idle_thread_whose_claims_keep_failing_does_not_starve_other_threads() {
         Simulation.inManySchedules(simulation -> {
             var otherRan = new AtomicBoolean();
             var claims = new AtomicInteger();

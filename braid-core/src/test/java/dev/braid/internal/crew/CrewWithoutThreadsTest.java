@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Crews that cannot start a thread. */
+/** Tests crews that fail to start a thread. */
 class CrewWithoutThreadsTest {
 
     /** Other workers can finish all tasks while a thread fails to start. The run has its result then, and must not fail. */
@@ -45,9 +45,9 @@ class CrewWithoutThreadsTest {
         assertThat(reported).containsExactly("closed");
     }
 
-    /** For example because the stack is full. The crew must not count the missing thread as active. */
+    /** Reporting the failure can throw too, for example on stack overflow. The crew must not keep counting the missing thread as active. */
     @Test
-    void P4_a_crew_ends_even_if_reporting_the_start_failure_throws() throws InterruptedException {
+    void P4_a_crew_closes_even_if_reporting_a_thread_start_failure_throws() throws InterruptedException {
         var work = new NoWork() {
             boolean closed;
 
@@ -77,7 +77,7 @@ class CrewWithoutThreadsTest {
         assertThat(crew.isClosed()).isTrue();
     }
 
-    /** Otherwise a crew would retry endlessly while another worker has tasks left in its batch. */
+    /** A crew that retried would loop endlessly while another worker has tasks left in its batch. */
     @Test
     void P4_a_thread_that_cannot_start_is_not_retried() {
         var work = new NoWork() {

@@ -9,10 +9,10 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 
-/** Settings and access to private state of a crew, for tests. */
+/** Test helpers that create crews and their settings, and access their private state. */
 public final class Crews {
 
-    /** A stride so long that a worker never reads the clock. */
+    /** The number of tasks between clock readings, chosen so large that a worker never reads the clock. */
     private static final int ENDLESS_STRIDE = Integer.MAX_VALUE / 2;
 
     private static final VarHandle STEPS_LEFT = field(TimeSlice.class, "stepsUntilReading", int.class);
@@ -30,12 +30,15 @@ public final class Crews {
         }
     }
 
-    /** Fixes the pace of {@code worker}, which the calling thread runs. */
+    /** Pins the batch size of the calling thread's {@code worker}, and stops its periodic clock readings. */
     public static void settlePace(TaskWorker worker, int batchSize) {
         settlePace((WorkerLoop) LOOP.get(worker), batchSize);
     }
 
-    /** Fixes the pace of the calling thread's {@code loop}. A pace adapts to real time, so without this no run could be repeated. */
+    /**
+     * Pins the batch size of the calling thread's {@code loop}, and stops its periodic clock readings. Both normally adapt to real time,
+     * which would make runs impossible to reproduce.
+     */
     static void settlePace(WorkerLoop loop, int batchSize) {
         TimeSlice slice = (TimeSlice) SLICE.get(loop);
         if (slice == null) {
@@ -55,7 +58,7 @@ public final class Crews {
         SLICE.set(loop, slice);
     }
 
-    /** Creates a crew whose work is its own source. */
+    /** Creates a crew that uses {@code work} as both its source and its work. */
     static Crew of(NoWork work, CrewSettings settings) {
         return new Crew(work, work, settings, new Roster());
     }
@@ -75,7 +78,7 @@ public final class Crews {
         return new CrewSettings(host, threads, limit, false, false, true, true, 1_000_000_000);
     }
 
-    /** Waits in a thread that is never interrupted. */
+    /** Awaits the latch, and fails if the thread is interrupted. */
     static void await(CountDownLatch latch) {
         try {
             latch.await();

@@ -15,7 +15,7 @@ class ForkSourceTest {
     private final BareWorker worker = new BareWorker();
 
     @Test
-    void tasks_are_claimed_in_order_and_the_source_is_quiet_when_all_have_ended() {
+    void tasks_are_claimed_in_order_and_the_source_is_quiet_when_all_have_finished() {
         assertThat(source.isQuiet()).isTrue();
         source.add("a");
         source.add("b");
@@ -49,7 +49,7 @@ class ForkSourceTest {
     }
 
     @Test
-    void P3_tasks_that_wait_at_the_close_or_arrive_later_are_dropped_once() {
+    void P3_closing_drops_each_queued_task_and_each_later_task_exactly_once() {
         source.add("a");
         source.add("b");
         assertThat(claim()).isEqualTo(Claim.TASK);
@@ -66,8 +66,8 @@ class ForkSourceTest {
     }
 
     /**
-     * The last worker to leave wakes the owner, which then need not wait for it again. A drop wakes the owner itself, because no worker
-     * leaves.
+     * The last worker wakes the owner only when it leaves, so that the owner need not wait a second time. Dropping the last task wakes the
+     * owner directly, because no worker leaves in that case.
      */
     @Test
     void P4_the_owner_is_woken_when_all_workers_have_left_or_the_last_task_was_dropped() throws Exception {
@@ -97,7 +97,7 @@ class ForkSourceTest {
     }
 
     @Test
-    void P1_the_owner_waits_for_tasks_that_others_are_dropping_and_stays_interrupted() throws Exception {
+    void P1_the_owner_waits_for_concurrent_drops_and_keeps_its_interrupt_status() throws Exception {
         var dropping = new CountDownLatch(1);
         var mayDrop = new CountDownLatch(1);
         var slowSource = new ForkSource(task -> {

@@ -68,7 +68,7 @@ class IteratorSourceTest {
         assertThat(source[0].claimed()).isZero();
     }
 
-    /** A worker that finds another one in the iterator leaves, and sees that no task is available. */
+    /** While one worker is using the iterator, a second worker's claim returns without a task, and the source reports none available. */
     @Test
     void P4_a_worker_does_not_wait_while_another_reads_the_iterator() throws Throwable {
         var claims = new Claim[1];

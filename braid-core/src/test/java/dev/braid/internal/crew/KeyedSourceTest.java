@@ -41,7 +41,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void tasks_set_aside_come_first_and_keep_their_order_within_a_key() throws Throwable {
+    void deferred_tasks_are_claimed_first_and_keep_their_order_within_a_key() throws Throwable {
         Object[] tasks = {"a1", "a2", "a3", "b1", "a4", "b2", "c1"};
         var source = new KeyedSource(new ListSource(Arrays.asList(tasks)), KeyedSourceTest::letter, _ -> 1, 4);
         KeyedTask a1 = claimTask(source);
@@ -62,7 +62,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void P8_the_source_sets_aside_at_most_a_window_of_tasks() throws Throwable {
+    void P8_the_number_of_deferred_tasks_never_exceeds_the_window() throws Throwable {
         var pulled = new ArrayList<String>();
         Iterator<String> tasks = IntStream.iterate(0, i -> i + 1).mapToObj(i -> "a" + i).peek(pulled::add).iterator();
         var source = new KeyedSource(new IteratorSource(tasks), KeyedSourceTest::letter, _ -> 1, 3);
@@ -94,7 +94,7 @@ class KeyedSourceTest {
         assertThat(source.keys()).isLessThanOrEqualTo(1);
     }
 
-    /** The last task of a key ends while the key of the next task is being computed: the key is unused only for a moment. */
+    /** A key's only running task finishes while the same key is being computed for the next task, so the key is only briefly unused. */
     @Test
     void P8_a_key_that_is_used_again_is_not_removed() throws Throwable {
         var running = new ArrayList<KeyedTask>();
@@ -113,7 +113,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void P3_tasks_set_aside_are_not_claimed_after_the_close() throws Throwable {
+    void P3_deferred_tasks_are_not_claimed_after_the_source_is_closed() throws Throwable {
         KeyedSource source = source("a1", "a2", "a3");
         KeyedTask first = claimTask(source);
         claim(source);
@@ -128,7 +128,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void P3_a_task_whose_key_is_being_computed_during_the_close_is_not_claimed() throws Throwable {
+    void P3_a_task_is_not_claimed_if_the_source_closes_while_its_key_is_being_computed() throws Throwable {
         var source = new KeyedSource[1];
         source[0] = new KeyedSource(new ListSource(List.of("a1", "b1")), task -> {
             source[0].close();
@@ -138,7 +138,7 @@ class KeyedSourceTest {
         assertThat(claim(source[0])).isEqualTo(Claim.NONE);
     }
 
-    /** A task whose key is being computed has left the source below and is not yet set aside. */
+    /** A task whose key is being computed has left the underlying source, but is not yet in its key's queue. */
     @Test
     void P4_the_source_is_not_exhausted_while_a_key_is_being_computed() throws Throwable {
         var exhausted = new ArrayList<Boolean>();
@@ -158,7 +158,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void P4_a_ready_task_is_claimed_while_another_worker_blocks_in_the_source_below() throws Throwable {
+    void P4_a_ready_task_can_be_claimed_while_another_worker_is_in_the_key_function() throws Throwable {
         var source = new KeyedSource[1];
         var running = new ArrayList<KeyedTask>();
         var claims = new ArrayList<Claim>();
@@ -204,7 +204,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void an_exception_of_the_source_below_is_thrown_and_takes_no_slot() {
+    void an_exception_from_the_underlying_source_propagates_and_leaves_the_source_exhausted() {
         var source = new KeyedSource(new IteratorSource(List.of("a1", "a2").stream()
                 .peek(task -> {
                     throw new IllegalStateException(task);

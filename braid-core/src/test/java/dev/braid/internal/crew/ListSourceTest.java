@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sizes for which the source keeps its counter in either of its two ways. */
+/** Tests {@link ListSource} with sizes on both sides of the threshold above which it pads its counter. */
 class ListSourceTest {
 
     private final BareWorker worker = new BareWorker();
@@ -45,7 +45,7 @@ class ListSourceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 65})
-    void P3_a_closed_source_returns_no_task_and_knows_how_many_were_claimed(int size) {
+    void P3_a_closed_source_returns_no_task_and_keeps_its_claimed_count(int size) {
         var source = source(size);
         claim(source, 2);
 
@@ -78,7 +78,7 @@ class ListSourceTest {
         return new ListSource(IntStream.range(0, size).boxed().toList());
     }
 
-    /** Claims for a worker that does not begin the rest of its previous batch. */
+    /** Claims tasks for the worker, without running the rest of its previous batch. */
     private Claim claim(ListSource source, int maxTasks) {
         worker.end();
         worker.begin();

@@ -2,7 +2,7 @@ package dev.braid.internal.crew;
 
 import java.util.OptionalLong;
 
-/** A source without tasks, and their work, for tests to override. */
+/** An empty {@link Source} and a no-op {@link Work}, whose methods tests override as needed. */
 class NoWork implements Source, Work {
 
     @Override

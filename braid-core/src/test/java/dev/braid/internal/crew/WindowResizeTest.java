@@ -6,13 +6,13 @@ import dev.braid.internal.fanin.Window;
 import dev.braid.support.ManualHost;
 import org.junit.jupiter.api.Test;
 
-/** When a crew of CPU-bound tasks resizes its window. */
+/** Tests when a crew of CPU-bound tasks resizes its window. */
 class WindowResizeTest {
 
     private final ManualHost host = new ManualHost();
     private final Window window = Window.elastic(4, true);
 
-    /** Behind a slow source, each thread runs one task and exits before it has measured any. */
+    /** With a slow source, each thread runs a single task and leaves before it has measured a task duration. */
     @Test
     void P8_a_new_thread_shrinks_the_window() {
         Crew crew = Crews.of(new NoWork(), new CrewSettings(host, host.threads(""), 2, false, true, true, true, 1));
@@ -25,7 +25,7 @@ class WindowResizeTest {
         assertThat(window.size()).isEqualTo(4);
     }
 
-    /** Elements that were read ahead from an iterator are lost if the reader stops early. */
+    /** A larger window would read further ahead in an iterator, and those elements are lost if the reader stops early. */
     @Test
     void P8_the_window_does_not_grow_in_a_run_without_batches() {
         Crew crew = Crews.of(new NoWork(), new CrewSettings(host, host.threads(""), 2, false, true, false, true, 1));

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The state of one worker, without a crew. */
+/** Tests the state transitions of a single worker, without running a crew. */
 class WorkerTest {
 
     /**
-     * A report of a stuck task reads this state while the task is being interrupted again. If the task seemed to have ended, the report
-     * would be lost.
+     * A stuck-task report may read the worker's state while the task is being interrupted again. If the task appeared to have finished, the
+     * report would be lost.
      */
     @Test
     void P5_a_task_counts_as_running_and_cancelled_while_it_is_interrupted_again() {
@@ -36,7 +36,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_only_the_first_cancel_of_the_running_task_returns_true() {
+    void P5_only_the_first_cancellation_of_the_running_task_returns_true() {
         var worker = new BareWorker();
         worker.begin();
         long epoch = worker.epoch();
@@ -47,7 +47,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_a_cancel_in_a_shield_counts_and_interrupts_when_the_shield_ends() {
+    void P5_cancelling_a_shielded_task_succeeds_and_interrupts_it_when_the_shield_exits() {
         var worker = new BareWorker();
         worker.attach(Thread.currentThread());
         worker.begin();
@@ -60,7 +60,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_only_a_cancelled_task_that_still_runs_is_late() {
+    void P5_isRunningCancelled_is_true_only_for_a_cancelled_task_that_is_still_running() {
         var worker = new BareWorker();
         worker.begin();
         long epoch = worker.epoch();
@@ -74,7 +74,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_an_interrupt_flag_left_by_a_task_is_cleared_when_it_ends() {
+    void P5_an_interrupt_flag_left_by_a_task_is_cleared_when_the_task_finishes() {
         var worker = new BareWorker();
         worker.begin();
         Thread.currentThread().interrupt();
@@ -94,7 +94,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_a_worker_knows_its_thread() {
+    void P5_isCurrentThread_is_true_only_on_the_attached_thread() {
         var worker = new BareWorker();
         worker.attach(new Thread());
         assertThat(worker.isCurrentThread()).isFalse();
@@ -112,7 +112,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_a_cancel_of_one_attempt_ends_with_that_attempt() {
+    void P5_cancelling_one_attempt_does_not_affect_the_next_attempt() {
         var worker = runningWorker();
         long first = worker.epoch();
         worker.cancel(first, true, 1);
@@ -128,9 +128,9 @@ class WorkerTest {
         assertThat(worker.cancelledTask(worker.epoch())).isNull();
     }
 
-    /** The canceller of an attempt that timed out may arrive when the next attempt already runs. */
+    /** The cancellation of an attempt that timed out may arrive when the next attempt is already running. */
     @Test
-    void P5_a_cancel_that_arrives_after_its_attempt_has_no_effect() {
+    void P5_cancelling_an_attempt_that_has_already_finished_has_no_effect() {
         var worker = runningWorker();
         long first = worker.epoch();
 
@@ -147,7 +147,7 @@ class WorkerTest {
 
     /** If the state became RUNNING before the interrupt flag is cleared, an interrupt in between would be lost. */
     @Test
-    void P5_a_cancel_of_the_next_attempt_is_not_lost_while_the_first_one_ends() {
+    void P5_a_cancellation_that_races_with_the_start_of_the_next_attempt_is_not_lost() {
         for (int round = 0; round < 2_000; round++) {
             var worker = runningWorker();
             long next = worker.epoch() + 1;
@@ -169,7 +169,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_a_cancel_without_interrupts_does_not_interrupt_the_next_attempt_either() {
+    void P5_with_interrupts_disabled_cancellation_does_not_interrupt_later_attempts() {
         var worker = runningWorker();
         worker.cancel(worker.epoch(), false, 1);
 
@@ -198,9 +198,9 @@ class WorkerTest {
         return worker;
     }
 
-    /** The index of a remaining task depends on whether the previous one still runs. */
+    /** Computing the index of a stolen task depends on whether the victim is running a task or is between tasks. */
     @Test
-    void P8_a_task_stolen_between_two_tasks_has_the_right_index() {
+    void P8_a_task_stolen_from_a_worker_that_is_between_tasks_has_the_right_index() {
         var crew = Crews.of(new NoWork(), Crews.settings(Thread.ofVirtual().factory(), 8));
         var victim = new BareWorker();
         var thief = new BareWorker();
@@ -220,7 +220,7 @@ class WorkerTest {
         assertThat(crew.claimer().reserved()).isZero();
     }
 
-    /** Whatever the task's thread throws, the worker can be reused. */
+    /** A worker must be reusable even if its thread throws in the middle of a task. */
     @Test
     void P5_a_detached_worker_has_no_task() {
         var worker = new BareWorker();
@@ -238,10 +238,10 @@ class WorkerTest {
 
     /**
      * A canceller writes the state twice. If its second write overwrote a batch that was assigned in between, the tasks would be lost and
-     * remain reserved, and the crew would start workers for them until its end.
+     * remain reserved, and the crew would keep starting workers for them until it closed.
      */
     @Test
-    void P5_a_batch_that_is_assigned_during_a_cancel_is_not_lost() throws InterruptedException {
+    void P5_a_batch_that_is_assigned_during_cancellation_is_not_lost() throws InterruptedException {
         var crew = Crews.of(new NoWork(), Crews.settings(Thread.ofVirtual().factory(), 8));
         var worker = new BareWorker();
         worker.claimer = crew.claimer();
@@ -251,7 +251,7 @@ class WorkerTest {
             public void interrupt() {
                 thread.start();
                 while (thread.getState() != Thread.State.TIMED_WAITING && thread.isAlive()) {
-                    Thread.onSpinWait(); // until it waits for this canceller, or has made the mistake
+                    Thread.onSpinWait(); // wait until the thread backs off for this canceller, or has wrongly gone ahead
                 }
             }
         });

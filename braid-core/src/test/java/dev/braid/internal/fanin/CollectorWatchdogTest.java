@@ -10,13 +10,14 @@ import java.util.stream.Collector;
 import org.junit.jupiter.api.Test;
 
 /**
- * On a busy machine the thread that passes results to the collector may stand still anywhere. Seen as a fifth task under {@code limit(4)}.
+ * On a busy machine, the thread that passes results to the collector may stall at any point. The slot that is lent meanwhile must always be
+ * taken back. Otherwise a fifth task could run under {@code limit(4)}.
  */
 class CollectorWatchdogTest {
 
     private static final int WINDOW = 8;
 
-    /** Counts the lent slots, and lets time pass whenever it is called. */
+    /** A fake crew that counts lent slots, and advances the clock in its callbacks to simulate a stalled thread. */
     private static final class SlowCrew implements CrewControl {
 
         private final ManualHost host = new ManualHost();
@@ -32,7 +33,7 @@ class CollectorWatchdogTest {
             fanIn.attachCrew(this);
         }
 
-        /** Lets the timer check several times, while another thread finds the limit reached. */
+        /** Simulates a stall during which another thread hits the concurrency limit and the timer fires several times. */
         private void stall() {
             stalls++;
             fanIn.onLimitReached();
@@ -103,7 +104,7 @@ class CollectorWatchdogTest {
     }
 
     @Test
-    void P8_a_slot_that_was_lent_for_the_collector_is_taken_back_before_its_thread_runs_a_task() {
+    void P8_a_slot_lent_during_a_slow_collector_call_is_taken_back_before_the_next_task() {
         var crew = new SlowCrew();
 
         crew.fanIn.onSucceeded("task", 0, 0);
@@ -114,7 +115,7 @@ class CollectorWatchdogTest {
     }
 
     @Test
-    void P8_one_slot_is_lent_at_a_time_even_if_the_thread_starts_others_between_two_results() {
+    void P8_only_one_slot_is_lent_even_if_the_delivering_thread_stalls_while_starting_threads() {
         var crew = new SlowCrew();
         crew.fanIn.window().roomAfter(WINDOW); // a thread found the window full, so the delivery starts threads
 

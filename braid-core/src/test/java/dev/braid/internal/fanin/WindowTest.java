@@ -23,10 +23,10 @@ class WindowTest {
         return Stream.of(new ListSource(tasks), new IteratorSource(tasks.iterator()));
     }
 
-    /** Otherwise each unsuccessful claim would shrink the window, until no task could start. */
+    /** If failed claims took up space, the window would fill up until no task could start. */
     @ParameterizedTest
     @MethodSource("sources")
-    void P8_a_claim_without_a_task_takes_no_room_in_the_window(ElementSource tasks) throws Throwable {
+    void P8_a_failed_claim_takes_no_space_in_the_window(ElementSource tasks) throws Throwable {
         var window = Policy.planOf(FanOut.limit(2).withWindow(2)).newWindow();
         tasks.boundBy(window);
         assertThat(List.of(claim(tasks), claim(tasks))).containsOnly(Claim.TASK);
@@ -52,7 +52,7 @@ class WindowTest {
     }
 
     @Test
-    void P8_other_windows_never_grow() {
+    void P8_a_window_does_not_grow_if_it_is_explicit_or_already_large_or_tasks_are_not_cpu_bound() {
         assertThat(sizesAfter(Policy.planOf(FanOut.limit(2)).newWindow(), 1, 1)).containsOnly(4L);
         assertThat(sizesAfter(Policy.planOf(FanOut.perCore().withWindow(5)).newWindow(), 1, 1)).containsOnly(5L);
         assertThat(sizesAfter(Policy.planOf(FanOut.limit(10_000).forComputing()).newWindow(), 1, 1)).containsOnly(20_000L);

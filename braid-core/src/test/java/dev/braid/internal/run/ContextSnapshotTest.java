@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** P11: tasks see the values that the policy names, as they were at the call, and no others. */
+/** P11: tasks see only the values that the policy propagates, as they were when the call was made. */
 class ContextSnapshotTest {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
@@ -52,7 +52,7 @@ class ContextSnapshotTest {
     // Scoped values
 
     @Test
-    void P11_tasks_see_only_the_scoped_values_that_the_policy_names() throws Exception {
+    void P11_tasks_see_only_the_scoped_values_that_the_policy_lists() throws Exception {
         FanOut policy = FanOut.limit(2).withScopedValues(USER);
 
         List<String> users = ScopedValue.where(USER, "ada").where(TENANT, "acme").call(() -> policy.map(
@@ -62,7 +62,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_withScopedValues_adds_up_and_unbound_values_remain_unbound() throws Exception {
+    void P11_withScopedValues_is_cumulative_and_unbound_values_remain_unbound() throws Exception {
         FanOut policy = ONE.withScopedValues(USER).withScopedValues(TENANT);
 
         assertThat(policy.map(List.of(1), task -> user())).containsExactly("none/none");
@@ -85,7 +85,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_nested_runs_see_the_values_that_their_own_policy_names() throws Exception {
+    void P11_nested_runs_see_the_values_that_their_own_policy_lists() throws Exception {
         FanOut carrying = FanOut.limit(2).withScopedValues(USER);
 
         List<List<String>> users = ScopedValue.where(USER, "ada").call(() -> carrying.map(List.of(1, 2), task -> List.of(
@@ -98,7 +98,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_a_stream_captures_values_when_it_is_made() throws Exception {
+    void P11_a_stream_captures_values_when_it_is_created() throws Exception {
         LOCAL.set("made");
         FanOut policy = ONE.withScopedValues(USER).withPropagator(Propagator.of(LOCAL));
         try (Stream<String> stream = ScopedValue.where(USER, "ada").call(
@@ -118,7 +118,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P2_an_exception_of_a_task_is_thrown_unchanged_through_propagated_values() {
+    void P2_a_task_exception_is_thrown_unchanged_when_values_are_propagated() {
         FanOut policy = ONE.withScopedValues(USER).withPropagator(Propagator.of(LOCAL));
         var failure = new IOException("disk on fire");
 
@@ -184,7 +184,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_nested_runs_capture_the_value_of_their_task_and_do_not_change_it() throws InterruptedException {
+    void P11_a_nested_run_captures_the_thread_local_of_the_enclosing_task_without_changing_it() throws InterruptedException {
         LOCAL.set("outer");
         FanOut policy = FanOut.limit(2).withPropagator(Propagator.of(LOCAL));
 
@@ -254,7 +254,7 @@ class ContextSnapshotTest {
     };
 
     @Test
-    void P11_propagators_set_in_order_and_restore_in_reverse_order_even_after_a_failure() throws InterruptedException {
+    void P11_propagated_values_are_set_in_order_and_restored_in_reverse_order_even_after_a_failure() throws InterruptedException {
         FanOut policy = ONE.withPropagator(new NamedPropagator("a")).withPropagator(new NamedPropagator("b"));
 
         List<Outcome<Integer>> outcomes = policy.outcomes(List.of(1, 2), task -> {
@@ -305,7 +305,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_a_propagator_that_cannot_set_fails_the_task_and_the_others_restore() throws InterruptedException {
+    void P11_a_failure_to_set_a_value_fails_the_task_and_earlier_values_are_restored() throws InterruptedException {
         FanOut policy = ONE.withPropagator(new NamedPropagator("a")).withPropagator(cannotSet).withPropagator(new NamedPropagator("c"));
 
         List<Outcome<Boolean>> outcomes = policy.outcomes(List.of(1), task -> events.add("task"));
@@ -315,7 +315,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_a_propagator_that_cannot_restore_fails_the_task_and_the_others_restore() throws InterruptedException {
+    void P11_a_failure_to_restore_a_value_fails_the_task_and_other_values_are_still_restored() throws InterruptedException {
         FanOut policy = ONE.withPropagator(new NamedPropagator("a"))
                 .withPropagator(cannotRestore)
                 .withPropagator(new NamedPropagator("c"));
@@ -361,7 +361,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_propagators_restore_after_a_cancelled_task() {
+    void P11_propagated_values_are_restored_after_a_cancelled_task() {
         var started = new CountDownLatch(1);
         FanOut policy = FanOut.limit(2).withPropagator(new NamedPropagator("a"));
 

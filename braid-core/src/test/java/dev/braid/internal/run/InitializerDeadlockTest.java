@@ -50,7 +50,7 @@ class InitializerDeadlockTest {
     }
 
     @Test
-    void one_warning_names_the_initializers_that_wait_for_their_tasks_and_a_blocked_logger_delays_no_deadline() throws Exception {
+    void one_warning_lists_all_deadlocked_initializers_and_a_blocked_logger_does_not_delay_deadlines() throws Exception {
         assertThat(CALLS.get()).satisfiesExactly(
                 warning -> assertThat(warning)
                         .startsWith("deadlock: the static initializer of ")
@@ -78,7 +78,7 @@ class InitializerDeadlockTest {
     }
 
     @Test
-    void a_virtual_thread_that_waits_for_a_socket_or_a_notification_is_not_mistaken_for_one_that_waits_for_a_class() throws Exception {
+    void waiting_for_a_socket_or_in_Object_wait_is_not_mistaken_for_waiting_for_class_initialization() throws Exception {
         try (ServerSocket server = Support.listen()) {
             Thread platform = Thread.currentThread();
             Callable<Object> objectWait = () -> {
@@ -107,7 +107,7 @@ class InitializerDeadlockTest {
         return JVMS.submit(() -> SmallJvm.run(options, program, "").lines().toList());
     }
 
-    /** What the programs share. */
+    /** Helpers shared by the test programs. */
     static final class Support {
 
         static final FanOut POLICY = FanOut.unlimited().withGrace(Duration.ofMillis(1));
@@ -234,7 +234,7 @@ class InitializerDeadlockTest {
         }
     }
 
-    /** Lets tasks be the first to use a class whose initializer reads from a socket. */
+    /** A program whose tasks trigger a static initializer that reads from a socket. */
     static final class SocketInInitializer {
 
         private static final ServerSocket SERVER = Support.listen();
@@ -257,7 +257,9 @@ class InitializerDeadlockTest {
         }
     }
 
-    /** Holds healthy programs in the state that most resembles a deadlock, and asks for the verdict as if the grace period had passed. */
+    /**
+     * Pauses healthy programs in the state that most resembles a deadlock, and runs deadlock detection as if the grace period had passed.
+     */
     static final class Healthy {
 
         private static final ServerSocket SERVER = Support.listen();
@@ -349,7 +351,9 @@ class InitializerDeadlockTest {
             return InitializerDeadlock.find(LiveRuns.all(), USERS, starved).map(InitializerDeadlock::message).orElse("no deadlock");
         }
 
-        /** Outlasts the four checks after which the watchdog would report a deadlock. Their timer uses the real clock. */
+        /**
+         * Computes for longer than the four checks that the watchdog needs to report a deadlock. The watchdog's timer uses the real clock.
+         */
         private static int compute(int seed) {
             long end = System.nanoTime() + Duration.ofMillis(2_500).toNanos();
             int value = seed;

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 
-/** The life cycle of one run. */
+/** Tests the lifecycle of a run. */
 class LocalRunTest {
 
     @Test
@@ -36,7 +36,7 @@ class LocalRunTest {
     }
 
     @Test
-    void P3_a_quorum_reached_after_the_cancel_does_not_count() {
+    void P3_a_quorum_reached_after_cancellation_does_not_count() {
         var context = Context.current().withCancel();
 
         Throwable thrown = catchThrowable(() -> context.call(() -> FanOut.limit(1).firstSuccess(List.of(1), task -> {
@@ -48,7 +48,7 @@ class LocalRunTest {
     }
 
     @Test
-    void the_summary_of_a_run_has_its_elapsed_time() throws Exception {
+    void the_run_summary_reports_the_elapsed_time() throws Exception {
         var host = new ManualHost();
         host.advance(ofSeconds(7));
         var took = new CompletableFuture<Duration>();

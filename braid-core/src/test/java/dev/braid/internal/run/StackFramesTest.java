@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The description of the place where a task waits. */
+/** Tests how the location of a blocked task is described. */
 class StackFramesTest {
 
     private static final StackTraceElement SLEEP = frame("java.lang.Thread", "sleep");
@@ -29,7 +29,7 @@ class StackFramesTest {
     }
 
     @Test
-    void the_method_that_waits_is_named_and_the_users_that_called_it() {
+    void the_location_shows_the_blocking_method_and_the_user_method_that_called_it() {
         StackTraceElement[] sleeping =
                 stack(frame("java.lang.VirtualThread", "parkNanos"), SLEEP, frame("com.acme.Page", "parse"), PERFORM);
 
@@ -38,7 +38,7 @@ class StackFramesTest {
     }
 
     @Test
-    void a_public_method_of_Braid_waits_and_is_not_taken_for_the_users() {
+    void a_blocking_public_Braid_method_is_not_mistaken_for_user_code() {
         StackTraceElement[] sleeping =
                 stack(frame("dev.braid.internal.context.Waiter", "await"), frame("dev.braid.Context", "sleep"), frame("com.acme.Page", "parse"));
 
@@ -58,9 +58,9 @@ class StackFramesTest {
         assertThat(StackFrames.placeOutsideBraid(idle, List.of())).isEmpty();
     }
 
-    /** The function is a lambda of a class whose initializer calls the run, so all tasks wait forever. */
+    /** The function is a lambda declared in a class whose static initializer starts the run, so all tasks wait forever. */
     @Test
-    void P5_a_task_that_waits_for_the_static_initializer_that_called_its_run_names_that_initializer() {
+    void P5_the_location_shows_a_static_initializer_that_started_the_run_and_blocks_its_task() {
         StackTraceElement[] caller =
                 stack(frame("java.util.concurrent.locks.LockSupport", "park"), frame("dev.braid.TaskForms", "map"), INITIALIZER);
 
@@ -73,7 +73,7 @@ class StackFramesTest {
     private static final CountDownLatch INITIALIZING = new CountDownLatch(1);
     private static final CountDownLatch MAY_END = new CountDownLatch(1);
 
-    /** A class whose initializer ends when the test allows it. */
+    /** A class whose initializer blocks until the test releases it. */
     private static final class SlowClass {
 
         static {
@@ -95,11 +95,11 @@ class StackFramesTest {
     }
 
     @Test
-    void P9_a_task_that_waits_for_a_class_that_another_task_initializes_names_the_initializer() throws Exception {
+    void P9_the_deadline_message_shows_that_a_task_is_waiting_for_an_initializer_in_another_task() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "the initializer pins one carrier, and the other task needs a second");
         var host = new ManualHost();
         FanOut policy = FanOut.limit(2).withName("load").withTimeout(ofSeconds(1)).withoutInterrupts();
-        Thread clock = Thread.ofPlatform().start(() -> { // a platform thread, because the tasks hold their carriers meanwhile
+        Thread clock = Thread.ofPlatform().start(() -> { // Use a platform thread, because the tasks pin their carriers.
             await(INITIALIZING);
             while (!isOneWaitingForTheOther()) {
                 Thread.onSpinWait();
