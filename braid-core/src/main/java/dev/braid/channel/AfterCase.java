@@ -2,6 +2,6 @@ package dev.braid.channel;
 
 import org.jspecify.annotations.Nullable;
 
-/** A timeout, in nanoseconds from the call of the select. */
+/** A timeout case. The timeout is in nanoseconds and starts when the select is called. */
 record AfterCase<R extends @Nullable Object, X extends Exception>(long nanos, CaseCallable<? extends R, ? extends X> function)
         implements Case<R, X> {}

@@ -1,15 +1,15 @@
 package dev.braid.channel;
 
-/** Bounds how often threads that have just arrived may barge, that is, go before threads in the wait queue. */
+/** Limits how often newly arrived threads may barge, that is, overtake the threads in the wait queue. */
 final class BargingLimit {
 
-    /** How many threads may barge between two turns of the queue. */
+    /** The number of threads that may barge before a queued thread must be served. */
     static final int MAX_BARGES = 32;
 
-    /** How many threads have barged since the queue's last turn. */
+    /** The number of threads that have barged since {@link #tryBarge} last returned false. */
     private int barges;
 
-    /** Counts one attempt to barge and returns whether it is allowed; if not, it is the queue's turn. */
+    /** Counts an attempt to barge and returns whether it is allowed. If it is not, a queued thread must be served next. */
     boolean tryBarge() {
         if (barges >= MAX_BARGES) {
             barges = 0;

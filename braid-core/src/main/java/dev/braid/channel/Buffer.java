@@ -3,50 +3,49 @@ package dev.braid.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements that were sent and not yet received, in order.
+ * A FIFO buffer for elements that have been sent but not yet received.
  *
- * <p>One sender and one receiver may use it at the same time, each under the lock of its side ({@link Exchange}). They share nothing but
- * the slots, in which null means free. (Giacomoni, Moseley, Vachharajani: FastForward for efficient pipeline parallelism, PPoPP 2008.)
+ * <p>One sender and one receiver may use it at the same time, each holding its own side's lock (see {@link Exchange}). They share nothing
+ * but the slots, in which null means free. (Giacomoni, Moseley, Vachharajani: FastForward for efficient pipeline parallelism, PPoPP 2008.)
  */
 abstract class Buffer {
 
-    /** About how long it takes to add or remove an element. */
+    /** The approximate time that it takes to add or remove an element. */
     static final int NANOS_PER_ELEMENT = 30;
 
-    /** Appends an element; returns false if there is no room. Under the senders' lock. */
+    /** Appends an element, or returns false if the buffer is full. The caller must hold the senders' lock. */
     abstract boolean offer(Object element);
 
-    /** Removes and returns the first element; null if there is none. Under the receivers' lock. */
+    /** Removes and returns the first element, or returns null if the buffer is empty. The caller must hold the receivers' lock. */
     abstract @Nullable Object poll();
 
-    /** Whether {@link #offer} would probably succeed {@code count} times. Needs no lock; for threads that spin. */
+    /** Returns whether {@link #offer} would probably succeed {@code count} times. Spinning threads call this without a lock. */
     abstract boolean hasRoom(int count);
 
-    /** Whether {@link #poll} would probably return {@code count} elements. Needs no lock; for threads that spin. */
+    /** Returns whether {@link #poll} would probably return {@code count} elements. Spinning threads call this without a lock. */
     abstract boolean hasElements(int count);
 
-    /** Returns for how much room a sender that found none spins at first. Needs no lock. */
+    /** Returns the number of free slots that a sender initially waits for when it spins on a full buffer. Needs no lock. */
     int roomToAwait() {
         return 1;
     }
 
-    /** Returns for how many elements a receiver that found none spins at first. Needs no lock. */
+    /** Returns the number of elements that a receiver initially waits for when it spins on an empty buffer. Needs no lock. */
     int elementsToAwait() {
         return 1;
     }
 
     /**
-     * Returns how long a thread that found the buffer full or empty pauses before it looks again. Meanwhile the other side gets
-     * through a batch of elements. If the slots were read all the time, their cache lines would move between two processors with each
-     * element.
+     * Returns how long a thread pauses before it rechecks a full or empty buffer. The pause lets the other side process a batch of
+     * elements. If the slots were polled continuously, their cache lines would bounce between two CPUs for every element.
      */
     int pauseNanos() {
         return NANOS_PER_ELEMENT * SegmentedBuffer.LENGTH;
     }
 
-    /** Returns the number of elements. Under both locks. */
+    /** Returns the number of elements. The caller must hold both locks. */
     abstract int size();
 
-    /** Frees the memory of an empty buffer into which nothing will be put again. Under both locks. */
+    /** Frees the memory of an empty buffer that will never be written to again. The caller must hold both locks. */
     abstract void release();
 }

@@ -4,12 +4,15 @@ import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path of a channel with a buffer: a sender and a receiver use the buffer at the same time, each under the lock of its side. Only
- * while the channel is open and no thread waits on the other side.
+ * The fast path of a buffered channel. A sender and a receiver use the buffer concurrently, each holding only its own side's lock. This
+ * path applies only while the channel is open and no thread is waiting on the other side.
  */
 final class BufferFastPath implements FastPath {
 
-    /** A thread spins for several elements, or for room for them, until a pause would be longer than this many nanoseconds. */
+    /**
+     * A spinning thread initially waits for a batch of elements or free slots. Once its pause between checks exceeds this many nanoseconds,
+     * it settles for a single element or slot.
+     */
     private static final int LONGEST_PAUSE_FOR_SEVERAL = 32 * Buffer.NANOS_PER_ELEMENT;
 
     private final Exchange exchange;
@@ -59,8 +62,8 @@ final class BufferFastPath implements FastPath {
         senders.lock();
         try {
             if (exchange.isClosed() || !senders.isEmpty()) {
-                // The caller looks again under both locks, so that a closed channel does not seem drained while a last send is in progress.
-                // Exchange.close prevents that as well, by taking both locks: no test notices if only one of the two is changed.
+                // The caller rechecks under both locks, so that a closed channel does not appear drained while a final send is in progress.
+                // Exchange.close also prevents this by taking both locks, so no test fails if only one of the two safeguards is removed.
                 return null;
             }
             Object element = buffer.poll();

@@ -32,25 +32,25 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Channel<T> implements Sender<T>, Receiver<T> {
 
-    /** A larger array may not be possible on every machine. */
+    /** The maximum buffer size. Some JVMs may be unable to allocate a larger array. */
     private static final int MAX_CAPACITY = 1 << 30;
 
-    /** Follows the channel's description in messages, like {@link #HAS_NO_MORE}. */
+    /** The text that follows the channel's description in an exception message. {@link #HAS_NO_MORE} is used in the same way. */
     static final String CLOSED_TEXT = " does not accept any more elements";
 
     static final String HAS_NO_MORE = " has no more elements";
 
     private final Exchange exchange;
 
-    /** For messages; empty if none was given. */
+    /** The name used in messages, or an empty string if the channel is unnamed. */
     private final String name;
 
-    /** A value of {@link #openSenders}: the last sender has been closed, and no more are handed out. */
+    /** The value of {@link #openSenders} after the last sender has been closed. No more senders can be created in this state. */
     private static final long ALL_CLOSED = -1;
 
     /**
-     * The number of open senders from {@link #sender()}, or {@link #ALL_CLOSED}. One atomic value, so that closing the last sender and
-     * handing out another cannot both succeed.
+     * The number of open senders from {@link #sender()}, or {@link #ALL_CLOSED}. The count and the state share one atomic value, so that a
+     * new sender cannot be created once the last sender has been closed.
      */
     private final AtomicLong openSenders;
 

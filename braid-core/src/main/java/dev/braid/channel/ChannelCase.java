@@ -16,10 +16,10 @@ sealed interface ChannelCase<R extends @Nullable Object, X extends Exception> ex
     /** Returns the spinner for this side of the channel. */
     Spinner spinner();
 
-    /** Tries the case and returns its outcome; null if it is not possible at once. Takes no lock if it is probably impossible. */
+    /** Tries the case and returns its outcome, or null if the case is not ready. Takes no lock if the case appears not to be ready. */
     @Nullable Object tryNow();
 
-    /** Tries the case under the exchange's locks and returns its outcome; null if it is not possible at once. */
+    /** Tries the case and returns its outcome, or null if the case is not ready. The caller must hold the exchange's locks. */
     @Nullable Object tryLocked();
 
     /** Creates the waiter's queue entry for this case. */
@@ -31,6 +31,6 @@ sealed interface ChannelCase<R extends @Nullable Object, X extends Exception> ex
     /** Removes the entry from the queue. Takes the exchange's locks itself. */
     void removeFromQueue(WaitEntry entry);
 
-    /** Calls the function that belongs to the outcome. */
+    /** Calls the user's function for the given outcome. */
     R callFunction(Object outcome) throws X, InterruptedException;
 }

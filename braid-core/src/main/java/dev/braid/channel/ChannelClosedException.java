@@ -26,8 +26,8 @@ public final class ChannelClosedException extends RuntimeException {
     }
 
     /**
-     * Returns this exception, unless the caller's context is cancelled: then throws the exception for that. The cancel may be why the
-     * channel was closed, and this exception would hide it.
+     * Returns this exception, or throws the cancellation exception if the caller's context is cancelled. The channel may have been closed
+     * because of the cancellation, and this exception would hide that cause.
      */
     ChannelClosedException unlessCancelled() {
         ChannelWaiter.throwIfCancelled();

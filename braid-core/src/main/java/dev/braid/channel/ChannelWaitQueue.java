@@ -3,9 +3,11 @@ package dev.braid.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that wait on one side of a channel, and the lock of the other side, whose threads look here first: with both in one object,
- * which an {@link dev.braid.internal.host.IntrusiveList} would split, they touch one cache line. The queue changes only under both locks of
- * the channel, so either lock is enough to see that it is empty.
+ * The queue of threads waiting on one side of a channel. This object is also the lock for the opposite side, whose threads check the queue
+ * first. Keeping the queue and the lock in one object lets those threads touch a single cache line, whereas an
+ * {@link dev.braid.internal.host.IntrusiveList} would be a separate object.
+ *
+ * <p>The queue changes only while both of the channel's locks are held, so either lock is enough to check that it is empty.
  */
 final class ChannelWaitQueue extends SpinLock {
 

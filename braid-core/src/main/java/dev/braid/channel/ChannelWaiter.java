@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** A thread that waits in one queue, or, for a select, in several. The first thread to claim it decides its outcome. */
 class ChannelWaiter {
 
-    // The waiting thread moves AWAKE → PARKED → GAVE_UP. A thread from the other side claims it: AWAKE or PARKED → the index of a case.
-    // One CAS decides between a claim and giving up. So a claimed element is received exactly once, and after giving up the element still
-    // belongs to the channel or the sender.
+    // The waiting thread changes the state from AWAKE to PARKED, and then to GAVE_UP if it abandons the wait. A thread on the other side
+    // claims the waiter by changing AWAKE or PARKED to the index of a case. A single CAS decides the race between claiming and abandoning.
+    // If the claim wins, the element is received exactly once. Otherwise, the element still belongs to the channel or the sender.
 
     /** The thread has not parked yet, and checks the state before it does. */
     private static final int AWAKE = -1;
@@ -21,7 +21,7 @@ class ChannelWaiter {
     /** The thread is parked, or about to be: a claimer must wake it. */
     private static final int PARKED = -2;
 
-    /** Interrupted, cancelled or timed out: the thread cannot be claimed. */
+    /** The thread was interrupted, was cancelled or timed out, and can no longer be claimed. */
     private static final int GAVE_UP = -3;
 
     private static final VarHandle STATE;
@@ -43,8 +43,8 @@ class ChannelWaiter {
 
     ChannelWaiter() {
         if (cancellation != null) {
-            // Registering may take memory, or park for a lock, which would consume the wakeup of a claimer. So it is done before the
-            // waiter can be claimed.
+            // Register before the waiter can be claimed. Registering may allocate memory or park on a lock, and parking would consume the
+            // wakeup from a claiming thread.
             cancellation.registerWakeUp();
         }
     }
@@ -52,13 +52,13 @@ class ChannelWaiter {
     /** The result of a claim. */
     enum ClaimResult {
 
-        /** Another thread was first, or the waiter has given up. */
+        /** Another thread claimed the waiter first, or the waiter has stopped waiting. */
         FAILED,
 
-        /** Claimed before it parked: the waiter notices it by itself. */
+        /** The waiter was claimed before it parked, so it does not need to be woken. */
         AWAKE,
 
-        /** Claimed while parked: the claimer must {@link #wake} it. */
+        /** The waiter was claimed while parked, so the claiming thread must {@link #wake} it. */
         PARKED
     }
 
@@ -118,7 +118,7 @@ class ChannelWaiter {
         throwIfCancelled();
     }
 
-    /** Throws if the context of the calling thread is cancelled and no interrupt reports that. */
+    /** Throws if the calling thread's context is cancelled and the cancellation is not signaled by an interrupt. */
     static void throwIfCancelled() {
         Cancellation cancellation = Cancellation.ofCaller();
         if (cancellation != null) {

@@ -3,12 +3,12 @@ package dev.braid.channel;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A sender from {@link Channel#sender()}. The channel counts these, and closes itself with the last. */
+/** A reference-counted sender from {@link Channel#sender()}. The channel closes when the last of these senders is closed. */
 final class CountedSender<T> implements Sender<T> {
 
     private final Channel<T> channel;
 
-    /** Set by the first call of {@code close}, which alone is counted. */
+    /** Set by the first call to {@code close}, so that later calls do not decrement the sender count again. */
     private final AtomicBoolean closed = new AtomicBoolean();
 
     CountedSender(Channel<T> channel) {
@@ -38,7 +38,7 @@ final class CountedSender<T> implements Sender<T> {
         return channel;
     }
 
-    /** Returns the exception for a send after the close of this sender or of the channel. */
+    /** Returns the exception that a send throws after this sender or the channel has been closed. */
     ChannelClosedException closedException() {
         return channel.closedException(channel.isClosed() ? Channel.CLOSED_TEXT : ": this sender is closed");
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * threads can meet before taking a lock.
  *
  * <p>The two locks follow Michael and Scott (Simple, fast, and practical non-blocking and blocking concurrent queue algorithms, PODC 1996).
- * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in one order. That makes {@code otherwise}
- * exact, and avoids the second CAS that two selects would need to claim each other.
+ * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in a fixed order. That makes
+ * {@code otherwise} exact, and avoids the second CAS that two selects would need to claim each other.
  *
  * <p>Kotlin and Jox use a segment queue instead (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv
  * 2211.04986). It was designed for coroutines, which switch in under 100 ns. Parking and unparking a virtual thread takes 200 to 300 ns, or
@@ -28,13 +28,13 @@ final class Exchange {
     // 1. The fast path, which may spin for a while. With a buffer (BufferFastPath), a sender takes only the senders' lock and a receiver
     //    only the receivers' lock, so both can work at the same time. This holds only while the channel is open and no thread waits on the
     //    other side. `closed` and both queues change only under both locks, so one lock is enough to check that. A thread that is about to
-    //    wait checks again under both locks, so it cannot miss an element or room. Without a buffer (RendezvousSlot), threads that run at
-    //    the same time hand over without a lock.
+    //    wait checks again under both locks, so it cannot miss an element or a free slot. Without a buffer (RendezvousSlot), threads that
+    //    run at the same time hand over without a lock.
     //
     // 2. Under both locks. A thread that waits on the other side is claimed by one CAS on its state (ChannelWaiter), because it may wait in
-    //    other queues too, or be giving up. A claimed receiver gets the element directly; the element of a claimed sender goes into the
-    //    slot that this receive has freed. So waiting threads are served in FIFO order, and have nothing left to do when they wake up. They
-    //    are woken after the locks are released.
+    //    other queues too, or be abandoning its wait. A claimed receiver gets the element directly; the element of a claimed sender goes
+    //    into the slot that this receive has freed. So waiting threads are served in FIFO order, and have nothing left to do when they wake
+    //    up. They are woken after the locks are released.
     //
     // 3. Waiting: queued and parked, until claimed, interrupted, timed out, or cancelled by the caller's context (Cancellation).
     //
@@ -44,23 +44,23 @@ final class Exchange {
     /** The {@code nanos} of a wait without a timeout. */
     static final long FOREVER = Long.MAX_VALUE;
 
-    /** Shorter waits do not spin: the longest spin would take a large part of them. */
+    /** Waits shorter than this do not spin, because spinning could use up a large part of the timeout. */
     static final long MIN_NANOS_TO_SPIN = 100_000;
 
-    /** Returned instead of an element: there is none at the moment. */
+    /** Returned instead of an element if none is currently available. */
     static final Object NOTHING = new Object();
 
-    /** Returned instead of an element: the channel is closed, and there will be none. */
+    /** Returned instead of an element if the channel is closed and empty. */
     static final Object DRAINED = new Object();
 
     /** The result of a send. */
     enum SendResult {
         SENT,
 
-        /** Not sent: no receiver waits, and the buffer has no room. */
+        /** The element was not sent, because no receiver is waiting and the buffer is full. */
         FULL,
 
-        /** Not sent: the channel is closed. */
+        /** The element was not sent, because the channel is closed. */
         CLOSED
     }
 
@@ -71,10 +71,10 @@ final class Exchange {
 
     private final Buffer buffer;
 
-    /** The threads that wait to send. Its lock is the receivers' lock. */
+    /** The queue of threads waiting to send. This object also serves as the receivers' lock. */
     private final ChannelWaitQueue senders = new ChannelWaitQueue();
 
-    /** The threads that wait to receive. Its lock is the senders' lock. */
+    /** The queue of threads waiting to receive. This object also serves as the senders' lock. */
     private final ChannelWaitQueue receivers = new ChannelWaitQueue();
 
     private final FastPath fastPath;
@@ -103,7 +103,7 @@ final class Exchange {
         return new Exchange(buffer);
     }
 
-    /** Converts to nanoseconds; {@link #FOREVER} on overflow. */
+    /** Converts {@code timeout} to nanoseconds. Returns {@link #FOREVER} if a positive timeout overflows. */
     static long nanos(Duration timeout) {
         try {
             return timeout.toNanos();
@@ -112,7 +112,7 @@ final class Exchange {
         }
     }
 
-    /** Returns the start time of a wait of {@code nanos}; 0 if it has no timeout, which saves reading the clock. */
+    /** Returns the start time for a wait of {@code nanos}. Returns 0 for an untimed wait, to avoid reading the clock. */
     static long startTime(long nanos) {
         return nanos == FOREVER ? 0 : System.nanoTime();
     }
@@ -173,7 +173,7 @@ final class Exchange {
         }
     }
 
-    /** Sends if that is possible at once. Called under both locks. */
+    /** Sends the element if that is possible without waiting. The caller must hold both locks. */
     SendResult sendLocked(Object element) {
         if (closed) {
             return SendResult.CLOSED;
@@ -271,7 +271,7 @@ final class Exchange {
             if (first == null) {
                 return element;
             }
-            buffer.offer(element); // into the slot that `first` has vacated
+            buffer.offer(element); // fills the slot that `first` has vacated
             return first;
         }
         releaseBufferIfDrained();
@@ -308,12 +308,12 @@ final class Exchange {
         return element;
     }
 
-    // ---- closing, and shared parts
+    // ---- closing and shared helpers
 
     void close(@Nullable Throwable cause) {
         WaitEntry toWake = null;
-        // Takes both locks, so that no send is in progress. No test notices if one is missing: BufferFastPath.tryReceive is a second
-        // safeguard.
+        // Take both locks, so that no send is in progress. No test fails if one lock is omitted, because BufferFastPath.tryReceive provides
+        // a second safeguard.
         lock();
         try {
             if (closed) {
@@ -337,8 +337,8 @@ final class Exchange {
     }
 
     /**
-     * Claims a waiting thread, which then finds the channel closed. If it has to be woken, links its entry to the front of {@code toWake},
-     * so that a close allocates nothing. Returns the new front.
+     * Claims a waiting thread, which will then find the channel closed. If the thread must be woken, prepends its entry to the
+     * {@code toWake} list, so that closing allocates nothing. Returns the new head of the list.
      */
     private static @Nullable WaitEntry claimForClose(WaitEntry entry, @Nullable WaitEntry toWake) {
         entry.element = DRAINED;

@@ -7,21 +7,22 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path of a channel without a buffer: hands elements over between threads that run at the same time. The first thread spins in the
- * slot; a thread from the other side looks there before it takes a lock. No thread has to be parked or woken. (Elimination: Hendler, Shavit
- * and Yerushalmi, A scalable lock-free stack algorithm, SPAA 2004.)
+ * The fast path of an unbuffered channel, which hands elements over between two running threads. The first thread to arrive spins in the
+ * slot, and a thread from the other side checks the slot before it takes a lock. Neither thread has to be parked or woken. This technique
+ * is known as elimination (Hendler, Shavit and Yerushalmi: A scalable lock-free stack algorithm, SPAA 2004).
  */
 final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
-    // `party` changes by CAS: null → P by the spinning thread P; P → null by P itself when its spin was in vain, or by the thread that
-    // claims P. So exactly one thread removes a party, and if that is not P, an element passes between the two.
+    // `party` is changed by CAS. A thread installs its Party before it spins. The party is removed either by that thread, if the spin is
+    // unsuccessful, or by another thread that claims it. So exactly one thread removes a party, and if it is a claiming thread, an element
+    // passes between the two threads.
     //
-    // A sender's party holds its element from the start. A claimed receiver waits for its element, which takes the claimer a few
-    // instructions. Both spin on the element of their own party, not on `party`: the claimer is about to write `party`, and a thread that
-    // spins on it would take the cache line away again.
+    // A sender's party holds its element from the start. A claimed receiver waits for its element, which the claiming thread writes a few
+    // instructions later. Senders and receivers both spin on their own party's element rather than on `party`, because the claiming thread
+    // is about to write `party`, and spinning on that field would steal its cache line.
     //
-    // A party is not in a wait queue. While it spins it looks whether threads wait on the other side; a close or an interrupt is noticed
-    // only when the spin ends.
+    // A party is not in a wait queue. While spinning, it checks whether threads are queued on the other side. It notices a closed channel
+    // or an interrupt only after it stops spinning.
 
     private static final VarHandle PARTY;
     private static final VarHandle ELEMENT;
@@ -39,14 +40,14 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     /** Replaces the element of a sender that was claimed. */
     private static final Object TAKEN = new Object();
 
-    /** A pause takes as long as a handoff between two cores, so the first checks do without one. */
+    /** The number of initial checks made without pausing, because a pause takes as long as a handoff between two cores. */
     private static final int CHECKS_WITHOUT_PAUSE = 20;
 
     private final Exchange exchange;
     private final ChannelWaitQueue senders;
     private final ChannelWaitQueue receivers;
 
-    /** How often the queued threads are passed over. Updated without a lock, so the bound is approximate. */
+    /** Limits how often queued threads are overtaken. It is updated without a lock, so the limit is approximate. */
     private final BargingLimit bargingLimit = new BargingLimit();
 
     /** The thread that spins here, or null if the slot is free. Changed by CAS, as described above. */
@@ -64,8 +65,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         final boolean isSender;
 
         /**
-         * For a sender its element, then {@link #TAKEN}; for a receiver null, then the element it receives. Changed once, by the claimer:
-         * the change ends the party's wait.
+         * For a sender, this is the element to send until it is replaced by {@link #TAKEN}. For a receiver, it is null until it is set to
+         * the received element. The claiming thread writes this field once, which releases the spinning thread.
          */
         private @Nullable Object element;
 
@@ -131,7 +132,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return waiting.isEmpty() && !exchange.isClosed() ? spin.budgetNanos() : 0;
     }
 
-    /** Whether it is the turn of the threads in the queue, not of a party in the slot. */
+    /** Returns whether the queued threads must be served before a thread that is spinning in the slot. */
     private boolean isTurnOf(ChannelWaitQueue waiting) {
         return !waiting.isEmpty() && !bargingLimit.tryBarge();
     }
@@ -142,9 +143,9 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return found == null ? null : claim(found, isSender);
     }
 
-    /** Claims this party; null if it is on the other side or has left. */
+    /** Claims and returns {@code found}. Returns null if it is on the wrong side or has left the slot, or if the channel is closed. */
     private @Nullable Party claim(Party found, boolean isSender) {
-        // The channel was open while the party was in the slot, so this hand-over may count as done before a close.
+        // The channel was open while the party was in the slot, so this handoff can be linearized before a concurrent close.
         return found.isSender == isSender && !exchange.isClosed() && PARTY.compareAndSet(this, found, null) ? found : null;
     }
 
@@ -156,7 +157,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return Exchange.SendResult.SENT;
     }
 
-    /** Returns the claimed sender's element and ends its wait. */
+    /** Returns the claimed sender's element and releases the sender from its spin. */
     private static @Nullable Object takeElement(@Nullable Party sender) {
         if (sender == null) {
             return null;
@@ -169,7 +170,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     /**
      * Spins until this thread's party is claimed, the budget is spent, or threads wait in the queue. Returns whether it was claimed.
      *
-     * @param initialElement the party's element before a claim, which changes it
+     * @param initialElement the initial value of the party's element; any other value means that the party has been claimed
      */
     private boolean spinUntilClaimed(Party self, @Nullable Object initialElement, Spinner spin, int budget, ChannelWaitQueue waiting) {
         long deadline = Spinner.deadline(budget);

@@ -5,12 +5,15 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** A buffer of a fixed capacity. */
+/** A fixed-capacity buffer. */
 final class RingBuffer extends Buffer {
 
     private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(Object[].class);
 
-    /** The smallest buffer whose threads spin for several slots: in a smaller one they are ready before the first look. */
+    /**
+     * The minimum capacity at which spinning threads wait for a batch of slots. In a smaller buffer, the slots are already available by the
+     * first check.
+     */
     private static final int MIN_CAPACITY_FOR_SEVERAL = 8;
 
     /** The next slot to write, or to read. */
@@ -18,7 +21,10 @@ final class RingBuffer extends Buffer {
 
         int value;
 
-        /** The value when a thread last found no slot ready. Written by any thread of this side: a lost update only costs time. */
+        /**
+         * The value of this index when a thread last had to wait for a slot. Any thread on this side may write it without a lock, because a
+         * lost update affects only performance.
+         */
         private int valueAtWait;
 
         void advance(int length) {
@@ -27,9 +33,9 @@ final class RingBuffer extends Buffer {
         }
 
         /**
-         * Returns for how many slots a thread that found none ready spins at first. For many, so that their cache line moves to the other
-         * processor and back once, not with each element. For one if only one was ready last time: its thread may be waiting for a
-         * response.
+         * Returns the number of slots that a spinning thread initially waits for. This is normally a batch, so that the slots' cache line
+         * moves between CPUs once per batch rather than once per element. It is 1 if only one slot has been used since the previous wait,
+         * because the other thread may then be waiting for a response.
          */
         int slotsToAwait(int length) {
             if (length < MIN_CAPACITY_FOR_SEVERAL) {
@@ -86,12 +92,15 @@ final class RingBuffer extends Buffer {
         return lastSlotOf(head, count) != null;
     }
 
-    /** Returns the content of the last of {@code count} slots. They are filled and freed in order, so the others are no different. */
+    /**
+     * Returns the content of the last of the {@code count} slots starting at {@code index}. Slots are filled and freed in order, so the
+     * earlier slots need not be checked.
+     */
     private @Nullable Object lastSlotOf(Index index, int count) {
         @Nullable Object[] slots = this.slots;
         int last = index.value + count - 1;
         int at = last < slots.length ? last : last - slots.length;
-        return at < slots.length ? SLOTS.getOpaque(slots, at) : null; // released meanwhile
+        return at < slots.length ? SLOTS.getOpaque(slots, at) : null; // the buffer may have been released concurrently
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** An unbounded buffer: a linked list of arrays. An array becomes garbage once its last element has been received. */
 final class SegmentedBuffer extends Buffer {
 
-    /** Slots in a chunk. */
+    /** The number of slots in a chunk. */
     static final int LENGTH = 64;
 
     private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(Object[].class);
@@ -19,7 +19,7 @@ final class SegmentedBuffer extends Buffer {
         Chunk chunk;
         int index;
 
-        /** How many chunks lie before this one, including those that are garbage. */
+        /** The number of chunks before the current one, including chunks that have been dropped. */
         long passedSegments;
 
         Cursor(Chunk chunk) {
@@ -35,7 +35,7 @@ final class SegmentedBuffer extends Buffer {
 
         final @Nullable Object[] slots = new Object[LENGTH];
 
-        /** Written by a sender once all slots have been used; null for a receiver means that nothing follows yet. */
+        /** The next chunk, which a sender links once all slots have been used. A receiver that reads null has no more elements yet. */
         volatile @Nullable Chunk next;
     }
 

@@ -30,7 +30,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
 
     private final List<ChannelCase<? extends R, ? extends X>> cases;
 
-    /** The exchanges of all cases, without duplicates, in the order of their ids, in which they are locked. */
+    /** The distinct exchanges of all cases, sorted by ID. They are locked in this order. */
     private final Exchange[] exchanges;
 
     private final @Nullable AfterCase<? extends R, ? extends X> after;
@@ -76,7 +76,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
      * followed by {@link #select()}.
      */
     @SafeVarargs
-    @SuppressWarnings("varargs") // they are only read
+    @SuppressWarnings("varargs") // the array is only read
     public static <R extends @Nullable Object, X extends Exception> R select(Case<? extends R, X>... cases)
             throws X, InterruptedException {
         return new Select<R, X>(Arrays.asList(Objects.requireNonNull(cases, "cases"))).select();
@@ -88,7 +88,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
      * @throws IllegalArgumentException if there are no cases, or more than one {@linkplain Case#otherwise default case}
      */
     @SafeVarargs
-    @SuppressWarnings("varargs") // they are only read
+    @SuppressWarnings("varargs") // the array is only read
     public static <R extends @Nullable Object, X extends Exception> Select<R, X> of(Case<? extends R, ? extends X>... cases) {
         return new Select<>(Arrays.asList(Objects.requireNonNull(cases, "cases")));
     }
@@ -140,13 +140,14 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         return awaitCase(order, nanos, start);
     }
 
-    /** Tries all cases under the locks of all exchanges; if none is possible, queues an entry for each and parks. */
+    /** Tries all cases while holding the locks of all exchanges. If no case is ready, queues an entry for each case and parks. */
     private R awaitCase(int[] order, long nanos, long start) throws X, InterruptedException {
         boolean blocks = otherwise == null && nanos > 0;
         var waiter = new ChannelWaiter();
         var entries = new WaitEntry[blocks ? order.length : 0];
         for (int i = 0; i < entries.length; i++) {
-            entries[i] = cases.get(i).newEntry(waiter, i); // before the first is queued: an OutOfMemoryError must not leave entries behind
+            // Allocate all entries before queueing any, so that an OutOfMemoryError cannot leave entries in the queues.
+            entries[i] = cases.get(i).newEntry(waiter, i);
         }
         for (Exchange exchange : exchanges) {
             exchange.lock();
@@ -202,7 +203,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         return otherwise != null || nanos < Exchange.MIN_NANOS_TO_SPIN || cases.isEmpty() ? 0 : spinner().budgetNanos();
     }
 
-    /** Returns the spinner of the first case, standing in for all of them. */
+    /** Returns the first case's spinner, which is used for the whole select. */
     private Spinner spinner() {
         return cases.getFirst().spinner();
     }

@@ -8,7 +8,7 @@ import java.lang.invoke.VarHandle;
 /**
  * A lock for critical sections of a few instructions.
  *
- * <p>Its holder waits for nothing but other spin locks. So a holder's thread is almost always running, and a short spin almost always gets
+ * <p>The holder never waits for anything except other spin locks, so it is almost always running, and a short spin almost always gets
  * the lock. Threads yield and then park if the holder has lost its CPU, or is itself waiting for the next lock.
  */
 class SpinLock extends CacheLinePadding {

@@ -11,8 +11,8 @@ final class WaitEntry {
     final int index;
 
     /**
-     * The element that a sender sends, or, once the waiter is claimed, that a receiver has received; {@link Exchange#DRAINED} for both if
-     * the channel was closed. Written under both locks, before the claim.
+     * For a sender, the element to send. For a receiver that has been claimed, the element that it received. In both cases, this is
+     * {@link Exchange#DRAINED} if the channel was closed. Written under both locks, before the waiter is claimed.
      */
     @Nullable Object element;
 

@@ -8,11 +8,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Queued threads are not passed over forever. Tested directly, because in tests with real threads no wait is long enough to show it. */
+/**
+ * Tests that barging cannot starve queued threads. The limit is tested directly, because in a test with real threads, no wait is long
+ * enough to reveal starvation.
+ */
 class BargingLimitTest {
 
     @Test
-    void barging_is_refused_once_after_each_32_times() {
+    void barging_is_refused_once_after_every_32_barges() {
         var limit = new BargingLimit();
         for (int turn = 0; turn < 3; turn++) {
             for (int i = 0; i < BargingLimit.MAX_BARGES; i++) {
@@ -34,7 +37,7 @@ class BargingLimitTest {
         assertThat(maxInARow(RendezvousSlot::tryReceive)).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
     }
 
-    /** Returns how often in a row a receiver takes elements from the slot while a sender waits in the queue. */
+    /** Returns the maximum number of consecutive elements that a receiver takes from the slot while a sender is waiting in the queue. */
     private static int maxInARow(Function<RendezvousSlot, @Nullable Object> receive) {
         var senders = new ChannelWaitQueue();
         var slot = new RendezvousSlot(Exchange.rendezvous(), senders, new ChannelWaitQueue());

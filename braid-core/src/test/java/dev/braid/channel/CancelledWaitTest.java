@@ -15,14 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Cancelling the caller's context ends a wait without effect, as an interrupt does. */
+/** Like an interrupt, cancelling the caller's context aborts a wait without sending or receiving an element. */
 class CancelledWaitTest {
 
     private static final int ROUNDS = 10;
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void of_a_concurrent_cancel_and_send_exactly_one_reaches_the_receiver(ChannelKind kind, ThreadKind thread, ReceiveMethod method)
+    void a_receiver_cancelled_during_a_send_either_gets_the_element_or_throws_without_taking_it(
+            ChannelKind kind, ThreadKind thread, ReceiveMethod method)
             throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.open();
@@ -31,7 +32,7 @@ class CancelledWaitTest {
                     TestThread.call(thread, () -> context.call(() -> method.receive(channel))).awaitParked();
             TestThread<Boolean> canceller = TestThread.run(thread, context::cancel);
 
-            boolean sent = channel.trySend("one"); // into a rendezvous only while the receiver waits
+            boolean sent = channel.trySend("one"); // on a rendezvous channel, this succeeds only if the receiver is still waiting
 
             canceller.join();
             if (receiver.returned()) {
@@ -47,7 +48,8 @@ class CancelledWaitTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void of_a_concurrent_cancel_and_receive_exactly_one_reaches_the_sender(ChannelKind kind, ThreadKind thread, SendMethod method)
+    void a_sender_cancelled_during_a_receive_either_sends_its_element_or_throws_without_sending(
+            ChannelKind kind, ThreadKind thread, SendMethod method)
             throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.full();
@@ -70,7 +72,7 @@ class CancelledWaitTest {
         }
     }
 
-    /** An operation that needs no wait is performed: a cancelled block may still empty a channel. */
+    /** An operation that does not need to wait succeeds, so cancelled code can still drain a channel. */
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
     void a_cancelled_receiver_gets_available_elements_but_does_not_wait(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
@@ -89,7 +91,7 @@ class CancelledWaitTest {
         assertThat(second.thrown()).isInstanceOf(CancelledException.class);
     }
 
-    /** Registering for cancellation may park for a lock. That park must not consume the wakeup of a thread that sends an element. */
+    /** Registering for cancellation may park on a lock. Parking there must not consume the wakeup from a sender. */
     @ParameterizedTest
     @EnumSource(ReceiveMethod.class)
     void an_element_sent_while_the_receiver_registers_for_cancellation_is_received(ReceiveMethod method) throws Exception {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How many elements each kind of channel accepts without a receiver, and when senders and receivers wait. */
+/** Tests how many elements each kind of channel accepts without a receiver, and when senders and receivers wait. */
 class CapacitySpecTest {
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class CapacitySpecTest {
     void a_send_waits_only_when_the_channel_is_full(ChannelKind kind, ThreadKind thread, SendMethod method) throws InterruptedException {
         Channel<Integer> channel = kind.open();
         for (int i = 0; i < kind.capacity; i++) {
-            method.send(channel, i); // on the test's thread, which would hang
+            method.send(channel, i); // runs on the test thread, so the test hangs if this send blocks
         }
         TestThread<Boolean> waiting = TestThread.run(thread, () -> method.send(channel, kind.capacity)).awaitParked();
         assertThat(channel.size()).as("without the elements of waiting senders").isEqualTo(kind.capacity);
@@ -121,7 +121,7 @@ class CapacitySpecTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_send_into_a_rendezvous_returns_only_when_its_element_is_received(ThreadKind thread) {
+    void a_rendezvous_send_returns_only_when_its_element_is_received(ThreadKind thread) {
         Channel<String> channel = Channel.rendezvous();
         TestThread<Boolean> sender = TestThread.run(thread, () -> channel.send("one")).awaitParked();
 
@@ -159,7 +159,7 @@ class CapacitySpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#withBuffer")
-    void toString_shows_size_and_close_but_no_elements(ChannelKind kind) {
+    void toString_shows_the_size_and_closed_state_but_not_the_elements(ChannelKind kind) {
         Channel<Integer> channel = kind.open();
         assertThat(channel.toString()).contains("0").doesNotContain("closed");
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid arguments are rejected at once, with their name and value. */
+/** Invalid arguments are rejected immediately, with a message that includes their name and value. */
 @NullUnmarked
 class ChannelBadInputTest {
 
@@ -93,7 +93,7 @@ class ChannelBadInputTest {
 
     @ParameterizedTest(name = "{1} names {0}")
     @MethodSource("nulls")
-    void a_null_argument_is_named(String argument, String call, ThrowingCallable callable) {
+    void the_exception_for_a_null_argument_names_the_parameter(String argument, String call, ThrowingCallable callable) {
         assertThatThrownBy(callable).isInstanceOf(NullPointerException.class).hasMessageContaining(argument);
 
         assertThat(CHANNEL.size()).as("nothing was sent").isZero();
@@ -112,7 +112,7 @@ class ChannelBadInputTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_channel_that_is_closed_with_null_stays_open(ChannelKind kind) {
+    void closing_with_a_null_cause_throws_and_leaves_the_channel_open(ChannelKind kind) {
         Channel<String> channel = kind.open();
 
         assertThatThrownBy(() -> channel.close(null)).isInstanceOf(NullPointerException.class).hasMessage("cause");
@@ -132,7 +132,7 @@ class ChannelBadInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE})
-    void a_capacity_is_at_least_1(int capacity) {
+    void the_capacity_must_be_at_least_1(int capacity) {
         assertThatThrownBy(() -> Channel.buffered(capacity))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Channel.buffered(" + capacity + "): the capacity must be at least 1; use Channel.rendezvous() for no buffer");
@@ -140,14 +140,14 @@ class ChannelBadInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {(1 << 30) + 1, Integer.MAX_VALUE})
-    void a_capacity_is_at_most_2_to_the_30th(int capacity) {
+    void the_capacity_must_be_at_most_2_to_the_30th(int capacity) {
         assertThatThrownBy(() -> Channel.buffered(capacity))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Channel.buffered(" + capacity + "): the capacity must be at most 1073741824; use Channel.unlimited()");
     }
 
     @Test
-    void a_select_has_at_least_one_case() {
+    void a_select_requires_at_least_one_case() {
         String message = "Select: no cases were given, so it would block forever; pass at least one";
         assertThatThrownBy(() -> Select.<String, RuntimeException>of()).isInstanceOf(IllegalArgumentException.class).hasMessage(message);
         assertThatThrownBy(() -> Select.<String, RuntimeException>of(List.of()))
@@ -156,7 +156,7 @@ class ChannelBadInputTest {
     }
 
     @Test
-    void a_select_has_at_most_one_otherwise_case() {
+    void a_select_allows_at_most_one_otherwise_case() {
         Case<String, RuntimeException> one = Case.otherwise(() -> "one");
         Case<String, RuntimeException> two = Case.otherwise(() -> "two");
         Case<String, RuntimeException> other = Case.receive(CHANNEL, element -> element);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** The kinds of channels, and the arguments of tests that run for each of them. */
+/** The kinds of channels, with argument providers for tests that run once for each kind. */
 enum ChannelKind {
     RENDEZVOUS(0),
     BUFFERED_1(1),
@@ -41,7 +41,7 @@ enum ChannelKind {
         return Arrays.stream(values()).filter(kind -> kind != UNLIMITED);
     }
 
-    /** The kinds that hold elements. */
+    /** The kinds that have a buffer. */
     static Stream<ChannelKind> withBuffer() {
         return Arrays.stream(values()).filter(kind -> kind != RENDEZVOUS);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A closed channel accepts no elements, delivers those it has, and then reports the cause of the close. */
+/** A closed channel rejects new elements, delivers its buffered elements, and then reports why it was closed. */
 class CloseSpecTest {
 
     private final IOException cause = new IOException("disk on fire");
@@ -20,7 +20,8 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndSending")
-    void nothing_is_sent_into_a_closed_channel(ChannelKind kind, ThreadKind thread, SendMethod method) throws InterruptedException {
+    void sending_to_a_closed_channel_throws_and_sends_nothing(
+            ChannelKind kind, ThreadKind thread, SendMethod method) throws InterruptedException {
         Channel<String> channel = kind.open();
         channel.close();
 
@@ -36,7 +37,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndSending")
-    void a_send_into_a_channel_closed_with_a_cause_throws_that_cause(ChannelKind kind, ThreadKind thread, SendMethod method) {
+    void sending_to_a_channel_closed_with_a_cause_reports_that_cause(ChannelKind kind, ThreadKind thread, SendMethod method) {
         Channel<String> channel = kind.open();
         channel.close(cause);
 
@@ -49,7 +50,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void receivers_get_all_elements_before_they_see_the_close(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
+    void receivers_get_all_elements_before_they_see_that_the_channel_is_closed(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         int sent = Math.min(kind.capacity, 20);
         Channel<String> channel = kind.open();
         for (int i = 0; i < sent; i++) {
@@ -100,7 +101,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void a_close_wakes_waiting_senders_and_does_not_send_their_elements(ChannelKind kind, ThreadKind thread, SendMethod method) {
+    void closing_wakes_waiting_senders_without_sending_their_elements(ChannelKind kind, ThreadKind thread, SendMethod method) {
         for (boolean withCause : new boolean[] {false, true}) {
             Channel<String> channel = kind.full();
             List<TestThread<Boolean>> senders = new ArrayList<>();
@@ -124,7 +125,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void a_close_wakes_waiting_receivers(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
+    void closing_wakes_waiting_receivers(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         for (boolean withCause : new boolean[] {false, true}) {
             Channel<String> channel = kind.open();
             List<TestThread<String>> receivers = new ArrayList<>();
@@ -158,7 +159,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void the_first_close_counts(ChannelKind kind) throws InterruptedException {
+    void only_the_first_call_to_close_takes_effect(ChannelKind kind) throws InterruptedException {
         Channel<String> first = kind.open();
         first.close(cause);
         first.close(another);
@@ -213,7 +214,7 @@ class CloseSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void of_concurrent_closes_one_sets_the_cause_that_all_threads_see(ChannelKind kind, ThreadKind thread) {
+    void all_threads_see_the_same_cause_after_concurrent_calls_to_close(ChannelKind kind, ThreadKind thread) {
         for (int round = 0; round < 20; round++) {
             Channel<String> channel = kind.open();
             List<IOException> causes = new ArrayList<>();
@@ -232,14 +233,15 @@ class CloseSpecTest {
         }
     }
 
-    /** Written without synchronization before the close. */
+    /** A value that is written without synchronization before the channel is closed. */
     private static final class PlainField {
         int value;
     }
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void writes_before_a_close_are_visible_to_a_thread_that_has_seen_it(ChannelKind kind, ThreadKind thread) throws InterruptedException {
+    void writes_before_closing_are_visible_to_a_thread_that_sees_the_channel_closed(
+            ChannelKind kind, ThreadKind thread) throws InterruptedException {
         for (int round = 1; round <= 50; round++) {
             Channel<String> channel = kind.open();
             var field = new PlainField();

@@ -7,14 +7,14 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Many more threads than processors use one channel while interrupted, and all of them end. */
+/** Interrupted threads that contend for one channel all finish, even if they far outnumber the CPUs. */
 class ContentionTest {
 
     private static final int THREADS = 50;
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void methods_that_do_not_block_return_under_contention_by_interrupted_threads(ChannelKind kind, ThreadKind thread) {
+    void non_blocking_methods_return_when_many_interrupted_threads_contend(ChannelKind kind, ThreadKind thread) {
         Channel<Integer> channel = kind.open();
         List<TestThread<Boolean>> crowd = new ArrayList<>();
         for (int t = 0; t < THREADS; t++) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A channel keeps no reference to elements that were received or not sent. */
+/** A channel does not retain elements that have been received or could not be sent. */
 class ElementReleaseTest {
 
     private static final int MANY = 40;

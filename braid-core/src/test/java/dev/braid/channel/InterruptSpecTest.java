@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An interrupt ends a wait, and no element is sent or taken. It does not undo a completed send or receive. */
+/** An interrupt aborts a wait without sending or receiving an element. It does not undo a completed send or receive. */
 class InterruptSpecTest {
 
     private static final int ROUNDS = 10;
@@ -19,7 +19,8 @@ class InterruptSpecTest {
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndSending")
     void a_send_on_an_interrupted_thread_throws_and_sends_nothing(ChannelKind kind, ThreadKind thread, SendMethod method) {
         Channel<String> channel = kind.open();
-        TestThread<String> receiver = TestThread.call(thread, channel::receive).awaitParked(); // a send would be possible at once
+        // With a receiver waiting, the send below could otherwise complete immediately.
+        TestThread<String> receiver = TestThread.call(thread, channel::receive).awaitParked();
 
         TestThread<Boolean> sender = TestThread.run(thread, () -> {
             Thread.currentThread().interrupt();
@@ -157,7 +158,8 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void of_a_concurrent_interrupt_and_send_exactly_one_reaches_the_receiver(ChannelKind kind, ThreadKind thread, ReceiveMethod method)
+    void a_receiver_interrupted_during_a_send_either_gets_the_element_or_throws_without_taking_it(
+            ChannelKind kind, ThreadKind thread, ReceiveMethod method)
             throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.open();
@@ -170,7 +172,7 @@ class InterruptSpecTest {
                     .awaitParked();
             TestThread<Boolean> interrupter = TestThread.run(thread, receiver::interrupt);
 
-            boolean sent = channel.trySend("one"); // into a rendezvous only while the receiver waits
+            boolean sent = channel.trySend("one"); // on a rendezvous channel, this succeeds only if the receiver is still waiting
 
             interrupter.join();
             if (receiver.returned()) {
@@ -187,7 +189,8 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void of_a_concurrent_interrupt_and_receive_exactly_one_reaches_the_sender(ChannelKind kind, ThreadKind thread, SendMethod method)
+    void a_sender_interrupted_during_a_receive_either_sends_its_element_or_throws_without_sending(
+            ChannelKind kind, ThreadKind thread, SendMethod method)
             throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.full();
@@ -232,7 +235,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void on_a_closed_channel_an_interrupt_is_reported_first(ChannelKind kind) {
+    void an_interrupt_takes_precedence_over_a_closed_channel(ChannelKind kind) {
         Channel<String> channel = kind.open();
         channel.close();
 

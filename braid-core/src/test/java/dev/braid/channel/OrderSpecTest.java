@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each element is received once, in the order of the sends. */
+/** Each element is received exactly once, in the order in which it was sent. */
 class OrderSpecTest {
 
     private static final int MANY = 500;
@@ -58,7 +58,7 @@ class OrderSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void elements_of_each_of_many_senders_are_received_in_its_order(ChannelKind kind, ThreadKind thread) throws InterruptedException {
+    void with_many_senders_the_elements_from_each_sender_arrive_in_order(ChannelKind kind, ThreadKind thread) throws InterruptedException {
         Channel<NumberedElement> channel = kind.open();
         int senders = 4;
         List<TestThread<Boolean>> all = new ArrayList<>();
@@ -114,7 +114,7 @@ class OrderSpecTest {
         assertThat(all).containsExactlyInAnyOrderElementsOf(IntStream.range(0, 4 * MANY).boxed().toList());
     }
 
-    /** Written without synchronization before it is sent. */
+    /** An element whose content is written without synchronization before it is sent. */
     private static final class Parcel {
         int content;
     }

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/** Receives by random methods until both channels are drained, and counts how often each element arrives. */
+/** Receives with randomly chosen methods until both channels are drained, and counts how often each element arrives. */
 final class RandomReceiver {
 
     private static final int LATE = -1;
@@ -30,7 +30,10 @@ final class RandomReceiver {
         random = new Random(seed);
     }
 
-    /** Receives until both channels are drained. Returns how many waits ended by an interrupt or a timeout. */
+    /**
+     * Receives until both channels are drained. Returns the number of attempts that got no element, for example due to an interrupt or
+     * timeout.
+     */
     int receiveAll() {
         while (!oneIsDrained || !twoIsDrained) {
             try {

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/** Sends its elements by random methods, repeating each until it is sent, and counts elements that its selects receive. */
+/**
+ * Sends a range of elements with randomly chosen methods, retrying each element until it is sent. Also counts any elements that its selects
+ * receive.
+ */
 final class RandomSender {
 
     private final Sender<Integer> one;
@@ -31,7 +34,10 @@ final class RandomSender {
         random = new Random(seed);
     }
 
-    /** Sends all elements and closes its senders. Returns how many waits ended by an interrupt or a timeout. */
+    /**
+     * Sends all elements and then closes both senders. Returns the number of attempts that sent nothing, for example due to an interrupt or
+     * timeout.
+     */
     int sendAll() {
         try (one; two) {
             for (int element = from; element < to; element++) {

@@ -8,7 +8,7 @@ import dev.braid.CancelledException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
-/** The methods that wait for an element. */
+/** The different ways to perform a blocking receive. */
 enum ReceiveMethod {
     RECEIVE {
         @Override
@@ -48,7 +48,7 @@ enum ReceiveMethod {
                     throw new FoundException(element);
                 });
             } catch (FoundException found) {
-                @SuppressWarnings("unchecked") // what the channel gave
+                @SuppressWarnings("unchecked") // the element came from this channel
                 T element = (T) found.element;
                 return element;
             }

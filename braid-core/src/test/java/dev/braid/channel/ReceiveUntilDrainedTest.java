@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Receiving until the channel is drained, by a loop, an iterator or an action. */
+/** Tests receiving until the channel is drained, with a loop, an iterator or {@code receiveEach}. */
 class ReceiveUntilDrainedTest {
 
     private final IOException cause = new IOException("disk on fire");
@@ -51,7 +51,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void has_next_takes_one_element_however_often_it_is_called() {
+    void repeated_calls_to_hasNext_take_only_one_element() {
         Channel<Integer> channel = ofThree();
         Iterator<Integer> iterator = channel.iterator();
 
@@ -76,7 +76,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void an_element_found_by_has_next_belongs_to_that_iterator() {
+    void an_element_fetched_by_hasNext_is_reserved_for_that_iterator() {
         Channel<Integer> channel = ofThree();
         Iterator<Integer> one = channel.iterator();
         Iterator<Integer> another = channel.iterator();
@@ -106,7 +106,7 @@ class ReceiveUntilDrainedTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void an_iterator_over_a_drained_channel_throws_its_cause_on_every_call(ChannelKind kind) {
+    void an_iterator_reports_the_close_cause_of_a_drained_channel_on_every_call(ChannelKind kind) {
         Channel<Integer> channel = kind.open();
         channel.close(cause);
         Iterator<Integer> iterator = channel.iterator();
@@ -119,7 +119,7 @@ class ReceiveUntilDrainedTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void an_interrupt_cancels_an_iterator_leaves_the_thread_interrupted_and_takes_nothing(ChannelKind kind, ThreadKind thread)
+    void an_interrupted_iterator_throws_without_taking_an_element_or_clearing_the_interrupt(ChannelKind kind, ThreadKind thread)
             throws InterruptedException {
         Channel<Integer> channel = kind.open();
         Iterator<Integer> iterator = channel.iterator();
@@ -135,7 +135,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void next_returns_an_element_found_by_has_next_even_on_an_interrupted_thread() {
+    void next_returns_an_element_fetched_by_hasNext_even_on_an_interrupted_thread() {
         Iterator<Integer> iterator = ofThree().iterator();
         assertThat(iterator.hasNext()).isTrue();
         Thread.currentThread().interrupt();
@@ -150,7 +150,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void nothing_is_removed_by_an_iterator() {
+    void the_iterator_does_not_support_remove() {
         Iterator<Integer> iterator = ofThree().iterator();
         iterator.next();
 
@@ -159,7 +159,7 @@ class ReceiveUntilDrainedTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void receive_or_empty_is_empty_when_the_channel_is_drained_and_throws_its_cause(ChannelKind kind) throws InterruptedException {
+    void receiveOrEmpty_returns_empty_on_a_drained_channel_unless_it_was_closed_with_a_cause(ChannelKind kind) throws InterruptedException {
         Channel<Integer> channel = kind.open();
         channel.close();
         assertThat(channel.receiveOrEmpty()).isEmpty();
@@ -171,7 +171,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void receive_each_throws_the_cause_after_the_last_element() throws InterruptedException {
+    void receiveEach_reports_the_close_cause_after_the_last_element() throws InterruptedException {
         List<Integer> received = new ArrayList<>();
         Channel<Integer> empty = Channel.rendezvous();
         empty.close();
@@ -185,7 +185,7 @@ class ReceiveUntilDrainedTest {
     }
 
     @Test
-    void receive_each_throws_the_exception_of_the_action_and_leaves_the_remaining_elements() {
+    void receiveEach_rethrows_an_exception_from_the_action_and_leaves_the_remaining_elements() {
         Channel<Integer> channel = ofThree();
 
         assertThatThrownBy(() -> channel.receiveEach(element -> {

@@ -8,9 +8,9 @@ class RingBufferTest {
 
     private final RingBuffer buffer = new RingBuffer(16);
 
-    /** Its cache line would move between two processors with each element, otherwise. */
+    /** If threads waited for one slot at a time, the buffer's cache line would bounce between two CPUs for every element. */
     @Test
-    void threads_of_a_stream_spin_for_a_whole_buffer() {
+    void spinning_threads_wait_for_the_whole_buffer_when_elements_arrive_in_bulk() {
         for (int i = 0; i < 3; i++) {
             pass(16);
 
@@ -19,9 +19,9 @@ class RingBufferTest {
         }
     }
 
-    /** The sender may be waiting for an answer, and sends no more before it has that. */
+    /** The sender may be waiting for a response before it sends the next element. */
     @Test
-    void threads_that_pass_one_element_at_a_time_spin_for_one() {
+    void spinning_threads_wait_for_a_single_slot_when_elements_arrive_one_at_a_time() {
         for (int i = 0; i < 20; i++) {
             buffer.elementsToAwait();
             buffer.roomToAwait();
@@ -34,7 +34,7 @@ class RingBufferTest {
     }
 
     @Test
-    void several_elements_or_free_slots_are_there_only_if_all_of_them_are() {
+    void hasElements_and_hasRoom_are_true_only_if_the_full_count_is_available() {
         pass(10);
         for (int sent = 0; sent <= 16; sent++) {
             for (int count = 1; count <= 16; count++) {

@@ -20,14 +20,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Cases on closed and drained channels are ready: the select throws or calls the case's function for that. */
+/**
+ * A send to a closed channel or a receive from a drained channel is always ready. The select then throws, or calls the case's
+ * {@code whenDrained} function.
+ */
 class SelectClosedTest {
 
     private final IOException cause = new IOException("disk on fire");
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_select_throws_if_a_channel_to_receive_from_is_drained(ChannelKind kind) {
+    void a_select_throws_when_receiving_from_a_drained_channel(ChannelKind kind) {
         Channel<String> channel = kind.open();
         channel.close();
         assertThatThrownBy(() -> select(receiveRun(channel, element -> {}), otherwiseRun(() -> {})))
@@ -46,7 +49,7 @@ class SelectClosedTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_case_may_have_a_function_for_a_drained_channel(ChannelKind kind) throws InterruptedException {
+    void a_receive_case_calls_its_whenDrained_function_if_the_channel_is_drained(ChannelKind kind) throws InterruptedException {
         Channel<String> channel = kind.open();
         channel.close(cause);
 
@@ -77,7 +80,7 @@ class SelectClosedTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void a_close_wakes_a_select_that_waits_to_receive(ChannelKind kind, ThreadKind thread) {
+    void closing_a_channel_wakes_a_select_that_is_waiting_to_receive(ChannelKind kind, ThreadKind thread) {
         for (boolean withCause : new boolean[] {false, true}) {
             Channel<String> channel = kind.open();
             Channel<String> other = kind.open();
@@ -104,7 +107,7 @@ class SelectClosedTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_select_throws_if_a_channel_to_send_to_is_closed(ChannelKind kind) {
+    void a_select_throws_when_sending_to_a_closed_channel(ChannelKind kind) {
         Channel<String> channel = kind.open();
         channel.close(cause);
 
@@ -121,7 +124,7 @@ class SelectClosedTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThread")
-    void a_close_wakes_a_select_that_waits_to_send(ChannelKind kind, ThreadKind thread) {
+    void closing_a_channel_wakes_a_select_that_is_waiting_to_send(ChannelKind kind, ThreadKind thread) {
         Channel<String> channel = kind.full();
         Channel<String> other = kind.full();
         TestThread<String> selects = TestThread.call(thread, () -> Select.<String, RuntimeException>select(

@@ -18,14 +18,14 @@ class SelectFairnessTest {
     private static final int CASES = 4;
     private static final int TRIES = 10_000;
 
-    /** All sets of two or more ready cases, as bits. */
+    /** Returns every combination of two or more ready cases, as a bit mask. */
     static Stream<Integer> ready() {
         return IntStream.range(0, 1 << CASES).filter(bits -> Integer.bitCount(bits) >= 2).boxed();
     }
 
     @ParameterizedTest
     @MethodSource("ready")
-    void each_receive_that_is_ready_is_equally_likely(int ready) throws InterruptedException {
+    void each_ready_receive_is_equally_likely_to_be_selected(int ready) throws InterruptedException {
         List<Channel<Integer>> channels = new ArrayList<>();
         List<Case<Integer, RuntimeException>> cases = new ArrayList<>();
         for (int c = 0; c < CASES; c++) {
@@ -45,7 +45,7 @@ class SelectFairnessTest {
 
     @ParameterizedTest
     @MethodSource("ready")
-    void each_send_that_is_ready_is_equally_likely(int ready) throws InterruptedException {
+    void each_ready_send_is_equally_likely_to_be_selected(int ready) throws InterruptedException {
         List<Channel<Integer>> channels = new ArrayList<>();
         List<Case<Integer, RuntimeException>> cases = new ArrayList<>();
         for (int c = 0; c < CASES; c++) {
@@ -66,7 +66,7 @@ class SelectFairnessTest {
 
     @ParameterizedTest
     @MethodSource("ready")
-    void ready_sends_and_receives_and_drained_channels_are_equally_likely(int ready) throws InterruptedException {
+    void ready_sends_and_receives_and_drained_channels_are_equally_likely_to_be_selected(int ready) throws InterruptedException {
         Channel<Integer> full = Channel.buffered(1);
         full.trySend(-1);
         Channel<Integer> room = Channel.unlimited();
@@ -88,7 +88,7 @@ class SelectFairnessTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void each_sender_that_waits_at_a_rendezvous_is_equally_likely(ThreadKind thread) throws InterruptedException {
+    void each_rendezvous_with_a_waiting_sender_is_equally_likely_to_be_selected(ThreadKind thread) throws InterruptedException {
         int tries = 600;
         int[] chosen = new int[3];
         List<Channel<Integer>> channels = List.of(Channel.rendezvous(), Channel.rendezvous(), Channel.rendezvous());
@@ -111,7 +111,7 @@ class SelectFairnessTest {
         for (int i = 0; i < tries; i++) {
             for (int c = 0; c < 3; c++) {
                 while (turns.get(c) == chosen[c]) {
-                    Thread.yield(); // its last send has not returned yet
+                    Thread.yield(); // this sender has not returned from its previous send yet
                 }
                 senders.get(c).awaitParked();
             }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Results and exceptions of the functions of cases, and how the compiler infers their types. */
+/** Tests the results and exceptions of case functions, and how the compiler infers their types. */
 class SelectFunctionsTest {
 
     private final IOException cause = new IOException("disk on fire");
@@ -29,7 +29,7 @@ class SelectFunctionsTest {
     private final Channel<String> orders = Channel.buffered(2);
     private final Channel<Integer> alarms = Channel.buffered(2);
 
-    // Each of these methods compiles only if the compiler infers that the select throws nothing but interrupts, or one checked exception.
+    // These methods compile only if the select is inferred to throw just InterruptedException and at most one other checked exception.
 
     private String throwsNothing() throws InterruptedException {
         return select(
@@ -83,7 +83,7 @@ class SelectFunctionsTest {
     }
 
     @Test
-    void select_throws_the_exception_of_the_function_unwrapped_after_receiving_the_element() throws Exception {
+    void select_consumes_the_element_and_rethrows_an_exception_from_the_function_unwrapped() throws Exception {
         orders.send("fail");
         orders.send("one");
 
@@ -93,7 +93,7 @@ class SelectFunctionsTest {
     }
 
     @Test
-    void after_a_wait_select_throws_the_exception_of_the_function_unwrapped() {
+    void a_select_that_had_to_wait_rethrows_an_exception_from_the_function_unwrapped() {
         for (ThreadKind thread : ThreadKind.values()) {
             Channel<String> channel = Channel.rendezvous();
             TestThread<String> receives = TestThread.call(thread, () -> Select.<String, IOException>select(receive(channel, this::read)))
@@ -128,7 +128,7 @@ class SelectFunctionsTest {
     }
 
     @Test
-    void functions_that_throw_unrelated_exceptions_make_the_select_throw_exception() {
+    void a_select_declared_with_Exception_accepts_functions_that_throw_unrelated_exceptions() {
         assertThatThrownBy(() -> Select.<String, Exception>select(
                         receive(orders, this::read),
                         otherwise(() -> {

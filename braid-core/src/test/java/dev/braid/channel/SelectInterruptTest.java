@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An interrupt ends a select without effect, unless a case was already selected. */
+/** An interrupt aborts a select without sending or receiving anything, unless a case has already been selected. */
 class SelectInterruptTest {
 
     private static final Duration LONG = Duration.ofHours(1);
@@ -120,7 +120,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_a_concurrent_interrupt_send_and_receive_exactly_one_reaches_the_select(ThreadKind thread) {
+    void when_an_interrupt_a_send_and_a_receive_race_for_a_select_exactly_one_wins(ThreadKind thread) {
         for (int round = 0; round < 200; round++) {
             Channel<String> in = Channel.rendezvous();
             Channel<String> out = Channel.rendezvous();
@@ -145,7 +145,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_a_concurrent_timeout_and_element_exactly_one_is_selected(ThreadKind thread) {
+    void when_a_send_races_with_the_timeout_exactly_one_case_is_selected(ThreadKind thread) {
         for (int round = 0; round < 200; round++) {
             Channel<String> channel = Channel.rendezvous();
             Duration moment = Duration.ofNanos(round * 500L);

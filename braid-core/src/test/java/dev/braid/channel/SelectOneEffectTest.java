@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A select performs exactly one of its cases, however many are possible, at once or after a wait. */
+/** A select performs exactly one case, no matter how many are ready and whether or not it has to wait. */
 class SelectOneEffectTest {
 
     private static final int ROUNDS = 50;
@@ -42,7 +42,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#withBuffer")
-    void of_several_ready_cases_exactly_one_is_performed(ChannelKind kind) throws InterruptedException {
+    void exactly_one_case_is_performed_when_several_are_ready(ChannelKind kind) throws InterruptedException {
         List<Channel<String>> channels = three(kind);
         for (int round = 0; round < ROUNDS; round++) {
             sending(channels).select();
@@ -57,7 +57,7 @@ class SelectOneEffectTest {
             assertThat(channels.stream().mapToInt(Channel::size).sum()).isEqualTo(before - 1);
             channels.forEach(channel -> {
                 while (channel.tryReceive().isPresent()) {
-                    // until it is empty
+                    // drain the channel
                 }
             });
         }
@@ -113,7 +113,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_that_waited_has_left_all_wait_queues(ThreadKind thread) {
+    void a_select_removes_itself_from_all_wait_queues_before_returning(ThreadKind thread) {
         List<Channel<String>> channels = three(ChannelKind.RENDEZVOUS);
         TestThread<String> receives = TestThread.call(thread, () -> receiving(channels).select()).awaitParked();
         assertThat(channels.get(1).trySend("one")).isTrue();
@@ -128,7 +128,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_that_sends_and_receives_on_one_rendezvous_does_not_meet_itself(ThreadKind thread) throws InterruptedException {
+    void a_select_that_sends_and_receives_on_one_rendezvous_does_not_pair_with_itself(ThreadKind thread) throws InterruptedException {
         Channel<String> channel = Channel.rendezvous();
         Case<String, RuntimeException> in = send(channel, "own", () -> "sent");
         Case<String, RuntimeException> out = receive(channel, element -> "received " + element);
@@ -150,7 +150,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void two_selects_that_send_and_receive_on_one_rendezvous_meet_each_other(ThreadKind thread) {
+    void two_selects_that_send_and_receive_on_one_rendezvous_pair_with_each_other(ThreadKind thread) {
         Channel<String> channel = Channel.rendezvous();
         for (int round = 0; round < 200; round++) {
             List<TestThread<String>> both = Stream.of("a", "b")
@@ -166,7 +166,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#withBuffer")
-    void a_select_that_sends_and_receives_on_one_buffer_performs_a_possible_case(ChannelKind kind) throws InterruptedException {
+    void a_select_that_sends_and_receives_on_one_buffered_channel_performs_a_ready_case(ChannelKind kind) throws InterruptedException {
         Channel<String> channel = kind.open();
         var select = Select.<String, RuntimeException>of(send(channel, "one", () -> "sent"), receive(channel, element -> "received"));
         int size = 0;
@@ -184,7 +184,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_two_selects_over_two_rendezvous_exactly_one_element_passes(ThreadKind thread) {
+    void two_selects_over_the_same_two_rendezvous_channels_transfer_exactly_one_element(ThreadKind thread) {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> a = Channel.rendezvous();
             Channel<String> b = Channel.rendezvous();
@@ -200,7 +200,7 @@ class SelectOneEffectTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void selects_over_two_channels_in_both_directions_and_orders_do_not_block_each_other(ChannelKind kind, ThreadKind thread) {
+    void selects_that_send_and_receive_on_two_channels_in_opposite_orders_do_not_deadlock(ChannelKind kind, ThreadKind thread) {
         Channel<Integer> a = kind.open();
         Channel<Integer> b = kind.open();
         var balanceOfA = new AtomicInteger();

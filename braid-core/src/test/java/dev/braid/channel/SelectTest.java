@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each kind of case, alone and combined, ready at once or after a wait. */
+/** Tests each kind of case, alone and in combination, both when it is ready immediately and when the select has to wait. */
 class SelectTest {
 
     private static final Duration LONG = Duration.ofHours(1);
@@ -37,7 +37,7 @@ class SelectTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#withBuffer")
-    void a_ready_case_is_performed_and_its_function_returns_the_result(ChannelKind kind) throws InterruptedException {
+    void select_performs_a_ready_case_and_returns_the_result_of_its_function(ChannelKind kind) throws InterruptedException {
         Channel<String> channel = kind.open();
 
         assertThat(Select.<String, RuntimeException>select(send(channel, "one", () -> "sent"))).isEqualTo("sent");
@@ -82,7 +82,7 @@ class SelectTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThread")
-    void a_select_waits_for_room(ChannelKind kind, ThreadKind thread) {
+    void a_select_waits_until_one_of_its_full_channels_can_accept_an_element(ChannelKind kind, ThreadKind thread) {
         List<Channel<String>> channels = List.of(kind.full(), kind.full(), kind.full());
         for (Channel<String> chosen : channels) {
             TestThread<String> selects = TestThread.call(thread, () -> Select.<String, RuntimeException>select(
@@ -105,7 +105,7 @@ class SelectTest {
         for (int left = channel.size(); left > 0; left--) {
             String element = channel.tryReceive().orElseThrow();
             all.add(element);
-            channel.trySend(element); // restores the channel
+            channel.trySend(element); // put the element back, so that the channel is unchanged
         }
         return String.join(", ", all);
     }
@@ -183,7 +183,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_timeout_is_selected_if_no_other_case_was_possible(ThreadKind thread) {
+    void a_timeout_is_selected_if_no_other_case_becomes_ready_in_time(ThreadKind thread) {
         Channel<String> full = ChannelKind.BUFFERED_1.full();
         Duration timeout = Duration.ofMillis(20);
 
@@ -201,7 +201,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void of_several_timeouts_the_shortest_takes_effect(ThreadKind thread) {
+    void the_shortest_of_several_timeouts_takes_effect(ThreadKind thread) {
         TestThread<String> selects = TestThread.call(thread, () -> Select.<String, RuntimeException>select(
                 after(HUGE, () -> "never"),
                 after(Duration.ofMillis(5), () -> "soonest"),
@@ -216,7 +216,7 @@ class SelectTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_timeout_alone_sleeps_and_the_longest_duration_never_times_out(ThreadKind thread) {
+    void a_select_with_only_a_timeout_sleeps_and_a_huge_timeout_never_expires(ThreadKind thread) {
         TestThread<String> sleeps = TestThread.call(
                 thread, () -> Select.<String, RuntimeException>select(after(Duration.ofMillis(1), () -> "awake")));
         assertThat(sleeps.result()).isEqualTo("awake");
@@ -245,7 +245,7 @@ class SelectTest {
     }
 
     @Test
-    void a_select_of_a_collection_is_the_same_and_is_a_copy() throws InterruptedException {
+    void a_select_created_from_a_collection_copies_its_cases() throws InterruptedException {
         Channel<String> channel = Channel.buffered(1);
         List<Case<String, RuntimeException>> cases = new ArrayList<>();
         cases.add(receive(channel, element -> element));

@@ -7,7 +7,7 @@ import static dev.braid.channel.Select.select;
 
 import java.time.Duration;
 
-/** The methods that wait until an element is sent. */
+/** The different ways to perform a blocking send. */
 enum SendMethod {
     SEND {
         @Override

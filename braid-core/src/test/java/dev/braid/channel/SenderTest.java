@@ -71,7 +71,7 @@ class SenderTest {
     }
 
     @Test
-    void senders_may_be_handed_out_as_long_as_one_is_open() {
+    void new_senders_can_be_created_while_any_sender_is_open() {
         Channel<String> channel = Channel.unlimited();
         Sender<String> last = channel.sender();
         for (int i = 0; i < 10; i++) {
@@ -88,7 +88,7 @@ class SenderTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void no_sender_is_handed_out_by_a_closed_channel(ChannelKind kind) {
+    void requesting_a_sender_from_a_closed_channel_throws(ChannelKind kind) {
         Channel<String> channel = kind.open();
         channel.close(cause);
         assertThatThrownBy(channel::sender).isInstanceOf(ChannelClosedException.class).cause().isSameAs(cause);
@@ -133,7 +133,7 @@ class SenderTest {
     }
 
     @Test
-    void a_close_with_a_cause_after_the_last_sender_was_closed_has_no_effect() {
+    void closing_with_a_cause_has_no_effect_after_the_last_sender_was_closed() {
         Channel<String> channel = Channel.unlimited();
         Sender<String> only = channel.sender();
 

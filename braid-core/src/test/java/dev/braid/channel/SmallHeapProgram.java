@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Programs that need more than 64 MB if a channel leaks. Their elements take about a kilobyte each, or their channels are large. */
+/** Programs that exceed a 64 MB heap if a channel leaks memory. They use either large channels or elements of about a kilobyte. */
 enum SmallHeapProgram {
     A_MILLION_SELECTS_THAT_TIME_OUT {
         @Override
@@ -177,7 +177,7 @@ enum SmallHeapProgram {
 
     abstract void run() throws InterruptedException;
 
-    /** An operation on a channel that stays empty and one that stays full. */
+    /** An operation on two channels, one always empty and the other always full. */
     @FunctionalInterface
     private interface Step {
         void run(Channel<byte[]> empty, Channel<byte[]> full) throws InterruptedException;
@@ -217,7 +217,10 @@ enum SmallHeapProgram {
         return new byte[KILOBYTE];
     }
 
-    /** Creates 200 channels and keeps them all. Their buffers are allocated at once, and together exceed the heap by far. */
+    /**
+     * Creates 200 channels and keeps them all reachable. Their buffers are allocated up front, and would far exceed the heap unless
+     * released.
+     */
     private static Iterable<Channel<Integer>> channels() {
         List<Channel<Integer>> kept = new ArrayList<>();
         return () -> new Iterator<>() {

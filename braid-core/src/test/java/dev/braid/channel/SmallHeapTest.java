@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Completed, timed-out and interrupted operations and closed channels leave no memory behind. */
+/** No memory is leaked by closed channels, or by operations that complete, time out or are interrupted. */
 @Tag("slow")
 class SmallHeapTest {
 

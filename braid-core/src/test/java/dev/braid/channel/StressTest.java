@@ -44,7 +44,7 @@ class StressTest {
         }
     }
 
-    /** Returns how many waits ended by an interrupt or a timeout. */
+    /** Runs one round. Returns the number of send and receive attempts that did not succeed, for example due to an interrupt or timeout. */
     private static int run(ChannelKind kind, List<ThreadKind> threads, AtomicIntegerArray received, Random random) {
         Channel<Integer> one = kind.open();
         Channel<Integer> two = kind.open();

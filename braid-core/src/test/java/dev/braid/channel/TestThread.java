@@ -10,10 +10,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that runs one call beside the test's own thread, and keeps its result or exception. */
+/** Runs one call concurrently with the test thread, and records its result or exception. */
 final class TestThread<R> {
 
-    /** A thread that has not parked or ended by then counts as hanging. */
+    /** A thread that has not parked or finished within this time is considered hung. */
     private static final long TIMEOUT_NANOS = MINUTES.toNanos(5);
 
     private final Thread thread;
@@ -51,7 +51,7 @@ final class TestThread<R> {
         });
     }
 
-    /** Returns this as soon as the thread is parked. */
+    /** Waits until the thread is parked, and returns {@code this}. */
     TestThread<R> awaitParked() {
         long start = System.nanoTime();
         while (!isParked()) {
@@ -89,7 +89,7 @@ final class TestThread<R> {
         return result;
     }
 
-    /** Waits for the thread and returns the exception of the call; fails the test if there is none. */
+    /** Waits for the thread and returns the exception that the call threw; fails the test if there is none. */
     Throwable thrown() {
         join();
         if (thrown == null) {
@@ -114,7 +114,7 @@ final class TestThread<R> {
         joinAll(List.of(this));
     }
 
-    /** Waits for all threads. If one does not end in time, fails with the stack traces of all that still run. */
+    /** Waits for all threads. On timeout, fails the test with the stack traces of the threads that are still running. */
     static void joinAll(Collection<? extends TestThread<?>> all) {
         long start = System.nanoTime();
         for (TestThread<?> each : all) {

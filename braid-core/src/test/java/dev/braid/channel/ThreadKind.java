@@ -1,6 +1,6 @@
 package dev.braid.channel;
 
-/** The kind of a test's thread. */
+/** The kind of thread on which a test runs an operation. */
 enum ThreadKind {
     VIRTUAL,
     PLATFORM;

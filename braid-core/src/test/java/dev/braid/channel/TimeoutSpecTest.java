@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sends and receives with a timeout. */
+/** Tests timed sends and receives. */
 class TimeoutSpecTest {
 
     private static final Duration HUGE = Duration.ofSeconds(Long.MAX_VALUE);
@@ -54,7 +54,7 @@ class TimeoutSpecTest {
 
     @ParameterizedTest
     @MethodSource("withBufferWithTimeouts")
-    void a_zero_or_negative_timeout_suffices_if_the_operation_is_possible_at_once(ChannelKind kind, Duration timeout)
+    void an_operation_with_a_zero_or_negative_timeout_succeeds_if_it_need_not_wait(ChannelKind kind, Duration timeout)
             throws InterruptedException {
         Channel<String> channel = kind.open();
 
@@ -64,7 +64,7 @@ class TimeoutSpecTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_zero_or_negative_timeout_suffices_if_a_thread_waits_at_the_rendezvous(ThreadKind thread) throws InterruptedException {
+    void a_rendezvous_with_a_zero_or_negative_timeout_succeeds_if_the_other_side_is_waiting(ThreadKind thread) throws InterruptedException {
         Channel<String> channel = Channel.rendezvous();
         TestThread<String> receiver = TestThread.call(thread, channel::receive).awaitParked();
         assertThat(channel.trySend("one", Duration.ZERO)).isTrue();
@@ -119,7 +119,8 @@ class TimeoutSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void threads_that_timed_out_do_not_block_those_that_still_wait(ChannelKind kind, ThreadKind thread) throws InterruptedException {
+    void threads_that_timed_out_do_not_block_threads_that_are_still_waiting(
+            ChannelKind kind, ThreadKind thread) throws InterruptedException {
         Channel<String> channel = kind.open();
         Duration moment = Duration.ofNanos(1);
         for (int i = 0; i < 10; i++) {

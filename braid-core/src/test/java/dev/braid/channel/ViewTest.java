@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A view sends into or receives from its channel, and can do nothing else. */
+/** A write-only view cannot receive, and a read-only view cannot send. Otherwise, views behave like their channel. */
 class ViewTest {
 
     private final IOException cause = new IOException("disk on fire");
@@ -53,7 +53,7 @@ class ViewTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void methods_of_views_that_do_not_block_behave_like_those_of_the_channel(ChannelKind kind) {
+    void non_blocking_methods_behave_the_same_on_a_view_as_on_its_channel(ChannelKind kind) {
         Channel<String> channel = kind.open();
         boolean holds = kind != ChannelKind.RENDEZVOUS;
 
@@ -84,7 +84,7 @@ class ViewTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_cause_passes_through_views(ChannelKind kind) {
+    void the_close_cause_propagates_through_views(ChannelKind kind) {
         Channel<String> channel = kind.open();
 
         channel.writeOnly().close(cause);
@@ -97,7 +97,7 @@ class ViewTest {
     }
 
     @Test
-    void toString_tells_a_channel_and_its_views_apart() {
+    void toString_distinguishes_a_channel_from_its_views() {
         Channel<String> channel = Channel.buffered(3);
         List<Object> all = List.of(channel, channel.readOnly(), channel.writeOnly(), channel.sender());
         assertThat(all).extracting(Object::toString).doesNotHaveDuplicates().allMatch(text -> !text.contains("closed"));
@@ -108,7 +108,7 @@ class ViewTest {
     }
 
     @Test
-    void toString_of_a_closed_sender_says_so() {
+    void toString_shows_whether_a_sender_is_closed() {
         Channel<String> channel = Channel.buffered(3);
         Sender<String> closed = channel.sender();
         Sender<String> open = channel.sender();
@@ -138,7 +138,7 @@ class ViewTest {
     }
 
     @Test
-    void a_named_channel_is_the_same_channel() throws InterruptedException {
+    void withName_returns_a_view_that_shares_state_with_the_channel() throws InterruptedException {
         Channel<String> channel = Channel.buffered(3);
         Channel<String> named = channel.withName("pages");
 

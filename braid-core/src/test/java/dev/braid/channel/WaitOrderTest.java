@@ -12,17 +12,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Waiting threads are served first come, first served. */
+/** Waiting threads are served in FIFO order. */
 class WaitOrderTest {
 
     private static final int WAITING = 6;
 
-    /** Without a buffer, the most threads that may go before a waiting one, for each busy thread: the documented "some dozens". */
+    /**
+     * The number of times that each busy thread may overtake a waiting thread on an unbuffered channel. This leaves a margin above the
+     * documented limit of 32.
+     */
     private static final int DOZENS = 100;
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void senders_that_are_parked_send_in_the_order_in_which_they_came(ChannelKind kind, ThreadKind thread, SendMethod method) {
+    void parked_senders_are_served_in_arrival_order(ChannelKind kind, ThreadKind thread, SendMethod method) {
         Channel<String> channel = kind.full();
         List<TestThread<Boolean>> senders = new ArrayList<>();
         for (int s = 0; s < WAITING; s++) {
@@ -41,7 +44,7 @@ class WaitOrderTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void receivers_that_are_parked_receive_in_the_order_in_which_they_came(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
+    void parked_receivers_are_served_in_arrival_order(ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         Channel<Integer> channel = kind.open();
         List<TestThread<Integer>> receivers = new ArrayList<>();
         for (int r = 0; r < WAITING; r++) {
@@ -160,7 +163,8 @@ class WaitOrderTest {
                         channel.send(sent++);
                     }
                 }
-                // Any number of elements may pass before the receiver is seen waiting; after that, only those of threads before it.
+                // Any number of elements may be sent before the receiver is seen waiting. After that, only a bounded number may go to other
+                // receivers.
                 assertThat(patient.result() - Math.min(waitedAt, patient.result())).isLessThanOrEqualTo(before(kind, busy));
             }
 
@@ -169,7 +173,7 @@ class WaitOrderTest {
         }
     }
 
-    /** Returns how many operations may go before a waiting thread while {@code busy} others send or receive all the time. */
+    /** Returns how many operations may complete ahead of a waiting thread while {@code busy} other threads send or receive continuously. */
     private static int before(ChannelKind kind, int busy) {
         return kind == ChannelKind.RENDEZVOUS ? (busy + 1) * DOZENS : busy + 1;
     }

@@ -28,12 +28,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which handler gets a discarded result of a pipeline, and when. */
+/** Tests which handler receives a pipeline's discarded result, and when. */
 class DiscardHandlersTest {
 
     private static final FanOut PLAIN = FanOut.limit(1);
 
-    /** The calls of handlers. In a simulation, only one thread runs at a time. */
+    /** Records the calls to discard handlers. Needs no synchronization, because only one thread runs at a time in a simulation. */
     private static final class Calls {
 
         private final List<String> all = new ArrayList<>();
@@ -82,10 +82,10 @@ class DiscardHandlersTest {
         assertThat(pipeline.drop(Long.MAX_VALUE).toList()).isEmpty();
     }
 
-    // Which handler
+    // Choice of handler
 
     @Test
-    void a_result_goes_to_the_handler_of_its_stage_or_else_to_the_handler_of_under() {
+    void a_discarded_result_goes_to_the_stage_handler_or_falls_back_to_the_pipeline_handler() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -96,7 +96,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_handler_gets_no_results_of_another_stage_in_the_same_pipeline() {
+    void a_handler_does_not_get_results_from_another_stage_in_the_same_pipeline() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -134,7 +134,7 @@ class DiscardHandlersTest {
 
     @ParameterizedTest
     @MethodSource("cachedNumbers")
-    void a_function_that_computes_a_small_number_equal_to_its_input_has_received_the_input(Object one) {
+    void a_computed_small_number_that_equals_the_input_is_not_mistaken_for_the_input_and_discarded(Object one) {
         inManySchedules(_ -> {
             var calls = new Calls();
             Pipeline<Object> orders = producing(calls.handler("orders"), one);
@@ -150,7 +150,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void predicates_and_sinks_get_the_cached_box_of_a_small_number() {
+    void predicates_and_sinks_get_the_original_cached_instance_of_a_small_boxed_number() {
         inManySchedules(_ -> {
             Object seven = 7L;
 
@@ -162,7 +162,7 @@ class DiscardHandlersTest {
 
     @ParameterizedTest
     @EnumSource(Nesting.class)
-    void an_outer_handler_covers_an_inner_stage_without_one_except_for_its_IDs(Nesting nesting) {
+    void an_inner_stage_without_a_handler_uses_the_outer_handler_for_all_results_except_IDs(Nesting nesting) {
         inManySchedules(_ -> {
             var calls = new Calls();
             Pipeline<Object> inner = producing(PLAIN, calls.open(1), "a.jpg", 7000L, new UUID(1, 2));
@@ -175,7 +175,7 @@ class DiscardHandlersTest {
 
     @ParameterizedTest
     @EnumSource(Nesting.class)
-    void an_inner_stage_uses_its_own_handler_and_then_the_handler_of_under(Nesting nesting) {
+    void an_inner_stage_uses_its_own_handler_or_falls_back_to_the_pipeline_handler(Nesting nesting) {
         inManySchedules(_ -> {
             var calls = new Calls();
             Pipeline<Object> inner = producing(calls.handler("inner"), calls.open(1)).concat(producing(PLAIN, calls.open(2), 7000L));
@@ -201,7 +201,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_propagator_that_fails_sends_no_element_or_result_to_a_stage_handler() {
+    void no_discard_handler_is_called_when_a_propagator_fails() {
         Propagator failing = () -> () -> () -> {
             throw new IllegalStateException("cannot restore");
         };
@@ -218,10 +218,10 @@ class DiscardHandlersTest {
         });
     }
 
-    // count
+    // The count() sink
 
     @Test
-    void count_does_not_undo_what_it_has_counted() {
+    void count_does_not_pass_counted_results_to_an_undo_handler() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -243,7 +243,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void count_keeps_a_shared_object_open_until_the_end_if_only_another_stage_asks_for_closing() {
+    void count_defers_closing_a_shared_result_when_closingDiscarded_is_set_only_on_another_stage() {
         inManySchedules(_ -> {
             var calls = new Calls();
             Connection report = calls.open("report");
@@ -257,7 +257,7 @@ class DiscardHandlersTest {
     // Shared objects
 
     @Test
-    void an_object_that_one_branch_receives_is_not_closed_as_the_result_of_another() {
+    void an_object_that_one_branch_receives_is_not_closed_when_another_branch_drops_it() {
         UnaryOperator<Pipeline<Object>> skipping = all -> all.parallel(PLAIN.closingDiscarded(), each -> each).drop(9);
         List<UnaryOperator<Pipeline<Object>>> branches = List.of(
                 skipping,
@@ -290,7 +290,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void an_object_that_a_function_returns_to_its_pool_is_a_new_result_when_a_task_borrows_it_again() {
+    void a_pooled_object_is_tracked_as_a_new_result_when_another_task_borrows_it() {
         inManySchedules(_ -> {
             Queue<Object> pool = new ArrayDeque<>(List.of(new Object()));
 
@@ -311,7 +311,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void an_object_that_several_tasks_return_is_not_discarded_if_the_call_returns_it() {
+    void an_object_that_several_tasks_return_is_not_discarded_if_the_sink_returns_it() {
         inManySchedules(_ -> {
             var calls = new Calls();
             Connection shared = calls.open(1);
@@ -328,10 +328,10 @@ class DiscardHandlersTest {
         });
     }
 
-    // When
+    // Timing of discards
 
     @Test
-    void the_results_inside_using_are_discarded_before_its_resource_is_closed() {
+    void using_discards_leftover_results_before_closing_its_resource() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -364,7 +364,7 @@ class DiscardHandlersTest {
     // What user code sees
 
     @Test
-    void the_functions_and_observers_of_a_later_policy_get_the_result_itself() {
+    void the_functions_and_observers_of_a_downstream_policy_get_the_unwrapped_result() {
         inManySchedules(_ -> {
             List<Object> seen = new ArrayList<>();
             Observer observer = new Observer() {
@@ -396,7 +396,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_failure_names_the_result_that_a_function_threw_for() {
+    void a_failure_note_identifies_the_result_that_made_the_function_throw() {
         inManySchedules(_ -> assertThatThrownBy(() -> producing(new Calls().handler("own"), "a.jpg")
                         .distinct(_ -> {
                             throw new IllegalStateException("no key");
@@ -417,7 +417,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_parallel_sink_has_no_results_for_any_handler_even_if_its_tasks_return_after_a_failure() {
+    void a_parallel_sink_calls_no_discard_handler_even_if_its_tasks_return_after_a_failure() {
         inFewSchedules(_ -> {
             var calls = new Calls();
             Pipeline<Integer> seconds = Pipeline.of(1, 2, 3).under(calls.handler("pipeline"));

@@ -16,7 +16,7 @@ import java.util.Objects;
  */
 final class Ledger {
 
-    /** What a function emits for a result that it has received. */
+    /** The placeholder that a function emits after it has consumed a result. */
     static final String USED = "used";
 
     private final Kind kind;
@@ -25,12 +25,12 @@ final class Ledger {
     private final int[] sizes = new int[4];
     private int calls;
 
-    /** What the results are, and where their handler is set. */
+    /** The type of the results, and where their discard handler is configured. */
     enum Kind {
         OBJECTS,
         LARGE_IDS,
 
-        /** IDs that the JDK caches, so equal ones are identical, even if one is a source element. */
+        /** IDs small enough for the JDK's box cache. Equal IDs are then the same object, even if one of them is a source element. */
         SMALL_IDS,
         HANDLED_BY_UNDER,
         CLOSED_BY_ANOTHER_STAGE
@@ -105,12 +105,12 @@ final class Ledger {
         this.kind = kind;
     }
 
-    /** Returns the ID before the first row's, where sources start so that their elements equal IDs too. */
+    /** Returns the ID that precedes the first row's ID. Sources start at this value, so that their elements collide with row IDs. */
     long firstId() {
         return kind == Kind.SMALL_IDS ? 0 : 7000;
     }
 
-    /** Sets the handlers that are not on the producing stages. */
+    /** Adds the discard handlers that are configured outside the producing stages. */
     Pipeline<Object> withOuterHandlers(Pipeline<Object> pipeline) {
         return switch (kind) {
             case OBJECTS, LARGE_IDS, SMALL_IDS -> pipeline;
@@ -119,7 +119,7 @@ final class Ledger {
         };
     }
 
-    /** Records that user code has kept or used up an element, and so the results in it. Returns {@link #USED}. */
+    /** Records that user code has kept or consumed an element, including any results that it contains. Returns {@link #USED}. */
     synchronized Object receive(int table, Object element) {
         switch (element) {
             case Row row -> row.received = true;
@@ -143,11 +143,14 @@ final class Ledger {
         }
     }
 
-    /** The handler of a parallel sink, which has no results of its own. Like a stage's handler, it covers nested stages, except for IDs. */
+    /**
+     * The discard handler of a parallel sink. The sink has no results of its own, but like any stage's handler, this one also applies to
+     * the results of nested stages, except for IDs.
+     */
     synchronized void discardInSink(Object result) {
         switch (result) {
             case Row row -> row.close();
-            case List<?> _, Outcome<?> _ -> {} // became a result when a nested parallel stage returned it
+            case List<?> _, Outcome<?> _ -> {} // the container itself became a result when a nested parallel stage returned it
             default -> faults.add("the sink's handler got " + result);
         }
     }

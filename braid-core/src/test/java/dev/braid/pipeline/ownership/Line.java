@@ -10,7 +10,7 @@ import java.util.stream.Collector;
 /**
  * A pipeline under construction.
  *
- * @param table the table in the ledger whose results it emits
+ * @param table the number of the ledger table whose rows the pipeline emits
  */
 record Line(Ledger ledger, Pipeline<Object> pipeline, int table) {
 
@@ -58,22 +58,22 @@ record Line(Ledger ledger, Pipeline<Object> pipeline, int table) {
         return Collector.<Object, Object>of(() -> Ledger.USED, (_, each) -> receive(each), (first, _) -> first);
     }
 
-    /** Returns whether this is one of the calls in which a function does something unusual. */
+    /** Returns true for about one call in three, so that a function can occasionally fail or take a different path. */
     boolean sometimes() {
         return ledger.nextCall() % 3 == 0;
     }
 
-    /** Takes up to 4 ms. */
+    /** Simulates work by sleeping for up to 4 ms. */
     void work() throws InterruptedException {
         Context.sleep(Duration.ofMillis(ledger.nextCall() * 7L % 5));
     }
 
-    /** As {@link #work}, for a function that passes its input on even if it is cancelled. */
+    /** Like {@link #work}, but for a function that must return its input even if it is cancelled. */
     void workUninterruptibly() throws InterruptedException {
         Context.shielded().run(this::work);
     }
 
-    @SuppressWarnings("unchecked") // a pipeline only emits its elements
+    @SuppressWarnings("unchecked") // safe because a pipeline only produces elements and never accepts them
     static Pipeline<Object> widen(Pipeline<?> pipeline) {
         return (Pipeline<Object>) pipeline;
     }

@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The result of a parallel stage is either received by user code, or discarded once, by its own handler, as soon as no stage can deliver
- * it. Checked with a {@link Ledger} in virtual time. The seed chooses the schedule, and whatever a test does not enumerate.
+ * Each result of a parallel stage is either received by user code or discarded exactly once. The result's own handler discards it as soon
+ * as no stage can deliver it. The tests check this with a {@link Ledger}, in virtual time. The seed determines the thread schedule and any
+ * parameters that a test does not enumerate.
  */
 class ResultOwnerSpecTest {
 
@@ -41,7 +42,7 @@ class ResultOwnerSpecTest {
         CANCELLED
     }
 
-    /** Where the producing stage and the stages under test are. */
+    /** How the producing stage and the stages under test are nested in the pipeline. */
     enum Nesting {
         NONE,
         BOTH_IN_FLAT_MAP,
@@ -52,7 +53,10 @@ class ResultOwnerSpecTest {
         STAGES_IN_USING_IN_A_GROUP,
         STAGES_IN_A_BRANCH,
 
-        /** The pipeline continues after the nested one has been closed, and all of its results must have an owner by then. */
+        /**
+         * The outer pipeline continues after the nested pipeline has been closed. By then, every nested result must have been received or
+         * discarded.
+         */
         BOTH_BEFORE_MORE_WORK
     }
 
@@ -93,7 +97,7 @@ class ResultOwnerSpecTest {
 
     @ParameterizedTest
     @MethodSource("stages")
-    void each_result_has_one_owner_with_every_second_stage(StageShape first) {
+    void each_result_has_one_owner_with_every_pair_of_stages(StageShape first) {
         Random random = randomFor("pairs", first);
         for (StageShape second : StageShape.all()) {
             Nesting nesting = random.nextBoolean() ? Nesting.BOTH_BEFORE_MORE_WORK : anyOf(Nesting.values(), random);
@@ -110,7 +114,7 @@ class ResultOwnerSpecTest {
             try {
                 context.run(() -> scenario.sink.call().run(line, line.pipeline()));
             } catch (Injected | CancelledException expected) {
-                // as the ending demands
+                // the scenario injected this failure or cancellation
             } catch (Exception unexpected) {
                 throw new AssertionError(scenario.toString(), unexpected);
             }

@@ -19,7 +19,7 @@ import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
 /**
- * One way to use a sink. It tells the ledger about each result that its function or its caller receives.
+ * One way to use a sink. Each result that the sink's function or caller receives is recorded in the ledger.
  *
  * @param name starts with the name of the sink's method
  */
@@ -98,13 +98,13 @@ record SinkShape(String name, Call call) {
                 try {
                     in.into(channel);
                 } catch (ChannelClosedException expected) {
-                    // by the receiver
+                    // the receiver closed the channel
                 }
             });
             try {
                 channel.receiveOrEmpty().ifPresent(line::receive);
             } catch (ChannelClosedException expected) {
-                // by the pipeline, whose failure the scope throws
+                // the pipeline failed and closed the channel; the scope throws that failure
             } finally {
                 channel.close();
             }

@@ -18,7 +18,7 @@ import java.util.stream.Gatherer;
 import java.util.stream.Stream;
 
 /**
- * One way to use a stage. Its functions tell the ledger about each result that they keep, transform, reject or throw for.
+ * One way to use a stage. Its functions mark a result as received in the ledger when they keep it, transform it, reject it or fail on it.
  *
  * @param name starts with the name of the stage's method
  */
@@ -134,7 +134,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
                 of("groupBy that stops early", (line, in) -> in.groupBy(_ -> line.sometimes(), 2, (_, group) -> group.take(1))));
     }
 
-    /** Each stage whose function only computes a key, followed by each way to handle that function's failures. */
+    /** Returns the stages whose key function sometimes throws, combined with the different ways of handling those failures. */
     private static List<StageShape> throwingKeys() {
         List<Map.Entry<String, BiFunction<Line, Pipeline<Object>, Pipeline<?>>>> stages = List.of(
                 Map.entry("distinct", (line, in) -> in.distinct(_ -> key(line))),
@@ -147,7 +147,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
         for (var stage : stages) {
             String name = stage.getKey() + " whose key throws, ";
             all.add(of(name + "to a listener", (line, in) -> stage.getValue().apply(line, in).dropFailed((element, failure) -> {
-                if (BAD_KEY.equals(failure.getMessage())) { // other functions have told the ledger themselves
+                if (BAD_KEY.equals(failure.getMessage())) { // other failing functions have already updated the ledger
                     line.receive(element);
                 }
             })));

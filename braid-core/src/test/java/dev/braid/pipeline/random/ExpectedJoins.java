@@ -60,7 +60,7 @@ final class ExpectedJoins {
         return Flow.of(all).withAmounts(other.beforeEnd(), beforeFailure, Flow.union(one.failures(), other.failures()));
     }
 
-    /** Whether it is known after which item the flow stops, and whether by its end or by a failure. */
+    /** Returns whether the flow is deterministic: both its last item and whether it completes or fails are known. */
     private static boolean isDecided(Flow flow) {
         return flow.isDense() && !flow.mayStopAnywhere() && (flow.beforeEnd() == NONE || flow.beforeFailure() == NONE);
     }
@@ -146,7 +146,7 @@ final class ExpectedJoins {
             }
         }
         if (ending == other && other.beforeEnd() != NONE && pairs < one.items().size() && one.items().get(pairs).isFailed()) {
-            all.add(one.items().get(pairs).after(1)); // it has no partner, but a failed element must not get lost
+            all.add(one.items().get(pairs).after(1)); // a failed element must be emitted even though it has no partner
         }
         Set<String> before = Flow.union(
                 one.mayStopAnywhere() ? one.failures() : Set.of(),

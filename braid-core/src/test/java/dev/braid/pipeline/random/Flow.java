@@ -15,24 +15,24 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements that may come out of a stage, as far as the scenario determines them.
+ * Describes the possible outputs of a stage, to the extent that the scenario determines them.
  *
- * @param strands the items: those of one strand come in its order, those of different strands in any order
- * @param beforeEnd how many of the items come before the end, if the stream ends
- * @param beforeFailure how many of the items come before the failure, if the stream fails
- * @param failures the failures with which the stream may fail
- * @param minimum the least number of elements before the end
- * @param known false if nothing is known about items and failures
+ * @param strands the expected items, as ordered sequences that may be interleaved in any way
+ * @param beforeEnd which of the items are emitted if the stream completes normally
+ * @param beforeFailure which of the items are emitted if the stream fails
+ * @param failures the failures that may terminate the stream
+ * @param minimum the minimum number of elements emitted if the stream completes normally
+ * @param known false if nothing is known about the items and failures
  */
 record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Set<String> failures, int minimum, boolean known) {
 
-    /** How many items come. */
+    /** Specifies which of the expected items are emitted. */
     enum Amount {
         /** The stream never stops in this way. */
         NONE,
-        /** Any of them, with gaps. */
+        /** Any subset of the items. */
         SOME,
-        /** Some first items of each strand. */
+        /** A prefix of each strand. */
         PREFIX,
         ALL;
 
@@ -40,12 +40,12 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
             return this == NONE || compareTo(maxAmount) < 0 ? this : maxAmount;
         }
 
-        /** Returns the amount of the same items in any order, which have no first ones. */
+        /** Returns the amount that applies if the items may be reordered, in which case a prefix becomes an arbitrary subset. */
         Amount unordered() {
             return this == PREFIX ? SOME : this;
         }
 
-        /** Returns the smaller amount; the other one if one of them is {@link #NONE}. */
+        /** Returns the smaller of the two amounts, ignoring an amount that is {@link #NONE}. */
         Amount or(Amount other) {
             return this == NONE ? other : other == NONE ? this : atMost(other);
         }
@@ -80,7 +80,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         }
     }
 
-    /** The result of a stage for one item: the items that take its place, or the failure of the stream. */
+    /** A stage's output for one input item: either the items that replace it, or a failure that terminates the stream. */
     record Step(List<Item> items, @Nullable String failure) {
         static Step of(Item... items) {
             return new Step(List.of(items), null);
@@ -106,7 +106,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         return beforeEnd == PREFIX || beforeFailure == PREFIX;
     }
 
-    /** Whether the items come in one order and without gaps. */
+    /** Returns whether the items are emitted in a fixed order, without gaps. */
     boolean isDense() {
         return isSingle() && beforeEnd != SOME && beforeFailure != SOME;
     }
@@ -127,23 +127,23 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         return new Flow(strands, otherBeforeEnd, otherFailures.isEmpty() ? NONE : otherBeforeFailure, otherFailures, 0, known);
     }
 
-    /** Returns the flow as branches see it: a failure of their input looks like its end. */
+    /** Returns this flow as branches see it. To a branch, an input failure looks like normal completion. */
     Flow withoutFailures() {
         return withAmounts(beforeEnd.or(beforeFailure), NONE, Set.of());
     }
 
-    /** Returns the flow of which any items may be missing. */
+    /** Returns a copy of this flow in which any item may be missing. */
     Flow subset() {
         return known ? withAmounts(beforeEnd.atMost(SOME), beforeFailure.atMost(SOME), failures) : this;
     }
 
-    /** Returns the flow with its items in any order. */
+    /** Returns a copy of this flow whose items may arrive in any order. */
     Flow shuffled() {
         return with(items().stream().map(List::of).toList())
                 .withAmounts(beforeEnd.unordered(), beforeFailure.unordered(), failures);
     }
 
-    /** Returns the flow that may also fail with {@code more} at any time. */
+    /** Returns a copy of this flow that may also fail at any time with one of the failures in {@code more}. */
     Flow orFailing(Set<String> more) {
         return more.isEmpty()
                 ? this
@@ -162,7 +162,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         return new Flow(strands, beforeEnd, beforeFailure, mapped, minimum, known);
     }
 
-    /** Returns the flow behind a stage that processes the items one by one. */
+    /** Returns the output of a stage that applies {@code function} to each item of this flow. */
     Flow each(Function<Item, Step> function) {
         if (!known) {
             return this;
@@ -197,7 +197,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
                 union(failures, failing));
     }
 
-    /** Returns the flow that ends after the first {@code end} items of its only strand; this flow if {@code end} is negative. */
+    /** Truncates this single-strand flow to its first {@code end} items. Returns the flow unchanged if {@code end} is negative. */
     Flow cut(int end) {
         return end < 0
                 ? this
@@ -210,7 +210,9 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
 
     // Comparison with a run
 
-    /** Returns how a run that delivered {@code got}, and then ended or threw, contradicts this flow; empty if it does not. */
+    /**
+     * Compares this flow with a run that delivered {@code got} and then completed or threw. Returns a description of the mismatch, if any.
+     */
     Optional<String> fault(List<Integer> got, @Nullable String thrown, boolean stopped) {
         if (!known) {
             return Optional.empty();

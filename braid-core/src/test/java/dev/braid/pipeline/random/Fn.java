@@ -1,7 +1,7 @@
 package dev.braid.pipeline.random;
 
 /**
- * A function of a random pipeline. Its behavior for an element depends only on its id and on the element's value.
+ * A simulated user function in a random pipeline. Its behavior for an element depends only on its id and on the element's value.
  *
  * @param failing the percentage of elements for which it fails
  * @param sleeping the percentage of elements for which it sleeps
@@ -9,15 +9,15 @@ package dev.braid.pipeline.random;
  */
 record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt) {
 
-    /** The reaction to an interrupt during the sleep. */
+    /** How the function reacts if it is interrupted while sleeping. */
     enum OnInterrupt {
         /** Throws the {@link InterruptedException}. */
         ENDS,
 
-        /** Sleeps on. */
+        /** Keeps sleeping. */
         IGNORES,
 
-        /** Throws another exception. */
+        /** Throws a different exception. */
         TRANSLATES
     }
 
@@ -36,7 +36,7 @@ record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt)
         return roll(value, 1) % 100 < failing;
     }
 
-    /** Returns how many first attempts fail for an element. */
+    /** Returns the number of initial attempts that fail for an element. */
     int failsFirst(int value) {
         return roll(value, 2) % 100 < flaky ? 1 + roll(value, 3) % 3 : 0;
     }

@@ -10,7 +10,7 @@ record Graph(Source source, List<Stage> stages) {
     /**
      * A source.
      *
-     * @param failsAt the index of the element in whose place it fails; -1 for none
+     * @param failsAt the index at which the source throws instead of emitting an element, or -1 if it never fails
      * @param fn decides how long each element takes
      */
     record Source(Kind kind, List<Integer> values, int failsAt, Fn fn, ResourceUse resourceUse) {
@@ -40,7 +40,7 @@ record Graph(Source source, List<Stage> stages) {
         }
     }
 
-    /** Whether the source reads from a resource, and how opening and closing that behave. */
+    /** Whether the source uses a resource, and whether opening or closing that resource fails. */
     enum ResourceUse {
         NO_RESOURCE,
         CLOSES,
@@ -48,10 +48,10 @@ record Graph(Source source, List<Stage> stages) {
         FAILS_TO_CLOSE
     }
 
-    /** A stage; the records group stages by their parameters. */
+    /** A stage of a random pipeline. Stages that take the same parameters share a record type. */
     sealed interface Stage {
 
-        /** Calls a function for each element. */
+        /** A stage that calls a function for each element. */
         record Each(Each.Form form, Fn fn) implements Stage {
             enum Form {
                 MAP,
@@ -65,7 +65,7 @@ record Graph(Source source, List<Stage> stages) {
             }
         }
 
-        /** Has a number as its parameter. */
+        /** A stage that takes a count as its parameter. */
         record CountStage(CountStage.Form form, int n) implements Stage {
             enum Form {
                 TAKE,
@@ -84,7 +84,7 @@ record Graph(Source source, List<Stage> stages) {
             }
         }
 
-        /** Has a time as its parameter. */
+        /** A stage that takes a duration as a parameter. */
         record TimeStage(TimeStage.Form form, int n, int millis) implements Stage {
             enum Form {
                 BATCH,
@@ -96,7 +96,7 @@ record Graph(Source source, List<Stage> stages) {
             }
         }
 
-        /** Handles or changes failed elements. */
+        /** A stage that handles or transforms failed elements. */
         record FailureStage(FailureStage.Form form, Fn fn) implements Stage {
             enum Form {
                 OUTCOMES,
@@ -110,7 +110,7 @@ record Graph(Source source, List<Stage> stages) {
             }
         }
 
-        /** Processes several elements at once; 0 stands for a parameter that is not set. */
+        /** A parallel stage. A value of 0 means that the parameter is not set. */
         record Parallel(Order order, int limit, int window, int attempts, int timeoutMillis, Fn fn) implements Stage {
             enum Order {
                 INPUT,
@@ -130,7 +130,7 @@ record Graph(Source source, List<Stage> stages) {
             }
         }
 
-        /** Sends elements through {@code n} equal branches, or through groups of which at most {@code n} are open. */
+        /** Distributes elements across {@code n} identical branches, or across groups with at most {@code n} open at a time. */
         record UniformBranches(boolean balance, int n, Fn fn, List<Stage> branch) implements Stage {
             @Override
             public String toString() {

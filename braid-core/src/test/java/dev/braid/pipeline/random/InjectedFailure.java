@@ -2,7 +2,7 @@ package dev.braid.pipeline.random;
 
 import java.io.IOException;
 
-/** Thrown by functions and sources of random pipelines on purpose. */
+/** Thrown deliberately by the functions and sources of random pipelines. */
 final class InjectedFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ final class InjectedFailure extends RuntimeException {
         super(tag);
     }
 
-    /** Returns an exception with the message {@code tag}, which also decides whether it is a checked one. */
+    /** Returns an exception with the message {@code tag}. The tag's hash code determines whether the exception is checked. */
     static Exception of(String tag) {
         return (tag.hashCode() & 1) == 0 ? new InjectedFailure(tag) : new IOException(tag);
     }

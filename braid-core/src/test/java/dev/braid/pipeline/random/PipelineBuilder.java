@@ -71,7 +71,10 @@ final class PipelineBuilder {
         };
     }
 
-    /** Whether the source has an element {@code i}. Takes the time of that element, and throws if the source fails there. */
+    /**
+     * Returns whether the source has an element at index {@code i}. Sleeps for that element's delay, and throws if the source is set to
+     * fail at that index.
+     */
     private boolean hasElement(Graph.Source source, int i) throws Exception {
         monitor.countRequest();
         monitor.call(source.fn(), i, 1);
@@ -182,7 +185,7 @@ final class PipelineBuilder {
         };
     }
 
-    /** Lets the function sleep or fail as planned for the element, and returns the element's value. */
+    /** Simulates a call to the function, which may sleep or fail for this element, and returns the element's value. */
     private int callAndGetValue(Fn fn, Element element) throws Exception {
         monitor.call(fn, element);
         return element.value();

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs random pipelines with random schedules of their threads, and checks their results and the promises P1 to P10, however they end.
+ * Runs random pipelines under random thread schedules, and checks their results and guarantees P1 to P10, however the runs terminate.
  *
- * <p>A seed determines the pipeline and the schedule. The {@link ScenarioGenerator} creates a {@link Scenario} of it, the {@link
- * ScenarioRunner} runs that in virtual time, and the {@link ReferenceModel} computes what must come out. A failure prints the seed and the
- * smallest pipeline that fails too.
+ * <p>A seed determines the pipeline and the schedule. The {@link ScenarioGenerator} creates a {@link Scenario} from the seed, the {@link
+ * ScenarioRunner} runs it in virtual time, and the {@link ReferenceModel} computes the expected output. A failure prints the seed and the
+ * smallest pipeline that still fails.
  *
  * <pre>
  *   -Dbraid.property.tries=100000    more pipelines
- *   -Dbraid.property.seed=42         only the pipeline of this seed; with tries, those from this seed on
+ *   -Dbraid.property.seed=42         only this seed, or consecutive seeds starting here if tries is also set
  * </pre>
  */
 class RandomPipelinesTest {
@@ -28,14 +28,14 @@ class RandomPipelinesTest {
     private static final Optional<Long> SEED = Optional.ofNullable(Long.getLong("braid.property.seed"));
     private static final int TRIES = Integer.getInteger("braid.property.tries", SEED.isPresent() ? 1 : 4_000);
 
-    /** With how many schedules a smaller pipeline is run to find out whether it fails too. */
+    /** The number of schedules to try when checking whether a shrunken pipeline still fails. */
     private static final int SCHEDULES = 5;
 
     private static final int SHRINKS = 2_000;
 
     @Test
     @Timeout(3_600)
-    void P1_to_P10_hold_for_random_pipelines_which_give_what_they_have_to() {
+    void P1_to_P10_hold_for_random_pipelines_and_their_results_match_the_reference_model() {
         long first = SEED.orElseGet(() -> Seeds.derive("pipelines"));
         for (long seed = first; seed < first + TRIES; seed++) {
             Scenario scenario = ScenarioGenerator.of(seed);
@@ -65,7 +65,7 @@ class RandomPipelinesTest {
                         String.join("\n", ScenarioRunner.runOnSchedules(smallest, SCHEDULES)));
     }
 
-    /** Makes the scenario smaller as long as it still fails, and returns the last one. */
+    /** Shrinks the scenario repeatedly, and returns the smallest version found that still fails. */
     private static Scenario smallest(Scenario failing) {
         Scenario smallest = failing;
         for (int left = SHRINKS; left > 0; left--) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Computes on lists what a random pipeline must deliver, as far as its {@link Graph} determines that. */
+/** A list-based model that computes the expected output of a random pipeline, to the extent that its {@link Graph} determines it. */
 final class ReferenceModel {
 
     private ReferenceModel() {}
@@ -64,7 +64,7 @@ final class ReferenceModel {
                         : new Step(function.apply(item.value()).stream().map(Item::new).toList(), null);
     }
 
-    /** Returns the values into which a flatMap turns an element. */
+    /** Returns the values that a flatMap stage produces for an element. */
     static List<Integer> inner(Fn fn, int value) {
         return IntStream.range(0, fn.among(value, 4)).mapToObj(i -> fn.result(value) + i).toList();
     }
@@ -79,7 +79,7 @@ final class ReferenceModel {
             case TAKE_WHILE -> Sequences.takeWhile(in, fn, handled);
             case DROP_WHILE -> in.isDense()
                     ? in.each(Sequences.droppingWhile(fn, handled))
-                    : fn.failing() > 0 ? Flow.UNKNOWN : in.subset(); // the unknown order decides which items are tested
+                    : fn.failing() > 0 ? Flow.UNKNOWN : in.subset(); // the order is unknown, so any item may be tested
             case SCAN -> in.isDense() ? in.each(Sequences.scanning(fn, handled)) : Flow.UNKNOWN;
         };
     }
@@ -203,7 +203,10 @@ final class ReferenceModel {
         });
     }
 
-    /** If the input of branches fails, they first deliver what they have; the failure is thrown then. */
+    /**
+     * Returns the flow after the branches have joined. If their input fails, they deliver the elements that they already have before the
+     * failure is thrown.
+     */
     private static Flow flowBehindBranches(Flow in, Flow joined, boolean early) {
         if (!joined.known() || in.failures().isEmpty()) {
             return joined;
@@ -385,12 +388,12 @@ final class ReferenceModel {
         }
     }
 
-    /** Returns the part of a flow that a sink sees which takes {@code n} elements. */
+    /** Returns the part of a flow that a sink sees if it stops after {@code n} elements. */
     static Flow taking(Flow in, int n) {
         return in.known() ? Sequences.take(in, n) : in;
     }
 
-    /** Returns the part of a flow that a consumer sees which may fail. */
+    /** Returns the part of a flow that the consumer {@code fn} accepts, given that it may fail. */
     static Flow consumed(Flow in, Fn fn) {
         return in.each(values(fn, false, List::of));
     }

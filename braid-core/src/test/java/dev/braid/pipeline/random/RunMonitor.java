@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the functions and resources of one scenario, and collects violations of the promises. Needs no synchronization, because the threads
- * of a {@link VirtualTimeHost} take turns.
+ * Runs the functions and resources of one scenario, and collects violations of the guarantees. Needs no synchronization, because the
+ * threads of a {@link VirtualTimeHost} run one at a time.
  */
 final class RunMonitor {
 
@@ -47,7 +47,7 @@ final class RunMonitor {
 
     // Functions
 
-    /** Lets a function sleep or fail as planned for an element, and checks that it may run. */
+    /** Simulates a call to {@code fn}, which may sleep or fail for this element. Records a violation if the sink has already returned. */
     void call(Fn fn, Element element) throws Exception {
         int times = attempts.computeIfAbsent(element, _ -> new HashMap<>()).merge(fn.id(), 1, Integer::sum);
         call(fn, element.value(), times);
@@ -65,7 +65,7 @@ final class RunMonitor {
                 throw InjectedFailure.of(fn.tag(value));
             }
         } finally {
-            Thread.yield(); // lets other threads run, so that it shows if one does not wait for this call
+            Thread.yield(); // let other threads run, to expose any thread that fails to wait for this call
             runningTotal--;
             running.merge(fn.id(), -1, Integer::sum);
         }
@@ -140,9 +140,9 @@ final class RunMonitor {
         }
     }
 
-    // The end
+    // Final checks
 
-    /** Called when the sink has returned: checks that nothing runs and nothing is open. */
+    /** Checks that no function is running and no resource is open. Called when the sink has returned. */
     void onSinkReturned() {
         sinkReturned = true;
         if (runningTotal != 0) {
@@ -153,7 +153,7 @@ final class RunMonitor {
         }
     }
 
-    /** Returns a short text for an exception, by which runs and the {@link ReferenceModel} are compared. */
+    /** Returns a short tag for an exception, which is used to compare a run with the {@link ReferenceModel}. */
     static @Nullable String tag(@Nullable Throwable thrown) {
         return switch (thrown) {
             case null -> null;

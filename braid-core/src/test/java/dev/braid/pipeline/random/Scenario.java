@@ -3,7 +3,7 @@ package dev.braid.pipeline.random;
 /**
  * A random pipeline with its sink, and how its run is cancelled.
  *
- * @param schedule the seed of the order in which threads run
+ * @param schedule the seed that determines the order in which threads run
  */
 record Scenario(Graph graph, Sink sink, Cancellation cancellation, long schedule) {
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Creates the scenario that belongs to a seed. */
+/** Generates a scenario deterministically from a seed. */
 final class ScenarioGenerator {
 
     private final Random random;
@@ -36,7 +36,8 @@ final class ScenarioGenerator {
         ScenarioGenerator generator = new ScenarioGenerator(seed);
         Sink sink = generator.sink();
         Cancellation cancellation = generator.cancellation(sink);
-        generator.retrying = cancellation.by() != Cancellation.By.DEADLINE; // no retry starts if it would come after the deadline
+        // Disable retries under a deadline, because a retry that would start after the deadline is skipped.
+        generator.retrying = cancellation.by() != Cancellation.By.DEADLINE;
         return new Scenario(generator.graph(2), sink, cancellation, seed);
     }
 

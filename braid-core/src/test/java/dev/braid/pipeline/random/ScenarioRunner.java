@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a scenario in virtual time, and compares it with the promises and with the {@link ReferenceModel}. */
+/** Runs a scenario in virtual time, and checks it against the guarantees and the {@link ReferenceModel}. */
 final class ScenarioRunner {
 
-    /** After this many steps a program counts as one that never comes to rest. */
+    /** A scenario that is still running after this many steps is considered livelocked. */
     private static final long MAX_STEPS = 1_000_000;
 
     private static final Duration LONG_AFTER = Duration.ofHours(1);
@@ -36,7 +36,7 @@ final class ScenarioRunner {
         this.sink = new SinkRunner(host, monitor, scenario.sink());
     }
 
-    /** Runs a scenario and returns what was wrong. */
+    /** Runs a scenario and returns the violations found. */
     static List<String> violations(Scenario scenario) {
         ScenarioRunner runner = new ScenarioRunner(scenario);
         runner.run();
@@ -99,23 +99,23 @@ final class ScenarioRunner {
             monitor.addViolation("P5 the caller is interrupted, by nobody");
         }
         if (sink.hasCancelled()) {
-            host.sleepUninterruptibly(LONG_AFTER); // a cancelled publisher ends later than the call that cancels it
+            host.sleepUninterruptibly(LONG_AFTER); // a publisher's run finishes asynchronously after its subscription is cancelled
         }
         monitor.onSinkReturned();
-        host.sleepUninterruptibly(LONG_AFTER); // anything that begins now is a violation
+        host.sleepUninterruptibly(LONG_AFTER); // any function that starts from now on is a violation
     }
 
-    /** Whether all timers belong to the pipeline, so that none may be left when the sink has returned. */
+    /** Returns whether all timers belong to the pipeline, in which case none may remain after the sink has returned. */
     private boolean ownsAllTimers() {
         Cancellation.By by = scenario.cancellation().by();
         return (by == Cancellation.By.NOBODY || by == Cancellation.By.DEADLINE)
                 && !sink.hasCancelled()
                 && scenario.sink().form() != Scenario.Sink.Form.INTO
-                && scenario.sink().form() != Scenario.Sink.Form.PUBLISHER // its run ends after its last signal
+                && scenario.sink().form() != Scenario.Sink.Form.PUBLISHER // a publisher's run outlives its terminal signal
                 && !scenario.graph().toString().contains(Graph.Source.Kind.CHANNEL.name());
     }
 
-    // Comparison with the reference
+    // Comparison with the reference model
 
     private void checkLimits(List<Stage> stages, int times) {
         for (Stage stage : stages) {
@@ -144,7 +144,7 @@ final class ScenarioRunner {
             case PARENT -> "cancelled";
             case INTERRUPT -> "interrupted";
         };
-        // Such a failure may come wherever a part of the pipeline ends.
+        // A close failure can occur whenever a part of the pipeline finishes, so the output is then unpredictable.
         boolean isCloseFailing = scenario.graph().toString().contains(ResourceUse.FAILS_TO_CLOSE.name());
         Flow flow = isCloseFailing ? Flow.UNKNOWN : sink.expected(ReferenceModel.of(scenario.graph(), false));
         if (!flow.known() && tag != null
@@ -164,12 +164,15 @@ final class ScenarioRunner {
         sink.fault(flow, thrown).ifPresent(monitor::addViolation);
     }
 
-    /** Whether closing a resource has failed. Such a failure may come at any time, because parts of a pipeline are closed when they end. */
+    /**
+     * Returns whether the tag denotes a failure to close a resource. Such a failure can occur at any time, because each part of a pipeline
+     * is closed as soon as it finishes.
+     */
     private static boolean isCloseFailure(String tag) {
         return tag.matches("(m:)*close.*");
     }
 
-    /** Checks that the source is asked for no more elements than the answer needs, plus those that stages prefetch. */
+    /** Checks that the source is asked only for the elements that the result needs, plus any that the stages prefetch. */
     private void checkRequests() {
         Graph graph = scenario.graph();
         Graph.Source source = graph.source();
@@ -195,7 +198,7 @@ final class ScenarioRunner {
         }
     }
 
-    /** Whether the answer depends on element {@code i} of the source, or on the end at that place. */
+    /** Returns whether the result depends on reading the source at index {@code i}, which may be the end of the source. */
     private boolean isNeeded(Graph graph, int i) {
         Graph.Source source = graph.source();
         Graph cut = new Graph(new Graph.Source(source.kind(), source.values(), i, source.fn(), source.resourceUse()), graph.stages());
@@ -241,7 +244,7 @@ final class ScenarioRunner {
         return prefetched;
     }
 
-    /** Runs a scenario with up to {@code schedules} schedules, and returns what was wrong with the first that failed. */
+    /** Runs a scenario under up to {@code schedules} different schedules, and returns the violations from the first run that fails. */
     static List<String> runOnSchedules(Scenario scenario, int schedules) {
         List<String> violations = new ArrayList<>(violations(scenario));
         for (int i = 1; i < schedules && violations.isEmpty(); i++) {

@@ -40,7 +40,7 @@ final class SinkRunner {
         return received;
     }
 
-    /** Whether elements before a failure can be observed. */
+    /** Returns whether the test can observe the elements that this sink received before a failure. */
     boolean showsElementsBeforeFailure() {
         return switch (sink.form()) {
             case FOR_EACH, FOR_EACH_ON_CALLER, FOLD, ANY, ALL, INTO, STREAM, PUBLISHER -> true;
@@ -52,12 +52,12 @@ final class SinkRunner {
         return sink.form() == Sink.Form.COUNT;
     }
 
-    /** Whether the subscriber has cancelled a publisher, whose run may end later. */
+    /** Returns whether the subscriber has cancelled its subscription, in which case the run may still be finishing. */
     boolean hasCancelled() {
         return cancelled;
     }
 
-    /** Returns the part of the flow into this sink that it must receive. */
+    /** Returns the part of the input flow that this sink is expected to receive. */
     Flow expected(Flow in) {
         return switch (sink.form()) {
             case TO_LIST, FOR_EACH_PARALLEL, COLLECT, REDUCE, REDUCE_PARALLEL, COUNT, INTO -> in;
@@ -221,7 +221,7 @@ final class SinkRunner {
         }
     }
 
-    /** Returns what is wrong apart from the received elements. */
+    /** Returns a description of any violation other than a mismatch in the received elements. */
     Optional<String> fault(Flow flow, @Nullable Throwable thrown) {
         if (!faults.isEmpty()) {
             return Optional.of(faults.toString());

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs random pipelines whose parallel tasks wait for one another and for the sink, as far as limit, window and order allow that. None may
- * hang, whatever the order of threads. Virtual time finds a hang at once: no thread can run, and no timer is left.
+ * Runs random pipelines whose parallel tasks wait for one another and for the sink, to the extent that the concurrency limit, window and
+ * result order allow. No pipeline may hang under any thread schedule. In virtual time, a hang is detected immediately, because no thread is
+ * runnable and no timer is pending.
  */
 @Tag("slow")
 class WaitingTasksTest {
@@ -31,9 +32,9 @@ class WaitingTasksTest {
         runPipelines(policy -> policy);
     }
 
-    /** Their threads claim many tasks at once and pull many elements, and some of these then wait after all. */
+    /** The threads of a CPU-bound policy claim tasks and pull elements in batches. In this test, some of those tasks then block. */
     @Test
-    void P4_tasks_that_compute_and_then_wait_do_not_hang() {
+    void P4_tasks_that_block_under_a_CPU_bound_policy_do_not_hang() {
         runPipelines(FanOut::forComputing);
     }
 
@@ -65,7 +66,10 @@ class WaitingTasksTest {
         return Stream.generate(() -> new CountDownLatch(1)).limit(ELEMENTS).toList();
     }
 
-    /** Creates a parallel stage whose tasks wait. The stages before it keep the order, those after it hold no element back. */
+    /**
+     * Creates a pipeline with a parallel stage whose tasks wait. The upstream stages preserve order, and the downstream stages never
+     * withhold an element.
+     */
     private static Pipeline<Integer> pipeline(
             Random random, UnaryOperator<FanOut> kind, List<CountDownLatch> received, List<String> stages) {
         Pipeline<Integer> pipeline = random.nextBoolean() ? Pipeline.from(numbers()) : Pipeline.from(numbers().iterator());
@@ -96,10 +100,13 @@ class WaitingTasksTest {
         };
     }
 
-    /** Adds a function that waits, in the thread that takes the element for the next stage, until the sink has received earlier ones. */
+    /**
+     * Adds a map stage that sometimes blocks until the sink has received an earlier element. It runs on the thread that pulls elements for
+     * the next stage.
+     */
     private static Pipeline<Integer> addWaitingSource(
             Pipeline<Integer> in, Random random, List<CountDownLatch> received, List<String> stages) {
-        int behind = 8 + random.nextInt(20); // more than tasks wait for ahead
+        int behind = 8 + random.nextInt(20); // at least the distance to the furthest later task that a task may wait for
         stages.add("source waits for " + behind + " behind");
         return in.map(element -> {
             if (element >= behind && element % 7 == 0) {
@@ -111,10 +118,11 @@ class WaitingTasksTest {
 
     private static Pipeline<Integer> addWaitingStage(
             Pipeline<Integer> in, Random random, UnaryOperator<FanOut> kind, List<CountDownLatch> received, List<String> stages) {
-        int limit = random.nextInt(5); // 0 for none
+        int limit = random.nextInt(5); // 0 means unlimited
         int window = 1 + random.nextInt(8);
         int order = random.nextInt(3);
-        // A task may wait for later tasks that can start before it ends; for none if they may have to wait for its key.
+        // A task may wait only for later tasks that can start before it finishes. With per-key ordering, it waits for no later task,
+        // because that task might be queued behind the same key.
         int ahead = order == 2 ? 0 : random.nextInt(limit == 0 ? window + 1 : Math.min(limit, window));
         int behind = 1 + random.nextInt(3);
         List<Boolean> waits = Stream.generate(random::nextBoolean).limit(ELEMENTS).toList();
@@ -132,7 +140,8 @@ class WaitingTasksTest {
             return element;
         };
         FanOut limited = kind.apply(limit == 0 ? FanOut.unlimited() : FanOut.limit(limit));
-        FanOut policy = limit > 0 && random.nextBoolean() ? limited : limited.withWindow(window); // the default is not smaller
+        // The default window is also large enough for these waits.
+        FanOut policy = limit > 0 && random.nextBoolean() ? limited : limited.withWindow(window);
         return switch (order) {
             case 0 -> in.parallel(policy, task);
             case 1 -> in.parallelUnordered(policy, task);

@@ -16,7 +16,10 @@ public final class ArgumentChecks {
         return number;
     }
 
-    /** Returns {@code time} in nanoseconds, which must be longer than zero; half the longest value, some 146 years, if it is too long. */
+    /**
+     * Checks that {@code time} is positive and converts it to nanoseconds. On overflow, returns {@code Long.MAX_VALUE / 2}, which is about
+     * 146 years.
+     */
     public static long nanos(Duration time, String method, String what) {
         if (!Objects.requireNonNull(time, what).isPositive()) {
             throw new IllegalArgumentException("Pipeline." + method + "(" + time + "): the duration must be positive");

@@ -7,14 +7,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Detects whether a reader is starved only because an upstream splitter is waiting for room in another branch or group. */
+/** Detects whether a reader is starved only because an upstream splitter is waiting for buffer space in another branch or group. */
 public final class Backpressure {
 
     private Backpressure() {}
 
     /**
-     * Follows the chains of waits for elements upstream from {@code writers}. Returns the time since backpressure last blocked the segments
-     * at the ends of these chains, or 0 if it still does. Returns {@code limit} if any of these segments has been unblocked for that long.
+     * Returns the time since backpressure last blocked the segments that feed {@code writers}, or 0 if they are still blocked. Returns
+     * {@code limit} if any of them has been unblocked for that long. The segments are found by walking upstream from {@code writers}, past
+     * every segment that is itself waiting for elements.
      */
     public static long nanosSince(List<Segment> writers, long limit) {
         long now = CurrentContext.host().nanoTime();
@@ -27,7 +28,7 @@ public final class Backpressure {
             Segment sharedInput = segment.sharedInput();
             if (since < limit) {
                 longest = Math.max(longest, since);
-            } else if (wait == null && sharedInput != null) { // its thread may be waiting in that segment
+            } else if (wait == null && sharedInput != null) { // the thread may be waiting inside the shared input
                 if (visited.add(sharedInput)) {
                     pending.add(sharedInput);
                 }

@@ -6,7 +6,7 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
     /**
      * Opens a branch for the stage that reads it. Called once for each branch, before {@link #openInput} or during the run.
      *
-     * @param capacity of the branch's buffer, if it has one
+     * @param capacity the capacity of the branch's buffer, if it has one
      */
     Pull branch(int number, OpeningContext opening, int capacity);
 
@@ -15,24 +15,24 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
         return false;
     }
 
-    /** Called before any branch is opened, if functions may do that during the run. */
+    /** Sets the tracker for branches that a user function may open later in the run. Called before any branch is opened. */
     void setLaterReaders(UnreadBranches unread);
 
     /**
-     * Opens the input of the splitter. Called after the branches were opened, because only then it is known which handle failed elements.
-     * A branch that is opened later on counts as one that does not.
+     * Opens the splitter's input. Called after the branches have been opened, because only then is it known which branches handle failed
+     * elements. A branch that is opened later is assumed not to handle them.
      */
     void openInput(OpeningContext opening, Stage input);
 
-    /** Starts the distribution, unless it was started before. Called by the thread that pulls from the joined branches. */
+    /** Starts distributing elements, unless already started. Called by the thread that pulls from the joined branches. */
     void startOnce();
 
-    /** Takes no more elements from the input. Called before the branches are closed. Does not block. */
+    /** Stops taking elements from the input. Called before the branches are closed. Does not block. */
     void stop();
 
-    /** Cancels and joins the distribution, and closes the input. Called when no branch is read any more. */
+    /** Stops distributing elements, waits for any task that does so, and closes the input. Called once no branch is being read. */
     void close(PipelineCloser closing);
 
-    /** Throws the failure of the input, if a branch has been read up to it. Called after {@link #close}. */
+    /** Throws the input's failure, if any branch was read far enough to reach it. Called after {@link #close}. */
     void throwPending() throws Exception;
 }

@@ -20,8 +20,8 @@ public record BufferStage(Stage input, int capacity) implements Stage {
     }
 
     /**
-     * Opens a stage for a caller that puts its elements into a lane of {@link #laneCapacity}. A trailing buffer then needs no separate
-     * lane, and sets the buffer capacity of the preceding stage.
+     * Opens a stage whose elements the caller will put into a lane sized by {@link #laneCapacity}. If the stage is a {@code buffer(n)}, it
+     * needs no lane of its own, and only sets the buffer capacity of the preceding stage.
      */
     static Pull openForLane(OpeningContext opening, Stage stage) {
         // Avoid helper calls here: stages are opened recursively, so extra frames add up in a long chain.
@@ -32,7 +32,7 @@ public record BufferStage(Stage input, int capacity) implements Stage {
         return opening.register(stage, opening.register(input, pull));
     }
 
-    /** Returns the capacity of a lane for the elements of {@code stage}: the capacity of a trailing buffer, otherwise {@code usual}. */
+    /** Returns the lane capacity for the output of {@code stage}: n if the stage is a {@code buffer(n)}, and otherwise {@code usual}. */
     public static int laneCapacity(Stage stage, int usual) {
         return stage.unnamed() instanceof BufferStage buffer ? buffer.capacity : usual;
     }

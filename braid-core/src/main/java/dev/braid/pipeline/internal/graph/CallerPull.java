@@ -4,8 +4,11 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Interrupts;
 
 /**
- * Checks for an interrupt or cancellation wherever elements enter the caller's segment, and before its sink. Stages check only when they
- * wait, which they never do for a slow consumer, and an interrupt does not abort that consumer's socket I/O on a platform thread.
+ * Checks for an interrupt or cancellation in the segment that runs on the calling thread. It is inserted wherever elements enter that
+ * segment, and in front of the sink.
+ *
+ * <p>Stages check only when they wait, and they never have to wait if the consumer is slow. The consumer may not notice either, because an
+ * interrupt does not abort socket I/O on a platform thread.
  */
 final class CallerPull extends FusedPull {
 

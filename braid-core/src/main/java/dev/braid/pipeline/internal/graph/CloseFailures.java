@@ -6,16 +6,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The failures to close the user's resources in one run. Thread-safe.
+ * Records the exceptions thrown while closing the user's resources in one run. Thread-safe.
  *
- * <p>A stage that reads ahead closes its input as soon as that is exhausted, and a failure then waits behind the buffered elements. A sink
- * that stops early never reads it. That is right for a failed element, but a failed close may have lost data, so the run still throws it.
+ * <p>A stage that reads ahead closes its input as soon as the input is exhausted. If closing fails, the exception is queued behind the
+ * buffered elements, so a sink that stops early never sees it. That is acceptable for a failed element, but a failure to close may mean
+ * that data was lost, so the run must still throw it.
  */
 public final class CloseFailures {
 
     private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
 
-    /** Returns an action that calls {@code close}, and records its exception before it rethrows it. */
+    /** Returns an action that calls {@code close}, and records and rethrows any exception. */
     public Callable<?> recording(Callable<?> close) {
         return () -> {
             try {
@@ -27,7 +28,10 @@ public final class CloseFailures {
         };
     }
 
-    /** Called when {@code thrown} has become a failed element. It then no longer fails the run, and neither does what it suppresses. */
+    /**
+     * Called when {@code thrown} has been converted to a failed element. Removes it, its cause and its suppressed exceptions from the
+     * recorded failures, so that they no longer fail the run.
+     */
     public void onHandled(Throwable thrown) {
         if (!unhandled.isEmpty()) {
             List<Throwable> suppressed = List.of(thrown.getSuppressed());

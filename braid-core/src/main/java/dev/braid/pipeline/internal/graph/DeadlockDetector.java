@@ -11,34 +11,38 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
- * Finds segments that wait for one another in a cycle, and fails one of them. That can only happen where branches come together again: one
- * branch is full, the other empty, and the stage that would read the full one waits for the empty one.
+ * Detects segments that wait for one another in a cycle, and fails one of them. Such a deadlock can occur only where branches rejoin: one
+ * branch is full and another is empty, and the stage that should drain the full branch is waiting for the empty branch.
  *
- * <p>A thread that begins to wait only registers its wait, which is cheap. A timer checks all waits a little later, once for all that have
- * been registered meanwhile: a cycle does not go away, so the check finds it. Without new waits there is no check.
+ * <p>A thread that starts to wait only registers its wait, which is cheap. Shortly afterward, a timer checks all registered waits together.
+ * A deadlock persists, so the delay cannot hide it. No check is scheduled unless there are new waits.
  */
 final class DeadlockDetector {
 
-    /** How long after a wait begins it is checked. */
+    /** The delay between the start of a wait and the deadlock check. */
     private static final long CHECK_DELAY_NANOS = 50_000_000;
 
     /**
-     * Added to the delay for each waiting segment: some ten times the cost of checking it, because the timer's thread has other work too.
+     * The extra delay per waiting segment. This is about ten times the cost of checking a segment, which leaves the timer thread time for
+     * its other work.
      */
     private static final long DELAY_PER_WAIT_NANOS = 10_000;
 
-    /** Whether the pipeline has branches; without them nothing is registered. Written before the stages that read it run. */
+    /** Whether the pipeline has branches. If not, waits are not registered. Written before any stage that reads this flag starts. */
     private volatile boolean enabled;
 
-    /** The waits at this time. Each has an entry object of its own, so that two waits for the same thing differ. */
+    /** The current waits. Each wait gets a new entry object, so that successive waits for the same condition can be told apart. */
     private final Map<Segment, ActiveWait> waiting = new ConcurrentHashMap<>();
 
-    /** A check is scheduled that will see all waits registered so far. Set by a thread that begins to wait, reset as the check begins. */
+    /**
+     * Whether a check is scheduled that will see all waits registered so far. Set by a thread that starts to wait, and cleared when the
+     * check starts.
+     */
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
     private final TimerChain timers = new TimerChain();
 
-    /** One wait of one segment. Not a record, because each must be equal to itself only. */
+    /** A single wait by a segment. This is not a record because instances must be compared by identity. */
     static final class ActiveWait {
 
         final Wait wait;
@@ -68,7 +72,7 @@ final class DeadlockDetector {
         }
     }
 
-    /** Called after a change that may have closed a cycle. Does not block. */
+    /** Schedules a check after a change that may have created a cycle of waits. Does not block. */
     void scheduleCheck() {
         if (enabled && !isScheduled.get() && isScheduled.compareAndSet(false, true)) {
             timers.schedule(CurrentContext.host(), CHECK_DELAY_NANOS + DELAY_PER_WAIT_NANOS * waiting.size(), this::check);
@@ -80,18 +84,19 @@ final class DeadlockDetector {
         timers.close();
     }
 
-    // Threads continue while the check reads their segments one by one, so one pass may combine states from different moments. Therefore
-    // the segments found are checked again, until a pass finds the same ones, each still in the wait in which it was first seen. Then none
-    // of them has moved since the first pass, and what the second pass saw held at one time.
+    // Threads keep running while the check reads their segments one by one, so a single pass may combine states from different moments. The
+    // segments that appear stuck are therefore rechecked until two passes agree and each segment is still in its original wait. None of
+    // them can then have made progress since the first pass, so the last pass saw a consistent snapshot.
     private void check() {
-        isScheduled.set(false); // first: a thread that begins to wait from here on may be missed, and schedules the next check
+        // Clear the flag first. This check may miss a wait that starts from now on, so such a wait must schedule another check.
+        isScheduled.set(false);
         Map<Segment, ActiveWait> stuck = WaitGraph.findStuck(waiting);
         while (!stuck.isEmpty()) {
             Map<Segment, ActiveWait> stillStuck = WaitGraph.findStuck(stuck);
             stillStuck.entrySet().removeIf(entry -> waiting.get(entry.getKey()) != entry.getValue());
             if (stillStuck.size() == stuck.size()) {
                 if (extendOne(stuck)) {
-                    scheduleCheck(); // the others may still be stuck
+                    scheduleCheck(); // the other segments may still be stuck
                 } else {
                     failOne(stuck);
                 }
@@ -101,14 +106,17 @@ final class DeadlockDetector {
         }
     }
 
-    /** Makes room for one of the segments, for example in a lane with a small {@code buffer(n)}; returns false if none allows that. */
+    /**
+     * Tries to unblock one of the segments by enlarging a buffer, such as the lane of a small {@code buffer(n)}. Returns false if no buffer
+     * can be enlarged.
+     */
     private static boolean extendOne(Map<Segment, ActiveWait> stuck) {
         return stuck.values().stream().anyMatch(active -> active.wait.makeRoom().getAsBoolean());
     }
 
     /**
-     * Fails a segment that waits at a gate, if there is one. Prefers a reader: if a writer failed, its reader would take that for the end
-     * of its input and continue.
+     * Fails one of the segments that are waiting at a gate, if any. Prefers a reader, because if a writer failed, its reader would mistake
+     * that for the end of its input and continue.
      */
     private static void failOne(Map<Segment, ActiveWait> stuck) {
         stuck.entrySet().stream()

@@ -5,18 +5,19 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back a signal, or an exception from upstream, while a stage still has elements to deliver that came before it. A stage that
- * collects elements, such as a batch, pulls through this.
+ * Defers a signal or an upstream exception until a stage has delivered the elements that preceded it. Stages that accumulate elements, such
+ * as {@code batch}, pull their input through this class.
  */
 public final class DeferredSignal {
 
-    /** The signal or exception that is held back. */
+    /** The deferred signal or exception, if any. */
     private @Nullable Object deferred;
 
     /**
-     * Returns the next element; null if {@code pull} returns null, or if a signal or an exception came and is held back here.
+     * Returns the next element, or null if there is none. If {@code pull} returns a signal or throws an exception, defers it and returns
+     * null.
      *
-     * @param pull returns the next element, a signal, or null for none at this time
+     * @param pull returns the next element, a signal, or null if nothing is available yet
      * @throws Exception if the calling code is cancelled
      */
     public @Nullable Object next(Callable<? extends @Nullable Object> pull) throws Exception {
@@ -37,17 +38,20 @@ public final class DeferredSignal {
         return next;
     }
 
-    /** Whether something is held back. */
+    /** Returns whether a signal or an exception has been deferred. */
     public boolean isWaiting() {
         return deferred != null;
     }
 
-    /** Whether a failed element is held back, rather than the end or an exception. */
+    /** Returns whether the deferred item is a failed element, as opposed to the end signal or an exception. */
     public boolean isFailedElement() {
         return deferred != null && Signal.isFailed(deferred);
     }
 
-    /** Hands over an exception that will not be thrown any more, so that it is suppressed in the one that ended the pipeline. */
+    /**
+     * Passes the deferred item to {@code closing}. A deferred exception will no longer be thrown, so it is added as a suppressed exception
+     * to the failure that terminated the pipeline.
+     */
     public void close(PipelineCloser closing) {
         if (deferred instanceof Throwable thrown) {
             deferred = null;
@@ -56,7 +60,7 @@ public final class DeferredSignal {
         closing.release(deferred);
     }
 
-    /** Returns the signal, or throws the exception, that was held back. */
+    /** Returns the deferred signal or throws the deferred exception. */
     public Object release() throws Exception {
         Object released = deferred;
         assert released != null;

@@ -1,7 +1,7 @@
 package dev.braid.pipeline.internal.graph;
 
 /**
- * Receives the elements that a stage pushes, for as long as it wants more.
+ * Receives the elements that a stage pushes, and tells the stage when to stop.
  *
  * <p>Pushing is an optimization for sinks that consume every element. With pulling, each {@code next()} call descends through all stages
  * and returns, so the JIT compiler sees no loop. By default a stage pushes by looping over {@code next()}, so it need not implement both.
@@ -10,6 +10,6 @@ package dev.braid.pipeline.internal.graph;
 @FunctionalInterface
 public interface Downstream {
 
-    /** Takes an element or a failed one, and returns whether more are wanted. */
+    /** Accepts an element, which may be a failed element, and returns whether more are wanted. */
     boolean push(Object element) throws Exception;
 }

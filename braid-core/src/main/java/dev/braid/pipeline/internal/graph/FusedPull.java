@@ -1,6 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
-/** An opened stage with one input, in the same thread. */
+/** An opened stage that has a single input and pulls from it on the same thread. */
 public abstract class FusedPull extends Pull {
 
     protected final Pull upstream;

@@ -3,21 +3,21 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 
 /**
- * The description of a stage with one input that runs in the thread that pulls from it, so that it forms one loop with its neighbors.
+ * Describes a single-input stage that runs on the pulling thread, and is thus fused with its neighbors into one loop.
  *
  * @param label the name in diagrams and messages
  * @param input the stage upstream
- * @param handlesFailures whether it takes elements that failed upstream
+ * @param handlesFailures whether the stage handles elements that failed upstream
  * @param factory creates the opened stage
  */
 public record FusedStage(String label, Stage input, boolean handlesFailures, PullFactory factory) implements Stage {
 
-    /** Describes a stage that takes no failed elements. */
+    /** Describes a stage that does not handle failed elements. */
     public FusedStage(String label, Stage input, PullFactory factory) {
         this(label, input, false, factory);
     }
 
-    /** Describes a stage that takes failed elements too. */
+    /** Describes a stage that handles failed elements. */
     public static FusedStage handlingFailures(String label, Stage input, PullFactory factory) {
         return new FusedStage(label, input, true, factory);
     }

@@ -5,8 +5,8 @@ import dev.braid.internal.host.IntrusiveList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tracked elements in a buffer that several threads use, so that they are released when the buffer is closed. An element that is
- * released earlier removes itself. Other elements are ignored, at the cost of a type check.
+ * Records the tracked elements in a buffer shared between threads, so that they can be released when the buffer is closed. An element that
+ * is released earlier removes itself from this collection. Untracked elements are ignored and cost only a type check.
  */
 public final class HeldElements {
 

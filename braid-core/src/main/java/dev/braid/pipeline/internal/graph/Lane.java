@@ -7,18 +7,18 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A bounded queue between two segments, with one writer and one reader, in blocks of slots that are allocated as needed. */
+/** A bounded single-writer, single-reader queue between two segments. Its slots are allocated in blocks, on demand. */
 public final class Lane {
 
-    // A slot that is not null belongs to the reader, one that is null to the writer. So the reader never reads the writer's position: one
-    // that lags behind finds a run of full slots and empties it without waiting for the writer, and elements cross between cores in chunks.
-    // The writer reads the reader's position only when the lane is full by what it last read there (`knownHead`).
+    // A non-null slot belongs to the reader, and a null slot belongs to the writer. The reader therefore never reads the writer's position.
+    // A reader that lags behind finds a sequence of full slots and empties them without waiting for the writer, so elements move between
+    // cores in batches. The writer reads the reader's position only when its cached copy (`knownHead`) suggests that the lane is full.
     //
-    // Each put and each poll writes its change and then checks whether the other side waits at its gate. A side that waits registers at
-    // its gate and then checks the lane. All four accesses are volatile, so neither side parks while there is something for it. An
-    // acquiring read is not enough for that check, because it may be reordered with the registration.
+    // Each put and each poll writes its change and then checks whether the other side is waiting at its gate. A thread that is about to
+    // wait registers at its gate and then checks the lane. All four accesses are volatile, so no wakeup is lost. An acquiring read is not
+    // enough for checking the lane, because it may be reordered with the registration.
     //
-    // Slots in place of a second counter are taken from FastForward (Giacomoni et al., PPoPP 2008,
+    // The idea of using the slots instead of a second counter comes from FastForward (Giacomoni et al., PPoPP 2008,
     // https://doi.org/10.1145/1345206.1345215).
 
     /** The default capacity, in elements. */
@@ -39,10 +39,10 @@ public final class Lane {
 
     private final String label;
 
-    /** How many elements the lane holds. Written by the reader before it takes the first element, and by {@link #extend}. */
+    /** The maximum number of elements. Written by the reader before it takes the first element, and by {@link #extend}. */
     private volatile int capacity;
 
-    /** Used by the thread that checks for deadlocks only. */
+    /** Whether {@link #extend} has already increased the capacity. Used only by the deadlock detector's thread. */
     private boolean extended;
 
     private final int blockSize;
@@ -50,13 +50,15 @@ public final class Lane {
     private final Gate writer;
     private final HeldElements held = new HeldElements();
 
-    /** The segment that writes; null if the writer is outside of the pipeline. */
+    /** The writing segment, or null if the writer is outside the pipeline. */
     private final @Nullable Segment writerSegment;
 
-    /** The segment that reads; written before it does. */
+    /** The reading segment. Set before that segment starts to read. */
     private volatile @Nullable Segment readerSegment;
 
-    /** Finds the segments that may read later on; written before the lane is used, null if the reader is known then. */
+    /**
+     * Supplies the segments that may start reading later in the run, or null if the reader is known up front. Set before the lane is used.
+     */
     private @Nullable UnreadBranches laterReaders;
 
     /** The block to write; its last slot links to the next block. Only the writer uses it. */
@@ -64,10 +66,10 @@ public final class Lane {
 
     private int tailIndex;
 
-    /** How many elements were put; written by the writer, read racily by {@link #size()}. */
+    /** The total number of elements added. Written by the writer, and read racily by {@link #size()}. */
     private long tail;
 
-    /** The writer's last reading of {@link #head}. */
+    /** The writer's cached copy of {@link #head}. */
     private long knownHead;
 
     /** The block to read; only the reader uses it. */
@@ -75,23 +77,23 @@ public final class Lane {
 
     private int headIndex;
 
-    /** How many elements were taken; written by the reader, through {@link #HEAD}. */
+    /** The total number of elements removed. Written by the reader through {@link #HEAD}. */
     private volatile long head;
 
-    /** Written by the writer: no more elements follow those in the lane. */
+    /** Set by the writer when it will add no more elements. */
     private volatile boolean ended;
 
-    /** Whether the end is due to a failure upstream; written before {@link #ended}. */
+    /** Whether the lane ended because of an upstream failure. Written before {@link #ended}. */
     private boolean truncated;
 
-    /** Written by the reader: it wants no more elements. */
+    /** Set by the reader when it wants no more elements. */
     private volatile boolean closed;
 
     /**
      * Creates a lane between two segments of a pipeline.
      *
-     * @param label the stages that it connects, for messages
-     * @param capacity how many elements it holds, at least 1
+     * @param label identifies the stages that the lane connects, for messages
+     * @param capacity the maximum number of elements, at least 1
      * @param reader wakes the reader, which may wait for other lanes too
      * @param writer the segment that writes
      */
@@ -100,10 +102,10 @@ public final class Lane {
     }
 
     /**
-     * Creates a lane to which a thread outside of the pipeline {@linkplain #offer offers} elements.
+     * Creates a lane to which a thread outside the pipeline {@linkplain #offer offers} elements.
      *
-     * @param reader where the reader waits
-     * @param writer where the writer may wait for room
+     * @param reader the gate at which the reader waits
+     * @param writer the gate at which the writer may wait for free space
      */
     public Lane(Gate reader, Gate writer) {
         this("", CAPACITY, reader, writer, null);
@@ -121,9 +123,9 @@ public final class Lane {
 
     // Called by the writer
 
-    /** Puts an element, after waiting for room. Returns false, and releases the element, if the reader wants no more. */
+    /** Adds an element, waiting for free space if necessary. If the reader has closed the lane, releases the element and returns false. */
     public boolean put(Object element) throws InterruptedException {
-        held.add(element); // first, because the wait may throw
+        held.add(element); // record the element first, because the wait below may throw
         if (closed || (!hasRoom() && !awaitRoom())) {
             Ownership.release(element);
             return false;
@@ -132,7 +134,7 @@ public final class Lane {
         return true;
     }
 
-    /** Puts an element if there is room; returns whether it did. */
+    /** Adds an element unless the lane is full, and returns whether it was added. */
     public boolean offer(Object element) {
         if (!hasRoom()) {
             return false;
@@ -162,7 +164,7 @@ public final class Lane {
     }
 
     private boolean awaitRoom() throws InterruptedException {
-        // Spins until a quarter is free: with room for one element only, the writer would wait again for the next.
+        // Spin until a quarter of the lane is free. With only one free slot, the writer would have to wait again for the next element.
         if (writer.spin(() -> tail - head <= capacity - (capacity + 3) / 4 || closed)) {
             return !closed;
         }
@@ -179,12 +181,12 @@ public final class Lane {
         return laterReaders == null ? List.of() : laterReaders.segments();
     }
 
-    /** Records that the end, which follows, is a {@link Truncation}. */
+    /** Records that the lane is about to end because of an upstream failure. See {@link Truncation}. */
     public void truncate() {
         truncated = true;
     }
 
-    /** Marks the end: no more elements follow. */
+    /** Signals that no more elements will be added. */
     public void end() {
         ended = true;
         reader.wake();
@@ -195,19 +197,19 @@ public final class Lane {
         return closed;
     }
 
-    /** Returns the segment that writes; empty if the writer is outside of the pipeline. */
+    /** Returns a list containing the writing segment, or an empty list if the writer is outside the pipeline. */
     List<Segment> writers() {
         return writerSegment == null ? List.of() : List.of(writerSegment);
     }
 
     // Called by the reader
 
-    /** Declares the segment that reads. */
+    /** Sets the reading segment. */
     public void setReader(Segment segment) {
         readerSegment = segment;
     }
 
-    /** Declares the only segment that reads; returns false if there is one already. */
+    /** Sets the reading segment, or returns false if the lane already has a reader. */
     synchronized boolean setOnlyReader(Segment segment) {
         if (readerSegment != null) {
             return false;
@@ -216,12 +218,12 @@ public final class Lane {
         return true;
     }
 
-    /** Declares that a function may read the lane later on. */
+    /** Records that a user function may start reading the lane later in the run. */
     public void setLaterReaders(UnreadBranches branches) {
         laterReaders = branches;
     }
 
-    /** Closes the lane if no segment reads it; returns whether that is so. */
+    /** Closes the lane if it has no reader, and returns whether it did. */
     public boolean closeUnread() {
         if (readerSegment != null) {
             return false;
@@ -230,15 +232,15 @@ public final class Lane {
         return true;
     }
 
-    /** Sets how many elements the lane holds. Called before the first one is taken; some may have been put. */
+    /** Sets the capacity. Called before the first element is taken, although elements may already have been added. */
     public void setCapacity(int elements) {
         capacity = elements;
         writer.wake();
     }
 
     /**
-     * Makes room beyond what a {@code buffer(n)} has set, once, because its pipeline is stuck otherwise. Called while the writer waits for
-     * room; returns false if there is nothing to extend.
+     * Increases a capacity that {@code buffer(n)} has set, because the pipeline would otherwise be deadlocked. Called while the writer is
+     * waiting for free space. Returns false if the lane has the default capacity or has already been extended.
      */
     boolean extend() {
         if (extended || capacity == CAPACITY) {
@@ -249,7 +251,7 @@ public final class Lane {
         return true;
     }
 
-    /** Whether the lane holds an element. Other threads may ask too, while the reader waits. */
+    /** Returns whether the lane contains an element. Other threads may also call this method while the reader is waiting. */
     public boolean isReady() {
         if (headIndex < blockSize) {
             return SLOT.getVolatile(headBlock, headIndex) != null;
@@ -258,7 +260,7 @@ public final class Lane {
         return next != null && SLOT.getVolatile((@Nullable Object[]) next, 0) != null;
     }
 
-    /** Returns how many elements can be taken now, up to {@code max} and the end of a block. Does not read the writer's position. */
+    /** Returns the number of elements available in the current block, up to {@code max}. Does not read the writer's position. */
     int countReady(int max) {
         if (peek() == null) {
             return 0;
@@ -288,20 +290,20 @@ public final class Lane {
         if (element == null) {
             return null;
         }
-        headBlock[headIndex++] = null; // so that it can be collected
+        headBlock[headIndex++] = null; // lets the element be garbage collected
         long taken = (long) HEAD.get(this) + 1;
-        HEAD.setVolatile(this, taken); // a full fence between making room and the check for a waiting writer
+        HEAD.setVolatile(this, taken); // a full fence between freeing the slot and checking for a waiting writer
         writer.wake();
         held.remove(element);
         return element;
     }
 
-    /** Whether the writer has marked the end. Elements that it put before may still be in the lane. */
+    /** Returns whether the writer has called {@link #end}. The lane may still contain elements. */
     public boolean hasEnded() {
         return ended;
     }
 
-    /** Returns whether the end is a {@link Truncation}. Called after {@link #hasEnded}. */
+    /** Returns whether the lane ended because of an upstream failure (see {@link Truncation}). Called after {@link #hasEnded}. */
     boolean isTruncated() {
         return truncated;
     }
@@ -325,7 +327,7 @@ public final class Lane {
         return (int) Math.clamp(tail - head, 0, (long) capacity);
     }
 
-    /** Returns the connected stages and the fill level, for the message of a deadlock. */
+    /** Describes the connected stages and the number of buffered elements, for use in a deadlock message. */
     @Override
     public String toString() {
         return label + (size() == capacity ? " is full with " : " holds ") + size() + (size() == 1 ? " element" : " elements");

@@ -23,16 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LaneMerger {
 
-    // How the reader finds elements. It polls one lane, `current`, and the lanes in `ready`, but never all lanes, so that the cost of an
-    // element does not grow with their number. A lane that is in neither is unlisted: a writer that puts something there lists it, by CAS
-    // on `isListed`, and pushes it onto the stack `announced`, from which the reader takes all lanes at once.
+    // How the reader finds elements: it polls only the `current` lane and the lanes in `ready`, so the cost per element does not grow with
+    // the number of lanes. Other lanes are "unlisted". A writer that adds to an unlisted lane sets `isListed` by CAS and pushes the lane
+    // onto the `announced` stack, which the reader drains in a single operation.
     //
-    // Before the reader unlists an empty lane, it resets `isListed` and, after a full fence, checks the lane once more. So either the
-    // writer sees the reset and announces the lane, or the reader sees the element.
+    // To unlist an empty lane, the reader clears `isListed` and rechecks the lane after a full fence. So either the writer sees the cleared
+    // flag and announces the lane, or the reader sees the element.
 
     /**
-     * The maximum number of elements taken from one lane before moving on to the next. A turn covers only the elements that were there when
-     * it started, so that later ones cannot overtake another lane. Exact arrival order would need a counter that all writers share.
+     * The maximum number of elements taken from one lane before moving on to the next. The reader takes only the elements that were present
+     * when it switched to the lane, so that later arrivals cannot overtake elements in other lanes. Exact arrival order would need a
+     * counter that all writers share.
      */
     private static final int ELEMENTS_PER_TURN = 64;
 
@@ -41,7 +42,7 @@ public final class LaneMerger {
     private final int capacity;
     private final Gate gate = new Gate();
 
-    /** Feeders that were added before the start. */
+    /** The feeders that were added before the run started. */
     private final List<Callable<?>> firstFeeders = new ArrayList<>();
 
     /** The segments of {@link #firstFeeders}. */
@@ -50,10 +51,10 @@ public final class LaneMerger {
     /** The inputs that may still deliver elements. Added by the thread that adds a feeder, removed by the reader. */
     private final Set<Input> inputs = ConcurrentHashMap.newKeySet();
 
-    /** The top of a stack of inputs that have something for the reader. Writers push, the reader takes the whole stack. */
+    /** The top of a stack of inputs that are ready to be read. Writers push onto it, and the reader takes the whole stack at once. */
     private final AtomicReference<@Nullable Input> announced = new AtomicReference<>();
 
-    /** Written by the reader at the start, before any task can read it. */
+    /** The nested run that executes the feeders. Written by the reader before it starts any of them. */
     private volatile @Nullable GroupRun run;
 
     /** Whether all tasks have finished; written by the last task's thread. */
@@ -68,10 +69,11 @@ public final class LaneMerger {
     /** The {@link #backlog} at which no more feeders are added; raised by the deadlock detector. */
     private volatile long maxBacklog;
 
-    /** Where a feeder waits for the {@link #backlog} to shrink. */
+    /** The gate at which a feeder waits for the {@link #backlog} to shrink. */
     private final Gate backlogGate = new Gate();
 
-    // Used only by the reader: the inputs waiting for a turn, the current input, and how many more elements it may deliver in this turn.
+    // These fields are used only by the reader: the inputs waiting to be read, the current input, and the number of elements that may still
+    // be taken from the current input before moving on.
     private final Deque<Input> ready = new ArrayDeque<>();
     private @Nullable Input current;
     private int remainingTurn;
@@ -84,13 +86,19 @@ public final class LaneMerger {
         /** The reader's gate. Copied here so that the writer is not slowed down by a cache line that the reader writes for each element. */
         private final Gate readerGate = gate;
 
-        /** Whether this input is announced, ready or current. Set by the writer or the reader by CAS, reset by the reader. */
+        /**
+         * Whether this input is on the announced stack, in the ready queue or being read. The writer or the reader sets it by CAS, and the
+         * reader clears it.
+         */
         private final AtomicBoolean isListed = new AtomicBoolean();
 
-        /** The next input on the stack of announced ones. Written by the writer that pushes this one, then by the reader. */
+        /** The next input on the announced stack. Written by the writer that pushes this input, and later by the reader. */
         private @Nullable Input nextAnnounced;
 
-        /** How many elements the feeder left in the lane, but at least 1 for the lane itself. Written before the lane ends. */
+        /**
+         * The number of elements that were in the lane when the feeder finished. It is at least 1, so that an empty lane also counts toward
+         * the backlog. Written before the lane ends.
+         */
         private int leftover;
 
         private Input(Segment segment, int laneCapacity) {
@@ -113,7 +121,7 @@ public final class LaneMerger {
     @FunctionalInterface
     public interface Feeder {
 
-        /** Puts elements until there are no more. */
+        /** Writes all of this feeder's elements to {@code output}. */
         void feed(Output output) throws Exception;
     }
 
@@ -121,7 +129,7 @@ public final class LaneMerger {
     @FunctionalInterface
     public interface Output {
 
-        /** Puts an element, waiting for room if necessary. */
+        /** Adds an element, waiting for free space if necessary. */
         void put(Object element) throws InterruptedException;
     }
 
@@ -139,15 +147,17 @@ public final class LaneMerger {
         this.maxBacklog = capacity;
     }
 
-    // Called by feeders, and before the start
+    // Called by feeders, or before the run starts
 
-    /** Opens a stage and adds a feeder that puts all its elements. Returns the opened stage. */
+    /** Opens a stage and adds a feeder that copies the stage's elements into a lane. Returns the opened stage. */
     public Pull add(Stage stage) {
         Segment segment = opening.newSegment();
         return addOpened(stage, BufferStage.openForLane(opening.withSegment(segment), stage), segment);
     }
 
-    /** Like {@link #add(Stage)}, but for a stage that the caller has opened for a lane, in {@code segment}. */
+    /**
+     * Like {@link #add(Stage)}, but for a stage that the caller has already opened in {@code segment} with {@link BufferStage#openForLane}.
+     */
     Pull addOpened(Stage stage, Pull input, Segment segment) {
         add(output -> drain(input, output), segment, BufferStage.laneCapacity(stage, capacity));
         return input;
@@ -186,8 +196,8 @@ public final class LaneMerger {
     }
 
     /**
-     * Waits until the lanes of finished feeders together hold less than one full lane. Called by a feeder before it adds another, because
-     * each new lane would otherwise bring new room, and a slow reader would never apply backpressure.
+     * Waits until the unread elements of finished feeders amount to less than one full lane. A feeder calls this before it adds another
+     * feeder. Otherwise, each new lane would add buffer space, and a slow reader would never apply backpressure.
      */
     public void awaitBacklog(Segment feeder) throws InterruptedException {
         if (backlog.get() >= maxBacklog) {
@@ -196,7 +206,10 @@ public final class LaneMerger {
         }
     }
 
-    /** Called if branches would deadlock because the reader needs another branch first. The backlog then has to cover that lag. */
+    /**
+     * Raises the backlog limit. Called when the pipeline would deadlock because the reader needs an element from another branch first. The
+     * backlog must then absorb the lag between the branches.
+     */
     private boolean extendBacklog() {
         maxBacklog = 4 * Math.max(maxBacklog, Lane.CAPACITY);
         backlogGate.wake();
@@ -222,7 +235,7 @@ public final class LaneMerger {
     public Object next() throws Exception {
         startOnce();
         while (true) {
-            boolean inputEnded = closed; // read first: if true, empty lanes stay empty
+            boolean inputEnded = closed; // read before polling: if the flag is set, empty lanes stay empty
             Object element = poll();
             if (element != null) {
                 return element;
@@ -296,7 +309,7 @@ public final class LaneMerger {
                 }
                 remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
             }
-            boolean inputEnded = input.lane.hasEnded(); // read first: if true, an empty lane stays empty
+            boolean inputEnded = input.lane.hasEnded(); // read before polling: if the flag is set, an empty lane stays empty
             Object element = remainingTurn > 0 ? input.lane.poll() : null;
             if (element != null) {
                 remainingTurn--;
@@ -311,7 +324,7 @@ public final class LaneMerger {
             } else {
                 remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
                 if (remainingTurn == 0) {
-                    return null; // the input stays current, and the reader waits for it without an announcement
+                    return null; // the input remains current, so the reader will check it without an announcement
                 }
                 continue;
             }
@@ -336,7 +349,7 @@ public final class LaneMerger {
         }
     }
 
-    /** Requeues an input that has more elements, or unlists an empty one. */
+    /** Requeues the input if it has more elements, and otherwise removes it from the reader's lists. */
     private void endTurn(Input input) {
         if (!input.lane.isReady()) {
             input.isListed.set(false);
@@ -345,13 +358,13 @@ public final class LaneMerger {
                 return;
             }
         }
-        takeAnnounced(); // the others have waited longer
+        takeAnnounced(); // the announced inputs have waited longer, so queue them first
         ready.add(input);
     }
 
     /**
-     * Returns the segments that may still produce elements, or the last one if all have finished. The end of the stream is then in flight,
-     * and {@link Backpressure} still has to find out what delayed it.
+     * Returns the segments that may still produce elements. If all have finished, returns the segment that finished last, because the end
+     * signal is then in flight and {@link Backpressure} still has to find out what delayed it.
      */
     List<Segment> writers() {
         List<Segment> active = inputs.stream()

@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.Context;
 import java.util.function.BooleanSupplier;
 
-/** Reads a lane whose writer runs in another segment, until that has ended it. */
+/** Reads from a lane that another segment writes to, until the writer ends the lane. */
 public final class LanePull extends Pull {
 
     private final Lane lane;
@@ -12,15 +12,15 @@ public final class LanePull extends Pull {
     private final Runnable onTruncated;
     private final Runnable close;
 
-    /** The end has been read. Written by the reading thread; others ask after that has stopped. */
+    /** Whether the end of the lane has been reached. Written by the reading thread, and read by other threads after it has stopped. */
     private boolean ended;
 
     /**
      * Creates the reader of {@code lane}.
      *
-     * @param gate where the lane's reader waits
+     * @param gate the gate at which the lane's reader waits
      * @param opening the context of the stage that reads
-     * @param capacity how many elements the lane holds from now on
+     * @param capacity the new capacity of the lane
      */
     public LanePull(Lane lane, Gate gate, OpeningContext opening, int capacity) {
         this(lane, gate, opening.segment(), opening::reportTruncation, capacity);
@@ -37,13 +37,14 @@ public final class LanePull extends Pull {
                     lane + " and already has a reader; use it once, and call broadcast on it if several stages need it");
         }
         lane.setCapacity(capacity);
-        segment.onEnd(close); // or the writer would wait for room, and hold up other branches
+        // If the lane stayed open after its reader had stopped, the writer would block on it and starve the other branches.
+        segment.onEnd(close);
     }
 
     @Override
     public Object next() throws Exception {
         while (true) {
-            boolean inputEnded = lane.hasEnded(); // read first: if true, an empty lane stays empty
+            boolean inputEnded = lane.hasEnded(); // read before polling: if the flag is set, an empty lane stays empty
             Object element = lane.poll();
             if (element != null) {
                 return Signal.isFailed(element) ? element : emit(element);

@@ -3,10 +3,10 @@ package dev.braid.pipeline.internal.graph;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** An opened stage whose function may read branches or a group during the run, such as that of {@code using}. */
+/** Represents an opened stage, such as {@code using}, whose user function may start reading a branch or group during the run. */
 public final class LateReader {
 
-    /** Stands for stages without branches around them. */
+    /** A no-op instance for stages that have no unread branches in scope. */
     private static final LateReader NONE = new LateReader(null, null);
 
     private final @Nullable Segment segment;
@@ -23,7 +23,7 @@ public final class LateReader {
      * Registers a stage.
      *
      * @param segment the segment in which the function is called
-     * @param branches those around the stage; null if there are none
+     * @param branches the unread branches in the stage's scope, or null if there are none
      */
     static LateReader of(Segment segment, @Nullable UnreadBranches branches) {
         if (branches == null) {
@@ -40,13 +40,13 @@ public final class LateReader {
     /**
      * Called when the function has returned and will not be called again.
      *
-     * @throws IllegalArgumentException if a branch is left that nothing can read any more
+     * @throws IllegalArgumentException if a branch is still unread and no other function can read it
      */
     public void end() {
         remove(false);
     }
 
-    /** Called when the function will not be called any more, because no more elements are wanted. */
+    /** Called when the function will not be called again because no more elements are wanted. */
     public void close() {
         remove(true);
     }

@@ -23,7 +23,7 @@ public final class OpenedPipeline {
         return PipelineRun.open(pipeline, OpeningContext::open);
     }
 
-    /** Like {@link #of}, but for a reader that puts the elements into a lane of {@link BufferStage#laneCapacity}. */
+    /** Like {@link #of}, but for a reader that puts the elements into a lane sized by {@link BufferStage#laneCapacity}. */
     public static OpenedPipeline forLane(PipelineDescription pipeline) {
         return PipelineRun.open(pipeline, BufferStage::openForLane);
     }
@@ -59,7 +59,7 @@ public final class OpenedPipeline {
         return reader;
     }
 
-    /** Runs {@code loop} on the last stage, and closes the stages from which it has pulled. Called in the run's task. */
+    /** Runs {@code loop} on the last stage, and then closes the stages. Called by the run's task. */
     public <A extends @Nullable Object> A run(PipelineRun.Loop<A> loop) throws Exception {
         try {
             return run.runAndClose(last, opening.segment(), loop);

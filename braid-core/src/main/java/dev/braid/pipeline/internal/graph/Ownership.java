@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stages and sinks do with an element, so that each result of a parallel stage is either received by user code or discarded once.
+ * Records what stages and sinks do with each element, so that each result of a parallel stage is either received by user code or discarded
+ * once.
  *
  * <p>A result that has a discard handler travels inside a {@link TrackedElement}, which user code must never see. Looking results up by
  * identity instead would not work, because the same ID may be a source element and a result of several stages. Other elements travel
@@ -32,7 +33,7 @@ public final class Ownership {
         return element instanceof TrackedElement tracked ? tracked.wrapped() : element;
     }
 
-    /** Returns the argument for a function that produces the next element. Followed by {@link #passOn}, unless the function throws. */
+    /** Returns the argument to pass to a mapping function. The caller must then call {@link #passOn}, unless the function throws. */
     public static Object lend(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.lend();
@@ -41,7 +42,10 @@ public final class Ownership {
         return element;
     }
 
-    /** Returns the element for what a function has returned after it was lent {@code element}. */
+    /**
+     * Returns the element to emit after a function has been called with {@code element}. If the function returned its own argument, the
+     * element remains tracked. Otherwise, the element is released and the function's result is returned.
+     */
     public static Object passOn(Object element, Object returned) {
         if (element instanceof TrackedElement tracked) {
             if (tracked.isPassedOnAs(returned)) {
@@ -53,7 +57,10 @@ public final class Ownership {
         return returned;
     }
 
-    /** Returns the argument for a predicate or a consumer, which has received it unless it is {@linkplain #takeBack taken back}. */
+    /**
+     * Returns the argument to pass to a predicate or consumer. The element then counts as received by user code, unless the stage calls
+     * {@link #takeBack}.
+     */
     public static Object show(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.lend();
@@ -62,7 +69,7 @@ public final class Ownership {
         return element;
     }
 
-    /** Returns an element that continues unchanged, after user code may have been lent or shown it. */
+    /** Undoes {@link #lend} or {@link #show} for an element that continues downstream unchanged, and returns the element. */
     public static Object takeBack(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.takeBack();
@@ -70,7 +77,7 @@ public final class Ownership {
         return element;
     }
 
-    /** Returns the user's object for code that keeps it. */
+    /** Transfers ownership of the element to user code, and returns the user's object. */
     public static Object receive(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.onHandedOver();
@@ -79,12 +86,14 @@ public final class Ownership {
         return element;
     }
 
-    /** As {@link #receive}, for a reader outside the run. Returns null if another thread has closed the run and discarded the element. */
+    /**
+     * Like {@link #receive}, but for a reader outside the run. Returns null if another thread has closed the run and discarded the element.
+     */
     public static @Nullable Object tryReceive(Object element) {
         return element instanceof TrackedElement tracked && !tracked.lend() ? null : receive(element);
     }
 
-    /** Returns the user's object for the sink's result. It is still discarded if the sink throws. */
+    /** Returns the user's object for inclusion in the sink's result. The object is still discarded if the sink throws. */
     public static Object keepForCaller(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.tracker().markReturned(tracked.results());
@@ -93,7 +102,7 @@ public final class Ownership {
         return element;
     }
 
-    /** Releases an element that {@code count()} has counted: its results may be closed, but are not undone. */
+    /** Releases an element that {@code count()} has counted. Its results may be closed, but no other discard action runs for them. */
     public static void count(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.tracker().markCounted(tracked.results());
@@ -101,7 +110,7 @@ public final class Ownership {
         }
     }
 
-    /** Gives up an element or a failed one. Its results are discarded, unless user code has received them or may still do so. */
+    /** Releases a regular or failed element. Its results are discarded, unless user code has received them or may still receive them. */
     public static void release(@Nullable Object element) {
         TrackedElement tracked = trackedIn(element);
         if (tracked != null) {
@@ -109,7 +118,7 @@ public final class Ownership {
         }
     }
 
-    /** Returns a copy of an element or a failed one, which is passed on or released independently of the original. */
+    /** Returns a copy of a regular or failed element. The copy is passed on or released independently of the original. */
     public static Object share(Object element) {
         TrackedElement tracked = trackedIn(element);
         if (tracked == null) {
@@ -118,7 +127,10 @@ public final class Ownership {
         return element instanceof Signal failed ? Signal.failed(failed.failure(), tracked.share()) : tracked.share();
     }
 
-    /** Returns the element that replaces {@code element}, given a container of its {@linkplain #valueOf value}. */
+    /**
+     * Transfers tracking from {@code element} to {@code container}, which holds its {@linkplain #valueOf value}, and returns the new
+     * element.
+     */
     public static Object moveInto(Object container, Object element) {
         if (!(element instanceof TrackedElement tracked)) {
             return container;
@@ -132,7 +144,10 @@ public final class Ownership {
         return moved;
     }
 
-    /** Returns an element that is an unmodifiable list of the values of {@code elements}. The caller still has to release these. */
+    /**
+     * Returns an unmodifiable list of the values of {@code elements}, as a new element. The caller must still release the original
+     * elements.
+     */
     public static Object shareInList(Collection<Object> elements) {
         List<Object> values = new ArrayList<>(elements.size());
         List<PendingResult> results = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * The description of a whole pipeline.
  *
  * @param policy the policy under which it runs
- * @param watcher receives each run as it begins
- * @param last the last stage, which leads to all others
+ * @param watcher receives each run before it starts
+ * @param last the last stage, from which all other stages are reachable
  */
 public record PipelineDescription(FanOut policy, Consumer<PipelineRun> watcher, Stage last) {}

@@ -1,42 +1,42 @@
 package dev.braid.pipeline.internal.graph;
 
 /**
- * A stage of a pipeline, opened for one run: returns its elements one by one, on request.
+ * A pipeline stage that has been opened for one run. It returns its elements one at a time, on demand.
  *
- * <p>One thread at a time pulls from it. That thread may change between elements, and each sees the writes of the one before. Nothing is
- * started, opened or called before the first {@link #next()}. A pull that has thrown has ended. A stage downstream that still holds
- * elements delivers these first, and rethrows then.
+ * <p>Only one thread pulls at a time. The pulling thread may change between elements, and each thread sees the writes of its predecessor.
+ * Nothing is started, opened or called before the first call to {@link #next()}. Once a pull has thrown an exception, it has terminated. A
+ * downstream stage that still holds elements delivers them first, and then rethrows the exception.
  */
 public abstract class Pull implements StageCounters {
 
-    /** Written by the pulling thread; read racily by threads that watch the run. */
+    /** Written by the pulling thread; read racily by monitoring threads. */
     private long emitted;
 
-    /** Written by the pulling thread; read racily by threads that watch the run. */
+    /** Written by the pulling thread; read racily by monitoring threads. */
     private long dropped;
 
     /**
-     * Returns the next element or a {@link Signal}; waits for it as long as necessary. Must not be called after the end.
+     * Returns the next element or a {@link Signal}, waiting if necessary. Must not be called after it has returned the end signal.
      *
      * @throws Exception the failure that ended the stream
      */
     public abstract Object next() throws Exception;
 
     /**
-     * Pushes all that {@link #next()} would return to {@code to}, until the end or until {@code to} wants no more. Faster than a call of
-     * {@code next()} for each element, because the compiler can make one loop of all stages. Throws the failure of the stream, or of
-     * {@code to}, unchanged.
+     * Pushes the remaining elements to {@code to}, until the input is exhausted or {@code to} returns false. This is faster than calling
+     * {@link #next()} for each element, because the JIT compiler can fuse all stages into one loop. Exceptions from the stream or from
+     * {@code to} propagate unchanged.
      */
     public void pushTo(Downstream to) throws Exception {
         for (Object next = next(); next != Signal.END && to.push(next); next = next()) {}
     }
 
-    /** Returns true only if {@link #next()} would return the end without calling user code. Called by the thread that pulls. */
+    /** Returns true only if {@link #next()} would return the end signal without calling user code. Called by the pulling thread. */
     public boolean isExhausted() {
         return false;
     }
 
-    /** Releases all that this stage and those upstream hold. Called when no thread pulls any more, or ever will. Idempotent. */
+    /** Releases everything held by this stage and its upstream stages. Called after pulling has stopped for good. Idempotent. */
     public abstract void close(PipelineCloser closing);
 
     /** Counts an element that the stage is about to return, and returns it. */
@@ -45,7 +45,7 @@ public abstract class Pull implements StageCounters {
         return element;
     }
 
-    /** Returns what came from upstream; counts it if it is an element and no {@link Signal}. */
+    /** Returns {@code next}, counting it as an emitted element unless it is a {@link Signal}. */
     protected final Object forward(Object next) {
         return next instanceof Signal ? next : emit(next);
     }

@@ -9,22 +9,22 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stages that one thread at a time pulls in a single loop. Threads of other segments need to know three things about it:
+ * A chain of stages that run in a single loop, on one thread at a time. Threads of other segments need to know three things about it:
  *
  * <ul>
  * <li>what must be done before its thread waits, such as flushing an output ({@link #onBeforeWaiting});
  * <li>what it waits for, so that the {@link DeadlockDetector} finds segments that wait for one another;
- * <li>when no thread will pull here anymore, so that no writer waits for room in a lane that nobody reads ({@link #onEnd}).
+ * <li>when it has stopped pulling for good, so that no writer blocks on a lane that nobody reads ({@link #onEnd}).
  * </ul>
  */
 public final class Segment {
 
     // A segment is in one of these states, as the deadlock detector sees it:
     //   not started  waits for `starter`, whose thread starts the threads of this segment with its first request;
-    //   running      may do something at any time;
+    //   running      may make progress at any time;
     //   waiting      its thread has registered a Wait: await() at a gate, or enterWait() elsewhere;
-    //   idle         no thread pulls here for the moment; `idleWait` is the wait until the next one comes;
-    //   ended        no thread will pull here anymore.
+    //   idle         no thread is running the segment right now; `idleWait` describes what must happen before a thread resumes it;
+    //   ended        no thread will run the segment again.
 
     /** The timestamp of an event that has not happened yet. */
     private static final long NOT_YET = Long.MIN_VALUE;
@@ -33,42 +33,53 @@ public final class Segment {
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
 
     /**
-     * The segment whose thread pulls here, or did so last. Set only for an input that branches share and pull in turn; null for a segment
-     * with threads of its own. Written by the pulling thread, read by the deadlock detector and before waits.
+     * The segment whose thread is pulling from this segment, or did so most recently. It is set only if this segment is an input shared by
+     * several branches, and is null if this segment has its own threads. Written by the pulling thread, and read by the deadlock detector
+     * and by {@link #beforeWaiting()}.
      */
     private volatile @Nullable Segment puller;
 
     /** The shared input that this segment's thread pulled most recently; written by that thread, read by Backpressure. */
     private volatile @Nullable Segment sharedInput;
 
-    /** The wait of an idle segment for the next thread; null if the segment is never idle. Written before any thread pulls here. */
+    /**
+     * The condition under which a thread resumes this segment when it is idle, or null if it is never idle. Written before the segment
+     * starts.
+     */
     private volatile @Nullable Wait idleWait;
 
-    /** The gate at which the segment's thread waits; written by that thread, read by the deadlock detector, which may wake it there. */
+    /** The gate at which the segment's thread is waiting. Written by that thread, and read by the deadlock detector to wake the thread. */
     private volatile @Nullable Gate waitingAt;
 
-    // Written by the segment's thread and read by Backpressure: the latest wait and the latest wait for room, and when each ended.
+    // The most recent wait of any kind, the most recent wait on a full lane, and the times at which they finished. Written by the segment's
+    // thread and read by Backpressure.
     private volatile @Nullable Wait lastWait;
     private volatile long lastWaitEndedAt = NOT_YET;
     private volatile @Nullable Wait lastWaitForRoom;
     private volatile long roomFoundAt = NOT_YET;
 
-    /** The message of a deadlock. Written by the deadlock detector before it wakes the waiting thread, which throws it and resets this. */
+    /**
+     * The error message for a detected deadlock. The deadlock detector writes it and wakes the waiting thread, which clears the field and
+     * throws an exception with this message.
+     */
     private volatile @Nullable String deadlock;
 
     /**
-     * The wait of a segment that has not started. Cleared by the thread that starts it, because it refers to the starter: each group of a
-     * {@code groupBy} would otherwise keep all the groups that it replaced reachable. Read by the deadlock detector.
+     * Tells the deadlock detector which segment has to start this one. The starting thread clears this field to drop the reference to that
+     * segment. Otherwise, each {@code groupBy} group would keep all its predecessors reachable.
      */
     private volatile @Nullable Wait startWait;
 
     /** The actions to run when the segment ends. The thread that removes an action runs it, so each runs once. */
     private final Set<Runnable> onEnd = ConcurrentHashMap.newKeySet();
 
-    /** True once no thread will pull here again. Written before the end actions run, so that {@link #onEnd} misses none. */
+    /**
+     * True once no thread will run this segment again. Written before the end actions run, so that an action registered concurrently with
+     * {@link #onEnd} is not missed.
+     */
     private volatile boolean ended;
 
-    /** Whether an action of {@link #onBeforeWaiting} has thrown; used only by the segment's thread. */
+    /** Whether an action registered with {@link #onBeforeWaiting} has thrown; used only by the segment's thread. */
     private boolean hasSinkFailed;
 
     /** Creates a segment whose thread already exists. */
@@ -87,7 +98,7 @@ public final class Segment {
         startWait = null;
     }
 
-    /** Records that the thread of another segment pulls here; null for none. */
+    /** Records that the thread of {@code other} is pulling from this segment. Null means that no other segment is pulling. */
     public void setPuller(@Nullable Segment other) {
         startWait = null;
         puller = other;
@@ -104,12 +115,12 @@ public final class Segment {
         return puller;
     }
 
-    /** Sets the idle condition: no thread pulls here until {@code wait} is over. */
+    /** Sets the condition that must be met before a thread resumes this segment when it is idle. */
     public void setIdleWait(Wait wait) {
         idleWait = wait;
     }
 
-    /** Called when no thread pulls here for the moment, which may have closed a cycle of waits. */
+    /** Called when this segment becomes idle. Schedules a deadlock check, because this may have created a cycle of waits. */
     public void onIdle() {
         deadlocks.scheduleCheck();
     }
@@ -148,8 +159,9 @@ public final class Segment {
     }
 
     /**
-     * Called by any thread when no thread will pull here anymore: at the end of the input, after a failure, or because no more elements are
-     * wanted. Retries its small allocations on {@code OutOfMemoryError}, because other threads would otherwise wait forever.
+     * Marks this segment as finished and runs its end actions. Called by any thread when the input is exhausted, after a failure, or when
+     * no more elements are wanted. Retries on {@code OutOfMemoryError}, because it needs little memory and other threads would otherwise
+     * wait forever.
      */
     public void end() {
         ended = true;
@@ -191,7 +203,10 @@ public final class Segment {
         }
     }
 
-    /** Returns whether the sink's action has failed before a wait. Its exception passes through the stages, and none may handle it. */
+    /**
+     * Returns whether an action that the sink registered with {@link #onBeforeWaiting} has thrown. The exception propagates through the
+     * stages, which must not handle it.
+     */
     public boolean hasSinkFailed() {
         return hasSinkFailed;
     }
@@ -220,8 +235,8 @@ public final class Segment {
             }
             String message = deadlock;
             if (message != null) {
-                deadlock = null; // its thread may pull here again, for another element
-                deadlocks.scheduleCheck(); // this segment may only have waited behind the cycle, which then remains
+                deadlock = null; // the thread may run this segment again for another element
+                deadlocks.scheduleCheck(); // this segment may only have been blocked by the cycle, in which case the cycle still exists
                 throw new IllegalStateException(message);
             }
         }
@@ -257,15 +272,15 @@ public final class Segment {
         lastWaitEndedAt = now;
     }
 
-    /** Returns the current wait, or one that ended less than {@code limit} before {@code now}; null if there is none. */
+    /** Returns the current wait, or the previous wait if it finished within the last {@code limit} nanoseconds. Otherwise returns null. */
     @Nullable Wait recentWait(long now, long limit) {
         long endedAt = lastWaitEndedAt;
         return endedAt == NOT_YET || now - endedAt < limit ? lastWait : null;
     }
 
     /**
-     * Returns how long ago the segment last waited for room in a lane: 0 if it still does. Returns {@link Long#MAX_VALUE} if it never has,
-     * or if one of {@code except} reads that lane.
+     * Returns the time since this segment was last blocked on a full lane, or 0 if it is still blocked. Returns {@link Long#MAX_VALUE} if
+     * it has never been blocked on a full lane, or if the lane's reader is in {@code except}.
      */
     long nanosSinceWaitForRoom(long now, Set<Segment> except) {
         Wait wait = lastWaitForRoom;

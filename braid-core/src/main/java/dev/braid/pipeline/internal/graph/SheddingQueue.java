@@ -6,8 +6,8 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue with one writer and one reader that drops elements when it is full. A {@link Signal} is never dropped, so that no failed
- * element is lost unseen: its writer waits for room.
+ * A bounded single-writer, single-reader queue that drops elements when it is full. A {@link Signal} is never dropped, so that no failure
+ * goes unnoticed. The writer waits for free space instead.
  */
 public final class SheddingQueue {
 
@@ -23,10 +23,10 @@ public final class SheddingQueue {
     /** Which element is dropped when the queue is full. */
     public enum Shed {
 
-        /** The element that has been in the queue for longest. */
+        /** The element that has been in the queue the longest. */
         OLDEST,
 
-        /** The element that is being put. */
+        /** The element that is being added. */
         NEWEST
     }
 
@@ -38,10 +38,10 @@ public final class SheddingQueue {
     }
 
     /**
-     * Puts an element. Called by the writer.
+     * Adds an element. Called by the writer.
      *
      * @param segment the segment that writes
-     * @return the element that was dropped, which may be {@code element} itself; null if there was room
+     * @return the element that was dropped, which may be {@code element} itself; null if nothing was dropped
      */
     public @Nullable Object put(Object element, Segment segment) throws InterruptedException {
         held.add(element);
@@ -67,7 +67,7 @@ public final class SheddingQueue {
 
     private void putIntoFreedRoom(Object element) {
         synchronized (this) {
-            elements.add(element); // the room is still there, because there is only one writer
+            elements.add(element); // the slot is still free, because there is only one writer
         }
         reader.wake();
     }

@@ -15,7 +15,10 @@ public final class ShieldedBlock implements TaskCallable<@Nullable Object, Excep
         this.block = block;
     }
 
-    /** Runs {@code block} in a shield; without one if there is no memory for it, because the block may be what frees memory. */
+    /**
+     * Runs {@code block} in a shield. If there is not enough memory to create the shield, runs the block unshielded, because the block
+     * itself may free memory.
+     */
     public static void run(Callable<?> block) throws Exception {
         ShieldedBlock shielded = null;
         try {

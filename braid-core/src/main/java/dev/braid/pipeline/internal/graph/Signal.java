@@ -4,7 +4,10 @@ import dev.braid.internal.run.SkippedElement;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Stands in the stream in place of an element: the end, or a failed element on its way to the stage that handles it. */
+/**
+ * A marker that takes the place of an element in the stream. It represents either the end of the stream or a failed element on its way to
+ * the stage that handles it.
+ */
 public final class Signal implements SkippedElement {
 
     /** No more elements follow. */
@@ -21,7 +24,7 @@ public final class Signal implements SkippedElement {
     /**
      * Returns a failed element.
      *
-     * @param element the input of the stage that failed, which may be tracked; null for a failure at the end of the elements
+     * @param element the input of the stage that failed, which may be tracked; null if the stage failed after its last input
      */
     public static Signal failed(Throwable failure, @Nullable Object element) {
         return new Signal(Objects.requireNonNull(failure), element);
@@ -32,12 +35,12 @@ public final class Signal implements SkippedElement {
         return next instanceof Signal signal && signal != END;
     }
 
-    /** Returns why the element has failed. Must not be called on {@link #END}. */
+    /** Returns the exception that the element failed with. Must not be called on {@link #END}. */
     public Throwable failure() {
         return Objects.requireNonNull(failure);
     }
 
-    /** Returns what the stage that failed had received; null for a failure at the end of the elements, and for {@link #END}. */
+    /** Returns the input of the stage that failed. Returns null for {@link #END}, or if the stage failed after its last input. */
     public @Nullable Object element() {
         return element;
     }

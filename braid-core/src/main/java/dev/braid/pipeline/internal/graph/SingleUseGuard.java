@@ -7,12 +7,12 @@ public final class SingleUseGuard {
 
     private final AtomicBoolean used = new AtomicBoolean();
 
-    /** Marks the input as used, and returns whether it was not before. */
+    /** Marks the input as used, and returns whether this is its first use. */
     public boolean isFirstUse() {
         return used.compareAndSet(false, true);
     }
 
-    /** Marks the input as used; throws an exception that names the input {@code what} if it was before. */
+    /** Marks the input as used, or throws if it has already been used. The exception message refers to the input as {@code what}. */
     public void use(String method, String what) {
         if (!isFirstUse()) {
             throw new IllegalStateException("Pipeline." + method + "(" + what + "): the pipeline has already run, and its " + what
@@ -20,7 +20,7 @@ public final class SingleUseGuard {
         }
     }
 
-    /** As {@link #use}, for an input that {@code method} passes to a function of the user; the exception ends with {@code advice}. */
+    /** Like {@link #use}, but for an input that {@code method} passes to a user function. The message ends with {@code advice}. */
     public void useIn(String method, String advice) {
         if (!isFirstUse()) {
             throw new IllegalStateException(method + ": its input can be read only once; " + advice);

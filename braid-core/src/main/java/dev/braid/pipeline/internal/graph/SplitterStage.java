@@ -19,7 +19,7 @@ public record SplitterStage(String label, Stage input, boolean hasBuffers) imple
         return List.of(input);
     }
 
-    /** Compares by identity: two splitters that look alike have branches of their own. */
+    /** Compares by identity, because two splitters with equal components still have separate branches. */
     @Override
     public boolean equals(Object other) {
         return this == other;

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stage of a pipeline: immutable, opened anew for each run. Most stages are a {@link StageDescription}, or a {@link FusedStage} if they
- * run on the thread that pulls from them.
+ * An immutable description of a pipeline stage, which is opened again for each run. Most stages are a {@link StageDescription}, or a
+ * {@link FusedStage} if they run on the thread that pulls from them.
  */
 public interface Stage {
 
@@ -15,7 +15,7 @@ public interface Stage {
      */
     Pull open(OpeningContext opening);
 
-    /** Like {@link #open(OpeningContext)}. If the stage returns its elements from its own buffers, each holds {@code capacity} elements. */
+    /** Like {@link #open(OpeningContext)}, but sets the capacity of each of the stage's output buffers, if it has any. */
     default Pull open(OpeningContext opening, int capacity) {
         return open(opening);
     }
@@ -62,7 +62,7 @@ public interface Stage {
         /** The stage's function may read other pipelines during the run, including branches and groups that it was given. */
         READS_LATER,
 
-        /** The source emits the elements of an inner pipeline, whose own sources count them as read. */
+        /** The source emits the elements of an inner pipeline. The inner pipeline's sources already count these elements as read. */
         WRAPS_SOURCES,
 
         /** The stage runs tasks under a policy. */
@@ -71,7 +71,7 @@ public interface Stage {
         /** The user chose the stage's {@link Stage#name}. */
         NAMED,
 
-        /** A task of the run fills the stage's buffers, so that the stages before and after them run concurrently. */
+        /** A separate task fills the stage's buffers, so the upstream and downstream stages run concurrently. */
         FILLED_BY_TASK,
 
         /** Nested stages with the same label are equivalent to one stage with all their inputs, as with a merge of merges. */

@@ -1,6 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
-/** The figures of an opened stage for threads that watch the run. They are approximate, because no thread stops for them. */
+/** The statistics of an opened stage, for monitoring. They are approximate because they are read while the stage is running. */
 public interface StageCounters {
 
     /** Returns how many elements the stage has returned. */
@@ -16,7 +16,7 @@ public interface StageCounters {
         return 0;
     }
 
-    /** Returns how many tasks of the stage run. */
+    /** Returns the number of running tasks in the stage. */
     default int busy() {
         return 0;
     }

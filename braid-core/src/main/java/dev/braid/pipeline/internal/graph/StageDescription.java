@@ -51,7 +51,7 @@ public final class StageDescription implements Stage {
         return new StageDescription(label, inputs, opener, traits);
     }
 
-    /** Makes this a parallel stage, which has the name of its run and can return the outcomes of its tasks. */
+    /** Makes this a parallel stage, which is named after its nested run and can emit the outcomes of its tasks. */
     public StageDescription asParallel(String name, Opener outcomesOpener) {
         this.name = name;
         this.outcomesOpener = outcomesOpener;
@@ -71,8 +71,8 @@ public final class StageDescription implements Stage {
     }
 
     /**
-     * Returns {@code parts} in order, with each {@linkplain Trait#ASSOCIATIVE associative} stage that has this label replaced by its own
-     * parts. Not recursive, because a program may nest stages in a loop, thousands deep.
+     * Returns {@code parts} in order, replacing each {@linkplain Trait#ASSOCIATIVE associative} stage labeled {@code label} with its
+     * inputs. This method is iterative because a program that builds a pipeline in a loop may nest stages thousands deep.
      */
     public static List<Stage> flatten(String label, List<Stage> parts) {
         List<Stage> flat = new ArrayList<>();

@@ -5,7 +5,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.Exceptions;
 
-/** Tells failures from consequences of a cancel, and throws exceptions of stages unchanged. */
+/** Distinguishes real failures from exceptions caused by cancellation, and rethrows stage exceptions unchanged. */
 public final class StageFailures {
 
     private StageFailures() {}
@@ -19,13 +19,13 @@ public final class StageFailures {
         }
     }
 
-    /** As {@link #sneakyThrow}, for an expression that needs a value. */
+    /** Like {@link #sneakyThrow}, but usable as an expression of any type. */
     @SuppressWarnings("TypeParameterUnusedInFormals")
     public static <T> T rethrow(Throwable thrown) throws Exception {
         throw sneakyThrow(thrown);
     }
 
-    /** Whether {@code thrown} only reports that the calling code is cancelled. */
+    /** Returns whether {@code thrown} merely reports that the calling code has been cancelled. */
     public static boolean isCausedByCancel(Throwable thrown) {
         return (thrown instanceof InterruptedException
                         || thrown instanceof CancelledException

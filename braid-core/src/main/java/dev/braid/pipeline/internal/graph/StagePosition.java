@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an opened stage is in its run, from which its name follows. The name is computed only when needed, because an inner pipeline is
- * opened for each element.
+ * The position of an opened stage in its run, which determines the stage's name. The name is computed only when needed, because an inner
+ * pipeline is opened for each element.
  *
  * @param outer the stage whose inner pipeline this one belongs to; null at the top level
  * @param last the last stage of the pipeline that this one belongs to
  * @param stage the stage, {@linkplain Stage#unnamed() without its name}
- * @param ownsSources whether the sources of this stage's pipeline are the run's own, even if a source such as {@code using} wraps them
+ * @param ownsSources whether this pipeline's sources count as sources of the whole run, even if a source such as {@code using} wraps them
  */
 public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stage last, Stage stage, boolean ownsSources) {
 
@@ -20,7 +20,10 @@ public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stag
         return new StagePosition(run, outer, last, other, ownsSources);
     }
 
-    /** Returns the position of the last stage of this stage's inner pipeline; null if that belongs to an element and is not observed. */
+    /**
+     * Returns the position of {@code inner}, the last stage of this stage's inner pipeline. Returns null for a per-element inner pipeline
+     * if the run has no observers.
+     */
     @Nullable StagePosition inside(Stage inner) {
         boolean wrapsSources = ownsSources && stage.inputs().isEmpty();
         return wrapsSources || run.plan().hasObservers() ? new StagePosition(run, this, inner, inner.unnamed(), wrapsSources) : null;
@@ -31,9 +34,9 @@ public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stag
         return run.plan().hasObservers() ? run.monitor().stage(name()) : null;
     }
 
-    /** Returns the name that the user gave the stage, or else one like {@code map}, {@code map #2} or {@code flatMap/map}. */
+    /** Returns the name that the user gave the stage, or a default such as {@code map}, {@code map #2} or {@code flatMap/map}. */
     public String name() {
-        // No streams: this runs for each observed inner pipeline that has a parallel stage or a failure.
+        // Avoid streams for speed: this code runs for each observed inner pipeline that has a parallel stage or a failure.
         List<NumberedStage> all = (outer == null ? run.printer() : new GraphPrinter(last)).nodes();
         int index = 0;
         while (index < all.size() && all.get(index).stage().unnamed() != stage) {

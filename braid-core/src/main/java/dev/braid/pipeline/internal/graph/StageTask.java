@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** One task that a stage runs beside the thread that pulls from it. That thread starts it with its first request, and joins it. */
+/**
+ * A stage's background task, which runs concurrently with the thread that pulls from the stage. That thread starts the task when it first
+ * requests an element, and later joins it.
+ */
 public final class StageTask {
 
     private final OpeningContext opening;
@@ -16,14 +19,14 @@ public final class StageTask {
     private @Nullable GroupRun run;
     private @Nullable Throwable failure;
 
-    /** Written by the task's thread when it has ended. */
+    /** Set by the task's thread when the task has finished. */
     private volatile boolean ended;
 
     /**
      * Creates a task without starting it.
      *
      * @param inputs the segment in which the task pulls
-     * @param wake called when the task has ended, to wake threads that wait for it
+     * @param wake called when the task has finished, to wake threads that wait for it
      */
     public StageTask(OpeningContext opening, Segment inputs, String name, Callable<?> body, Runnable wake) {
         this.opening = opening;
@@ -58,7 +61,7 @@ public final class StageTask {
         return ended;
     }
 
-    /** Joins the task after its end, and throws its exception, if any. */
+    /** Joins the finished task and throws its exception, if any. */
     public void finish() throws Exception {
         GroupRun running = run;
         if (running != null) {
@@ -76,7 +79,7 @@ public final class StageTask {
         }
     }
 
-    /** Returns the exception of the task, or the one that kept it from running, if any; known after {@link #close}. */
+    /** Returns the exception that the task threw or that prevented it from running, if any. Valid only after {@link #close}. */
     public @Nullable Throwable failure() {
         return failure;
     }

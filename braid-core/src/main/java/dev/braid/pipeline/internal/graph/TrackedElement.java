@@ -10,28 +10,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in the stream for an element that is, or contains, results with a discard handler. It holds one reference to each of them.
- * Stages use it through {@link Ownership}.
+ * A wrapper for an element that is a result with a discard handler, or that contains such results. It holds one counted reference to each
+ * result. Stages access it through {@link Ownership}.
  */
 public final class TrackedElement extends IntrusiveList.Node<TrackedElement> implements OwnedTask {
 
     private final Object value;
 
-    /** Never empty. */
+    /** The results that this element carries; never empty. */
     private final List<PendingResult> results;
 
     /** The {@link #argument()}; null until a function needs it. */
     @GuardedBy("this")
     private @Nullable Object argument;
 
-    /** How many calls of user code have been given the value and have not returned it. Retries and hedges make several calls. */
+    /** The number of user function calls that were given the value and have not passed it on. Retries and hedging cause multiple calls. */
     @GuardedBy("this")
     private int loans;
 
     @GuardedBy("this")
     private boolean released;
 
-    /** The buffer that it was put into last, if any; written by the thread that puts it there. */
+    /** The buffer that most recently received this element, if any. Written by the thread that adds the element to the buffer. */
     private volatile @Nullable HeldElements holder;
 
     /** Creates an element for one result, and takes over the caller's reference to it. */
@@ -44,7 +44,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         this.results = results;
     }
 
-    /** Returns an element for a list or an outcome of {@code results}, with its own references to them. */
+    /** Returns an element for {@code container}, a list or outcome that holds {@code results}. Adds a reference to each result. */
     static TrackedElement containing(Object container, List<PendingResult> results) {
         var element = new TrackedElement(container, results);
         element.tracker().share(results);
@@ -61,7 +61,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         return results;
     }
 
-    /** Returns the user's object for a function that may return it. */
+    /** Returns the user's object, to be passed to a function that may return it unchanged. */
     synchronized Object argument() {
         if (argument == null) {
             argument = ResultIds.uncached(value);
@@ -74,7 +74,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         return result == argument();
     }
 
-    /** Returns a copy with its own references. */
+    /** Returns a copy that holds its own references to the results. */
     TrackedElement share() {
         return containing(value, results);
     }
@@ -105,7 +105,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         }
     }
 
-    /** Releases its references, which may call discard handlers. Idempotent. */
+    /** Releases this element's references to its results, which may invoke discard handlers. Idempotent. */
     void release() {
         synchronized (this) {
             if (released) {

@@ -5,23 +5,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a stage inside a branch or group that its input is incomplete.
  *
- * <p>When the input of a splitter fails, its branches get an ordinary end, and the failure is thrown where they join. Throwing it in each
- * branch would cancel the others before they have processed their elements. A stage that emits a total at the end must not do so then: the
- * total would be wrong, and a sink that stops after it would never see the failure.
+ * <p>When a splitter's input fails, the branches receive a normal end signal, and the failure is thrown where they join. Throwing it in
+ * each branch would cancel the other branches before they had processed their elements. In this case, a stage that aggregates its input
+ * must not emit its result. The result would be wrong, and a sink that stops after receiving it would never see the failure.
  */
 public final class Truncation {
 
-    /** The next stage downstream in the same branch that asks; null if there is none. */
+    /** The flag of the next downstream stage in this branch that checks for truncation, or null if there is none. */
     private final @Nullable Truncation downstream;
 
-    /** Set by the thread that reads the end of the branch, before it passes that end on. */
+    /** Set by the thread that reaches the end of the branch, before it forwards the end signal. */
     private volatile boolean hasOccurred;
 
     Truncation(@Nullable Truncation downstream) {
         this.downstream = downstream;
     }
 
-    /** Returns whether the input was cut short. Called after the input's end. */
+    /** Returns whether the input was cut short. Called after the input has returned the end signal. */
     public boolean hasOccurred() {
         return hasOccurred;
     }

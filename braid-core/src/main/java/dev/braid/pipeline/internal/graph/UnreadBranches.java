@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The branches of one splitter, or one group, of which the described pipeline leaves some unread. Functions that are called during the run
- * may read these. Once none can do that any more, the branches are closed, so that they do not hold up the others.
+ * Tracks a splitter's branches, or a single group, when the pipeline as built does not read all of them. User functions may still start
+ * reading them during the run. Once no such function remains, the unread branches are closed so that they do not block the other branches.
  */
 public final class UnreadBranches {
 
@@ -17,14 +17,14 @@ public final class UnreadBranches {
     /** The stages whose functions may still read a branch, with their segments. */
     private final Map<LateReader, Segment> readers = new ConcurrentHashMap<>();
 
-    /** A stage was closed before its function was called, which might have read a branch. */
+    /** Set if a stage was closed early, before it could call a function that might have read a branch. */
     private volatile boolean isAnyClosed;
 
     /** Closes branches that nothing reads. */
     @FunctionalInterface
     public interface Closer {
 
-        /** Closes all branches that no stage reads. Returns the message for the first of them; null if there is none. */
+        /** Closes all branches that no stage reads. Returns an error message for the first such branch, or null if there is none. */
         @Nullable String closeUnread();
     }
 
@@ -44,7 +44,7 @@ public final class UnreadBranches {
     /**
      * Removes a reader.
      *
-     * @param isClosed whether its function has not been called to the end
+     * @param isClosed whether the reader was closed before it had made all calls to its function
      * @throws IllegalArgumentException if all functions have been called, and have left a branch unread
      */
     void remove(LateReader reader, boolean isClosed) {

@@ -6,21 +6,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The condition for which a segment waits, and the segments that can bring it about. For the {@link DeadlockDetector}.
+ * Describes a wait to the {@link DeadlockDetector}: the condition that a segment is waiting for, and the segments that can satisfy it.
  *
- * @param canProceed whether the segment need not wait any more
- * @param blockedBy returns the segments of which any can end the wait; no other thread can. Called by the deadlock detector at any time
- * @param fullLane the lane in which the segment waits for room; null if it waits for something else
- * @param makeRoom tries to resolve a deadlock by making more room, and returns whether it did
+ * @param canProceed returns whether the segment can stop waiting
+ * @param blockedBy returns the segments that can unblock the waiter. Any one of them suffices, and no other thread can unblock it. The
+ *     deadlock detector may call this at any time
+ * @param fullLane the full lane that the segment is blocked on, or null if it is waiting for something else
+ * @param makeRoom tries to resolve a deadlock by enlarging a buffer, and returns whether it did
  */
 public record Wait(BooleanSupplier canProceed, Supplier<List<Segment>> blockedBy, @Nullable Lane fullLane, BooleanSupplier makeRoom) {
 
-    /** Creates a wait that only {@linkplain Lane#extend extending} the full lane can resolve, if there is one. */
+    /** Creates a wait that tries to resolve a deadlock by {@linkplain Lane#extend extending} {@code fullLane}, if that is not null. */
     public Wait(BooleanSupplier canProceed, Supplier<List<Segment>> blockedBy, @Nullable Lane fullLane) {
         this(canProceed, blockedBy, fullLane, fullLane == null ? () -> false : fullLane::extend);
     }
 
-    /** Returns a wait for an element or the end. */
+    /** Returns a wait for the next element or the end signal. */
     public static Wait forElement(BooleanSupplier canProceed, List<Segment> blockedBy) {
         return new Wait(canProceed, () -> blockedBy, null);
     }

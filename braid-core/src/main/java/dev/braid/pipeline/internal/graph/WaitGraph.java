@@ -26,16 +26,19 @@ final class WaitGraph {
     /** A snapshot of one segment's state. */
     private static final class Vertex {
 
-        /** The wait of the segment, idle or not; null if it is running. */
+        /** The condition that the blocked or idle segment is waiting for, or null if the segment is running. */
         private final @Nullable Wait wait;
 
         /** The segments that this one may wake. */
         private final List<Vertex> dependents = new ArrayList<>();
 
-        /** The segment whose thread pulls here and waits, if it is a different segment. */
+        /** The other segment, if any, whose thread is blocked while pulling from this segment. */
         private @Nullable Vertex puller;
 
-        /** The number of segments in which this segment's thread is waiting: at most one, though the snapshot may show two. */
+        /**
+         * The number of other segments in which this segment's thread is blocked. The true number is at most one, but a racy snapshot may
+         * show two.
+         */
         private int pulledSegments;
 
         /** Whether the segment can continue, or may be woken by one that can. */
@@ -62,7 +65,7 @@ final class WaitGraph {
         return Objects.requireNonNull(nodes.get(segment));
     }
 
-    /** Adds the segments whose threads pull here: they wait too, though they have registered no wait. */
+    /** Adds the segments whose threads are pulling from {@code segment}. They are blocked too, although they have registered no wait. */
     private void addPullers(Segment segment) {
         Segment pulled = segment;
         for (Segment puller = pulled.puller(); puller != null && node(pulled).puller == null; puller = pulled.puller()) {

@@ -4,6 +4,9 @@ package dev.braid.pipeline.internal.graph;
 @FunctionalInterface
 public interface Waker {
 
-    /** Called after an element or the end was written, with a volatile write or a full fence in between. Does not block. */
+    /**
+     * Wakes the reader after an element or the end signal has been written. A volatile write or a full fence must precede this call. Does
+     * not block.
+     */
     void wake();
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  * <li>the handler of the stage that produced it,
- * <li>the handler of {@code under},
- * <li>the handlers of the stages in enclosing pipelines, unless the result is an ID, which may belong to another table,
+ * <li>the handler of the policy passed to {@code under},
+ * <li>the handlers of the stages in enclosing pipelines, unless the result is an ID, which may belong to a different database table,
  * <li>{@code closingDiscarded()}, if any stage of this pipeline or an enclosing one has it.
  * </ol>
  */
@@ -20,7 +20,10 @@ public final class DiscardScope {
     private final DiscardHandler under;
     private final NestingLevel level;
 
-    /** What the nearest {@code distinct} downstream has kept; null if there is none, or if a stage in between produces new results. */
+    /**
+     * The results kept by the nearest downstream {@code distinct} stage. Null if there is no such stage, or if an intermediate stage
+     * produces new results.
+     */
     private final @Nullable KeptResults kept;
 
     private final boolean inBroadcast;
@@ -38,9 +41,9 @@ public final class DiscardScope {
         return new DiscardScope(tracker, under, new NestingLevel(null), null, false);
     }
 
-    // While stages are opened
+    // Called while the stages are being opened
 
-    /** Returns the scope of a group, or of a pipeline that a function of this one has returned. */
+    /** Returns the scope for a group, or for an inner pipeline returned by a user function. */
     public DiscardScope nested() {
         return new DiscardScope(tracker, under, new NestingLevel(level), kept, inBroadcast);
     }
@@ -50,17 +53,20 @@ public final class DiscardScope {
         return new DiscardScope(tracker, under, level, kept, true);
     }
 
-    /** Creates the memory of a {@code distinct} stage. */
+    /** Creates the set in which a {@code distinct} stage records the results that it keeps. */
     public KeptResults newKeptResults() {
         return new KeptResults(tracker, level, kept);
     }
 
-    /** Returns the scope upstream of the {@code distinct} stage that has this memory. */
+    /** Returns the scope for the input of the {@code distinct} stage that owns the given kept results. */
     public DiscardScope upstreamOf(KeptResults distinct) {
         return new DiscardScope(tracker, under, level, distinct, inBroadcast);
     }
 
-    /** Returns the scope upstream of a stage that may produce results, whose IDs are unrelated to the IDs of its inputs. */
+    /**
+     * Returns the scope for the input of a stage that may produce new results. The IDs that such a stage produces are unrelated to its
+     * input IDs, so a downstream {@code distinct} does not apply to the input.
+     */
     public DiscardScope upstreamOfProducer() {
         return kept == null ? this : new DiscardScope(tracker, under, level, null, inBroadcast);
     }
@@ -70,9 +76,9 @@ public final class DiscardScope {
         level.add(own);
     }
 
-    // Once they run
+    // Called once the stages are running
 
-    /** Returns the owner of the results of a parallel stage whose policy has the handler {@code own}; null if no handler applies. */
+    /** Returns the result owner for a parallel stage whose policy has the handler {@code own}, or null if no handler applies. */
     public @Nullable ResultOwner ownerFor(DiscardHandler own) {
         DiscardHandler outer = level.outerHandlers();
         boolean closes = under.closes() || level.handlers().closes() || outer.closes();
@@ -82,7 +88,7 @@ public final class DiscardScope {
         return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, own, all, closing, asksForClosing, kept, inBroadcast);
     }
 
-    /** Called when the group that has this scope is evicted, so that what its {@code distinct} stages have kept can be forgotten. */
+    /** Called when this scope's group is evicted, so that the results kept by its {@code distinct} stages can be forgotten. */
     public void evict() {
         level.evict();
     }

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  * The results that one {@code distinct} stage has kept. Discarding a duplicate would undo the kept result too, so duplicates are not
  * discarded, whether the stage drops them or the pipeline stops before they reach it.
  *
- * <p>It remembers IDs, paths, and objects that are their own keys, which the stage keeps in memory anyway. Any other object may have gone
- * back to a pool by the time that a task returns it again.
+ * <p>This class remembers only IDs, paths, and objects that are their own keys, which the stage keeps in memory anyway. Any other object
+ * may have been recycled through a pool by the time a task returns it again.
  */
 public final class KeptResults {
 
-    /** A longer string is probably a document. */
+    /** Strings longer than this are assumed to be documents rather than IDs. */
     private static final int MAX_ID_LENGTH = 256;
 
     private final ResultTracker tracker;
     private final NestingLevel level;
 
-    /** The memory of the next {@code distinct} downstream, if any. */
+    /** The results kept by the next downstream {@code distinct} stage, if any. */
     private final @Nullable KeptResults downstream;
 
     /** Written by the stage's thread, and read by any thread that discards a result. */
@@ -53,9 +53,9 @@ public final class KeptResults {
     }
 
     /**
-     * Keeps the duplicates among the results of a dropped element from ever being discarded.
+     * Prevents the results in a dropped element from being discarded if they duplicate a kept result.
      *
-     * @param keptId an ID that the stage is known to have kept, even if not as a result; null if there is none
+     * @param keptId an ID that the stage is known to have kept, possibly as an untracked element; null if there is none
      */
     public void protectDuplicates(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
@@ -66,7 +66,7 @@ public final class KeptResults {
         }
     }
 
-    /** Returns whether the stage has kept another result that is the same as {@code value}, the object of {@code result}. */
+    /** Returns whether the stage has kept a result other than {@code result} that has the same {@code value}. */
     boolean hasDuplicateOf(PendingResult result, Object value) {
         PendingResult first = kept.get(entryOf(value));
         return first != null && !tracker.areSame(first, result);
@@ -87,6 +87,9 @@ public final class KeptResults {
         return ResultIds.isComparedByValue(value) ? value : ResultKey.byIdentity(value, null);
     }
 
-    /** Stands for a long string, so that the stage does not retain every document. A collision only keeps a result from being discarded. */
+    /**
+     * A compact substitute for a long string, so that the stage does not retain every document. At worst, a collision prevents a result
+     * from being discarded.
+     */
     private record Digest(int length, int hash) {}
 }

@@ -3,12 +3,15 @@ package dev.braid.pipeline.internal.result;
 import dev.braid.internal.plan.DiscardHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The stages that are opened together: the top-level pipeline, or one that a function has returned. */
+/** A set of stages that are opened together: either the top-level pipeline or an inner pipeline returned by a user function. */
 final class NestingLevel {
 
     private final @Nullable NestingLevel outer;
 
-    /** The combined handlers of its parallel stages. Written while they are opened, and read only once they run. */
+    /**
+     * The combined discard handlers of this level's parallel stages. Written while the stages are being opened, and not read until they are
+     * running.
+     */
     private DiscardHandler handlers = DiscardHandler.NONE;
 
     /** Whether this is a group that gets no more elements; written by the task that evicts it. */

@@ -12,22 +12,22 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     final ResultTracker tracker;
     final ResultOwner owner;
 
-    /** The result, and what makes it unique; null once it is no longer pending. */
+    /** The result and its identity, or null once the result is no longer pending. */
     @Nullable ResultKey key;
 
-    /** How many elements carry it. */
+    /** The number of elements that carry this result. */
     int references = 1;
 
-    /** How many functions and sinks have been given it, and have not passed it on. */
+    /** The number of functions and sinks that were given this result and have not passed it on. */
     int borrowers;
 
-    /** Whether the caller receives it if the sink returns. */
+    /** Whether the caller will receive this result if the sink returns normally. */
     boolean returned;
 
-    /** Whether {@code count()} has counted it. */
+    /** Whether {@code count()} has counted this result. */
     boolean counted;
 
-    /** The pending result that turned out to be the same object, and that holds the state of both; null if there is none. */
+    /** The result into which this one was merged because both refer to the same object, or null. That result holds the combined state. */
     @Nullable PendingResult mergedInto;
 
     PendingResult(ResultTracker tracker, ResultKey key, ResultOwner owner) {

@@ -3,10 +3,10 @@ package dev.braid.pipeline.internal.result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A result as a map key. Results with equal keys are one result.
+ * A map key that identifies a result. Results with equal keys are treated as the same result.
  *
- * @param scope what both results must have in common; null for nothing
- * @param isByValue whether the results are compared with {@code equals}, and not by identity
+ * @param scope the key's namespace, which may be null; keys in different namespaces are never equal
+ * @param isByValue whether results are compared with {@code equals} rather than by identity
  */
 record ResultKey(Object value, @Nullable Object scope, boolean isByValue) {
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** One running parallel stage, as the owner of the results that it produces. */
+/** Owns the results that one running parallel stage produces. */
 public final class ResultOwner {
 
     private final ResultTracker tracker;
@@ -18,17 +18,20 @@ public final class ResultOwner {
     /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
     private final @Nullable DiscardHandler duplicateScope;
 
-    /** The {@code distinct} stages that its results may reach: those downstream, and those in branches and groups that have kept one. */
+    /**
+     * The {@code distinct} stages that this stage's results may reach. These are the downstream {@code distinct} stages, plus any in a
+     * branch or group that have already kept one of the results.
+     */
     private final Set<KeptResults> distinctStages = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an owner.
      *
      * @param own the handler of the stage's own policy
-     * @param handler the handler for the stage's results, which falls back to others in its scope
+     * @param handler the handler for the stage's results, which falls back to the other handlers in scope
      * @param closing the handler for results that {@code count()} has counted
      * @param asksForClosing whether the stage's own policy or the pipeline's has {@code closingDiscarded()}
-     * @param kept what the nearest {@code distinct} downstream has kept
+     * @param kept the results kept by the nearest downstream {@code distinct} stage
      * @param inBroadcast whether other branches may have received the stage's inputs
      */
     ResultOwner(
@@ -55,9 +58,11 @@ public final class ResultOwner {
     }
 
     /**
-     * Returns whether the stage has to track what its function has returned for an input that it does not pass on as a tracked element.
-     * Returning an untracked input usually makes it a result. In a {@code broadcast}, that holds only for an ID, such as the name of the
-     * file that was uploaded: any other object is the very one that the other branches use.
+     * Returns whether the stage must track {@code value}, which its function returned for {@code input}. Not called if the function passed
+     * on a tracked input.
+     *
+     * <p>If the function returns an untracked input, that input normally becomes a result. Inside a {@code broadcast}, this applies only to
+     * IDs, such as the name of an uploaded file, because any other object is shared with the other branches.
      */
     public boolean owns(Object value, Object input) {
         return handler.handles(value) && (!inBroadcast || value != input || ResultIds.isId(value));
@@ -74,9 +79,11 @@ public final class ResultOwner {
     }
 
     /**
-     * Returns the key of one of its results. Equal IDs with the same handler are one result if a {@code distinct} stage follows, or
-     * discarding one would undo the other before that stage has kept it. Otherwise an ID belongs to this stage, since two stages may return
-     * the same number for different rows. Any other object is the same result whichever stage returns it.
+     * Returns the key that identifies a result of this stage.
+     *
+     * <p>If a {@code distinct} stage follows, equal IDs with the same handler count as one result. If they were separate, discarding one
+     * could undo the other before {@code distinct} had kept it. Without {@code distinct}, an ID is scoped to this stage, because two stages
+     * may return the same number for different rows. Any other object is compared by identity, regardless of which stage returns it.
      */
     ResultKey keyOf(Object value) {
         if (duplicateScope != null && ResultIds.isComparedByValue(value)) {
@@ -86,14 +93,14 @@ public final class ResultOwner {
     }
 
     /**
-     * Returns whether a counted result stays open until the run finishes. A stage that did not ask for closing may return an object that
-     * its tasks still share, such as the {@code PrintWriter} from {@code printf}.
+     * Returns whether a result that {@code count()} has counted must stay open until the run finishes. A stage that did not request closing
+     * may return an object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.
      */
     boolean closesCountedAtEnd(Object value) {
         return !asksForClosing && closing.handles(value);
     }
 
-    /** Called when a {@code distinct} stage keeps one of its results. */
+    /** Called when a {@code distinct} stage keeps one of this owner's results. */
     void onKept(KeptResults stage) {
         if (!distinctStages.contains(stage)) {
             distinctStages.removeIf(KeptResults::isEvicted);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultTracker {
 
-    /** In the order in which their tasks returned them. */
+    /** The pending results, in the order in which their tasks returned them. */
     @GuardedBy("this")
     private final IntrusiveList<PendingResult> pending = new IntrusiveList<>();
 
@@ -48,7 +48,7 @@ public final class ResultTracker {
         return result;
     }
 
-    /** Returns the object of a result to which the caller holds a reference. */
+    /** Returns the user's object for a result. The caller must hold a reference to the result. */
     synchronized Object valueOf(PendingResult result) {
         return Objects.requireNonNull(result.current().key).value();
     }
@@ -72,7 +72,7 @@ public final class ResultTracker {
         return !finished;
     }
 
-    /** Removes a borrower from each result, because it has passed them on. */
+    /** Removes a borrower from each result. Called when the borrowing function has passed the results on. */
     public synchronized void takeBack(List<PendingResult> results) {
         for (PendingResult each : results) {
             PendingResult result = each.current();
@@ -101,7 +101,7 @@ public final class ResultTracker {
         }
     }
 
-    /** Records that {@code count()} has counted these results, so that they may be closed but not undone. */
+    /** Records that {@code count()} has counted these results. They may then be closed, but no other discard action runs for them. */
     public synchronized void markCounted(List<PendingResult> results) {
         for (PendingResult each : results) {
             PendingResult result = each.current();
@@ -149,7 +149,7 @@ public final class ResultTracker {
         }
     }
 
-    /** Stops tracking a result. Returns its object if that has to be discarded, and otherwise null. */
+    /** Stops tracking a result. Returns the user's object if it must be discarded, and otherwise null. */
     @GuardedBy("this")
     private @Nullable Object remove(PendingResult result) {
         ResultKey key = result.key;

@@ -1,12 +1,14 @@
 /**
- * Decides what becomes of each result of a parallel stage: user code receives it, or one handler discards it, once.
+ * Decides what becomes of each result of a parallel stage: either user code receives it, or a handler discards it exactly once.
  *
  * <ul>
  * <li>A {@link dev.braid.pipeline.internal.result.DiscardScope} knows the handlers that are in effect where a stage is opened, and creates
  *     the stage's {@link dev.braid.pipeline.internal.result.ResultOwner}.
  * <li>Each result that the owner has a handler for becomes a {@link dev.braid.pipeline.internal.result.PendingResult}.
- * <li>The run's {@link dev.braid.pipeline.internal.result.ResultTracker} counts the elements that carry it, and discards it with the last.
- * <li>{@link dev.braid.pipeline.internal.result.KeptResults} protects what {@code distinct} has kept from the discarding of duplicates.
+ * <li>The run's {@link dev.braid.pipeline.internal.result.ResultTracker} counts the elements that carry each result, and discards an
+ *     unreceived result when the last of them is released.
+ * <li>{@link dev.braid.pipeline.internal.result.KeptResults} prevents duplicates from being discarded, which would undo the result that
+ *     {@code distinct} has kept.
  * </ul>
  */
 @NullMarked

@@ -18,7 +18,7 @@ public final class ChannelSink {
         void run() throws InterruptedException;
     }
 
-    /** Runs {@code transfer}, then closes {@code out}; after a failure, with that as the cause. */
+    /** Runs {@code transfer} and then closes {@code out}. If the transfer fails, the channel is closed with that exception as its cause. */
     public static void send(Sender<?> out, Transfer transfer) throws InterruptedException {
         try {
             transfer.run();

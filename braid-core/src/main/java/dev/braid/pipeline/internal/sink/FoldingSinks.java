@@ -22,11 +22,11 @@ public final class FoldingSinks {
 
     private FoldingSinks() {}
 
-    /** A condition that elements meet or not. */
+    /** A predicate on elements that may throw a checked exception. */
     @FunctionalInterface
     public interface ElementPredicate {
 
-        /** Returns whether the element meets it. */
+        /** Returns whether the element matches. */
         boolean accepts(Object element) throws Exception;
     }
 
@@ -104,7 +104,7 @@ public final class FoldingSinks {
             }
         };
         pull.pushTo(accumulator);
-        return (A) Ownership.keepForCaller(accumulator.state); // the only element of a reduction
+        return (A) Ownership.keepForCaller(accumulator.state); // if reduce() had only one element, it may still be tracked
     }
 
     /** Returns the number of elements. */
@@ -123,7 +123,7 @@ public final class FoldingSinks {
         return counter.count;
     }
 
-    /** Returns whether {@code predicate} accepts any element; asks for no more after the first such element. */
+    /** Returns whether {@code predicate} accepts any element. Stops pulling at the first match. */
     public static boolean any(Pull pull, ElementPredicate predicate, String form) throws Exception {
         ElementFailures failures = ElementFailures.ofSink(form, pull);
         boolean accepted;

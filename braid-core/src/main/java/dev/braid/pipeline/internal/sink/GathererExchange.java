@@ -10,18 +10,18 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the thread of a Java stream with a pipeline: passes the stream's elements in and takes results out. The thread waits at a single
- * gate for either room for its element or a result, so the two sides cannot deadlock.
+ * Connects a Java stream's thread to a pipeline, passing the stream's elements in and taking results out. The thread waits at a single gate
+ * until either the input has free space or a result is available, so the two sides cannot deadlock.
  */
 final class GathererExchange implements ResultSource {
 
     /** Returned by {@link #take} when the offered element has been passed in and no result is available. */
     static final Object NO_RESULT_YET = new Object();
 
-    /** Where the stream's thread waits. */
+    /** The gate at which the stream's thread waits. */
     private final Gate streamGate = new Gate();
 
-    /** Where the pipeline waits for input. */
+    /** The gate at which the pipeline waits for input. */
     private final Gate pipelineGate = new Gate();
     private final Lane input = new Lane(pipelineGate, streamGate);
 

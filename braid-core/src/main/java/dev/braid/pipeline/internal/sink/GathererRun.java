@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a pipeline as a gatherer: the stream's thread passes elements in and pushes results downstream.
  *
- * <p>Nothing in the run refers to this object, so that the garbage collector can find it unreachable: a stream that fails elsewhere does
- * not notify its gatherers.
+ * <p>A stream that fails in another operation does not notify its gatherers, so an abandoned run is detected when this object becomes
+ * unreachable. Nothing in the run may therefore refer to this object.
  */
 public final class GathererRun<T, R> {
 
@@ -38,7 +38,7 @@ public final class GathererRun<T, R> {
         leakGuard = ResultSpliterator.guard(this, run)::clean;
     }
 
-    /** Returns a gatherer that runs, for each stream, the pipeline that {@code stages} makes of its input. */
+    /** Returns a gatherer that runs a new pipeline for each stream. {@code stages} builds that pipeline from the stream's elements. */
     public static <T, R> Gatherer<T, ?, R> of(Function<Stage, PipelineDescription> stages) {
         return new PipelineGatherer<T, GathererRun<T, R>, R>(() -> new GathererRun<>(stages), GathererRun::integrate, GathererRun::finish);
     }
@@ -76,7 +76,7 @@ public final class GathererRun<T, R> {
             closeAfter(thrown);
             throw thrown;
         } finally {
-            Reference.reachabilityFence(this); // keeps this reachable while it waits
+            Reference.reachabilityFence(this); // keeps the leak guard from firing while this thread waits
         }
     }
 

@@ -8,8 +8,9 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a subscriber the terminal signal, which must arrive even when the heap is full: created with the subscription, it needs no memory
- * later. A subscriber must have a subscription before that signal; one that has none gets this object, an empty one.
+ * Sends the terminal signal to a subscriber. The signal must arrive even when the heap is full, so this object is created along with the
+ * subscription and allocates nothing later. A subscriber must receive {@code onSubscribe} before the terminal signal. If it has not, this
+ * object is passed to it as an empty subscription.
  */
 final class LastSignal implements Callable<@Nullable Object>, Flow.Subscription {
 
@@ -26,16 +27,14 @@ final class LastSignal implements Callable<@Nullable Object>, Flow.Subscription 
         this.subscriber = subscriber;
     }
 
-    /**
-     * Records that the subscriber is about to receive its subscription. Called by the thread that sends the terminal signal, or before it.
-     */
+    /** Records that the subscriber is about to receive its subscription. This call must happen before the call to {@link #send}. */
     void markSubscribed() {
         subscribed = true;
     }
 
     /**
-     * Sends {@code onComplete}, or {@code onError} if there is a failure. Runs in a shield, because the cancel that ended the pipeline may
-     * still interrupt this thread.
+     * Sends {@code onComplete}, or {@code onError} if there is a failure. Runs in a shield, because the cancellation that stopped the
+     * pipeline may still interrupt this thread.
      */
     void send(@Nullable Throwable failure) {
         this.failure = failure;
@@ -70,7 +69,7 @@ final class LastSignal implements Callable<@Nullable Object>, Flow.Subscription 
         cancelled = true;
     }
 
-    /** Logs a failure of which the subscriber gets no signal. */
+    /** Logs a failure that cannot be signaled to the subscriber. */
     static void logUndelivered(Throwable thrown) {
         BraidLog.log(Level.WARNING, "a failure could not be delivered to the pipeline's subscriber", thrown);
     }

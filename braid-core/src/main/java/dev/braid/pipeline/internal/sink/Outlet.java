@@ -30,12 +30,15 @@ final class Outlet {
     private final Segment segment;
 
     /**
-     * A failure to close resources after the run was cancelled, which the result of the run does not contain; written by the task, read
-     * after the join.
+     * An exception thrown while closing resources after cancellation. The run's result does not include it. Written by the task, and read
+     * after the task has been joined.
      */
     private volatile @Nullable Throwable unreported;
 
-    /** Whether the reader has read to the end, where it gets the run's failure; written by the reader, read by the closing thread. */
+    /**
+     * Whether the reader has reached the end of the stream, and therefore receives any failure of the run. Written by the reader and read
+     * by the closing thread.
+     */
     private volatile boolean isExhausted;
 
     /** The failure that terminated the pipeline before any cancellation; the pipeline may still be closing. Used by the task only. */
@@ -57,11 +60,11 @@ final class Outlet {
         return PipelineRuns.read(opened.monitor(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
     }
 
-    // The reader
+    // Called by the reader
 
     /** Returns the next element, {@link ResultSource#END}, or null if neither is available. */
     @Nullable Object poll() {
-        boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
+        boolean ended = lane.hasEnded(); // read before polling: if the flag is set, an empty lane stays empty
         Object next = lane.poll();
         if (next == null) {
             if (!ended) {
@@ -83,7 +86,7 @@ final class Outlet {
         segment.beforeWaiting();
     }
 
-    // The run's task
+    // Called by the run's task
 
     private @Nullable Object fill() throws Exception {
         Context context = Context.current();
@@ -103,7 +106,7 @@ final class Outlet {
             context.throwIfCancelled(); // a cancellation closes the lane, and the pipeline then finishes without an exception
         } catch (RuntimeException cancelled) {
             if (thrownWhenCancelled != null) {
-                Failures.suppress(cancelled, List.of(thrownWhenCancelled)); // the run looks for real failures there
+                Failures.suppress(cancelled, List.of(thrownWhenCancelled)); // The run searches the suppressed exceptions for real failures.
             }
             throw cancelled;
         }
@@ -123,7 +126,10 @@ final class Outlet {
         return null;
     }
 
-    /** Closes any stages still open after the join, and throws the close failures that the run's result does not contain. */
+    /**
+     * Closes any stages that are still open after the task has been joined. Throws any close failures that the run's result does not
+     * include.
+     */
     private void closeRest() {
         PipelineCloser closing = opened.close();
         Throwable thrown = unreported;

@@ -23,14 +23,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription to a pipeline, and the run that serves it. The run's single task sends all signals serially.
+ * A subscription to a pipeline, together with the run that serves it. The run's single task sends all signals serially.
  *
- * <p>The task moves the phase between {@code SIGNALING} (it is in the subscriber's code) and {@code PULLING} (it is in the pipeline, or
- * waits for demand), and finally to {@code OVER} (it sends the terminal signal). Before that, a thread that cancels can move it to
- * {@code CANCELLED}, or to a phase that records a protocol violation; then no more elements are sent. That thread then cancels the
- * pipeline's context, which is a child of the run's context, so that upstream work stops at once. It cancels the run itself, which
- * interrupts the task, only if the task was {@code PULLING}: the subscriber's code must not be interrupted. That code runs in the run's
- * context and not in the pipeline's, because operators such as {@code take} cancel and then keep working.
+ * <p>The task alternates between the phases {@code SIGNALING}, in which it runs the subscriber's code, and {@code PULLING}, in which it
+ * runs the pipeline or waits for demand. It finally enters {@code OVER} to send the terminal signal. Until then, a cancelling thread can
+ * change the phase to {@code CANCELLED}, or to a phase that records a protocol violation, after which no more elements are sent.
+ *
+ * <p>The cancelling thread then cancels the pipeline's context, a child of the run's context, so that upstream work stops at once.
+ * Cancelling the run itself interrupts the task, and the subscriber's code must not be interrupted, so the run is cancelled only if the
+ * task was {@code PULLING}. The subscriber's code runs in the run's context rather than the pipeline's, because operators such as
+ * {@code take} cancel the subscription and then keep working.
  */
 public final class PipelineSubscription implements Flow.Subscription {
 
@@ -55,12 +57,12 @@ public final class PipelineSubscription implements Flow.Subscription {
     /** The outstanding demand; incremented by requesting threads and decremented by the task. */
     private final AtomicLong demand = new AtomicLong();
 
-    /** Where the task waits for demand. */
+    /** The gate at which the task waits for demand. */
     private final Gate gate = new Gate();
 
     private final AtomicReference<Phase> phase = new AtomicReference<>(SIGNALING);
 
-    /** The context of the pipeline. Written by the task when it starts; from then on the task sends the terminal signal. */
+    /** The pipeline's context, written by the task when it starts. Once it is set, the task is responsible for the terminal signal. */
     private volatile @Nullable CancellableContext pipelineContext;
 
     /** When the pipeline is asked for the first element. */
@@ -229,7 +231,7 @@ public final class PipelineSubscription implements Flow.Subscription {
             lastSignal.send(run.termination().noteDropped(toSignaledFailure(thrown)));
         }
         if (thrown != null) {
-            throw StageFailures.sneakyThrow(thrown); // observers see the failure of the run
+            throw StageFailures.sneakyThrow(thrown); // rethrow, so that observers see that the run failed
         }
     }
 

@@ -26,13 +26,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the elements of one run with an associative function, in the tasks of a parallel stage. A task combines neighbors: elements, or
- * results of other tasks. The policy therefore applies to every call to the function, and its concurrency limit determines how many run at
- * once.
+ * Combines the elements of one run with an associative function, in the tasks of a parallel stage. Each task combines adjacent values,
+ * which are either elements or results of other tasks. The policy therefore applies to every call to the function, and its concurrency
+ * limit determines how many run at once.
  *
- * <p>Spans are kept in element order. A span either is being combined by a task, or holds results that wait for neighbors. Waiting spans
- * that are adjacent are joined at once. A span with enough results becomes the next task; how many are enough depends on how long tasks
- * take ({@link TaskSize}).
+ * <p>A span is a range of adjacent elements, and spans are kept in element order. A span either is being combined by a task, or holds
+ * results that wait for neighbors. Waiting spans that are adjacent are joined at once. A span with enough results becomes the next task;
+ * the threshold depends on how long tasks take ({@link TaskSize}).
  */
 public final class Reduction {
 
@@ -40,7 +40,7 @@ public final class Reduction {
     private final TaskSize elementTaskSize = new TaskSize();
     private final TaskSize resultTaskSize = new TaskSize();
 
-    /** Where the thread that takes the next task waits for results. */
+    /** The gate at which the thread that is fetching the next task waits for results. */
     private final Gate gate = new Gate();
 
     @GuardedBy("this")
@@ -52,7 +52,10 @@ public final class Reduction {
     @GuardedBy("this")
     private int runningTasks;
 
-    /** Written under the lock by the threads that take tasks. They run one at a time, and so read it without the lock. */
+    /**
+     * Whether the input is exhausted. Written under the lock by the threads that fetch tasks. Only one thread fetches at a time, so these
+     * threads can read it without the lock.
+     */
     private boolean inputEnded;
 
     /** Spans that had enough results when they were added; they may have been taken or joined with others since. */
@@ -69,7 +72,7 @@ public final class Reduction {
         private @Nullable List<Object> waiting;
     }
 
-    /** A task. Not a record, so that nothing calls {@code equals} on its elements. */
+    /** A task that combines adjacent values. It is not a record, so that nothing calls {@code equals} on its elements. */
     private static final class ReduceTask implements Wrapper {
 
         private final Span span;
@@ -95,8 +98,8 @@ public final class Reduction {
     }
 
     /**
-     * How many neighbors a task combines: two at first, doubled while tasks are short compared with the cost of another task, halved when
-     * they are long.
+     * The number of adjacent values that a task combines. It starts at two, doubles while tasks are short relative to the per-task
+     * overhead, and is halved when they are long.
      */
     private static final class TaskSize {
 
@@ -125,7 +128,7 @@ public final class Reduction {
         tail.before = head;
     }
 
-    /** Returns the stage whose results {@link #reduce} takes. */
+    /** Returns the parallel stage whose results {@link #reduce} consumes. */
     public Stage taskStage(Stage input, FanOut policy) {
         Stage tasks = new FusedStage("", input, (upstream, _) -> new TaskPull(upstream));
         return ParallelPull.of(
@@ -135,7 +138,7 @@ public final class Reduction {
                 StageFunction.combining(policy, task -> combine((ReduceTask) task)));
     }
 
-    // In a task
+    // Called by tasks
 
     private Object combine(ReduceTask task) throws Exception {
         Host host = CurrentContext.host();
@@ -149,7 +152,7 @@ public final class Reduction {
         return state;
     }
 
-    // In the thread that takes the next task
+    // Called by the thread that fetches the next task
 
     /** Emits the tasks. Waiting results take priority over new elements, which would only add more results. */
     private final class TaskPull extends FusedPull {
@@ -162,7 +165,7 @@ public final class Reduction {
         public Object next() throws Exception {
             while (true) {
                 ReduceTask next = nextResultTask();
-                if (next == null && !inputEnded) { // written by the threads that take tasks, one at a time
+                if (next == null && !inputEnded) { // no lock is needed, because only one thread at a time fetches tasks
                     next = nextElementTask(upstream);
                 } else if (next == null && isDone()) {
                     return Signal.END;
@@ -176,7 +179,9 @@ public final class Reduction {
         }
     }
 
-    /** Returns a task with the next elements. Returns null if there was none, or only one, which then waits as a result. */
+    /**
+     * Returns a task that combines the next elements, or null if fewer than two remain. A single remaining element is treated as a result.
+     */
     private @Nullable ReduceTask nextElementTask(Pull upstream) throws Exception {
         List<Object> values = new ArrayList<>();
         int size = elementTaskSize.current;
@@ -199,7 +204,7 @@ public final class Reduction {
             }
         }
         if (inputEnds) {
-            inputEnded = true; // from here on two results are enough
+            inputEnded = true; // from now on, two adjacent results are enough to form a task
             for (Span span = head.after; span != tail; span = span.after) {
                 addIfReady(span);
             }
@@ -235,7 +240,7 @@ public final class Reduction {
         return inputEnded && runningTasks == 0 && ready.isEmpty();
     }
 
-    // In the reader's thread
+    // Called by the reader
 
     /** Returns the combination of all elements; empty if there are none. */
     @SuppressWarnings("unchecked")
@@ -258,8 +263,8 @@ public final class Reduction {
     }
 
     /**
-     * Omits the elements of a task whose failure the policy tolerates. Throws the failure of a task that combined results, because more
-     * would be lost than the elements that failed.
+     * Omits the elements of a task whose failure the policy tolerates. If the task was combining partial results, throws the failure
+     * instead, because omitting them would also lose elements that did not fail.
      */
     private void leaveOut(ReduceTask task, Throwable failure) throws Exception {
         if (task.size == resultTaskSize) {
@@ -269,7 +274,7 @@ public final class Reduction {
         complete(task.span, List.of());
     }
 
-    // In any thread
+    // Called by any thread
 
     /** Completes a span by joining its results with any adjacent waiting results. */
     private synchronized void complete(Span span, List<Object> values) {

@@ -53,7 +53,7 @@ public final class WritingSinks {
         return null;
     }
 
-    /** Returns an element as a line in UTF-8. */
+    /** Encodes an element as a line of UTF-8 text. */
     public static byte[] line(Object element) {
         return (element + "\n").getBytes(StandardCharsets.UTF_8);
     }

@@ -1,4 +1,4 @@
-/** Sinks: they run a pipeline and deliver its elements. */
+/** Sinks, which run a pipeline and deliver its elements. */
 @NullMarked
 package dev.braid.pipeline.internal.sink;
 

@@ -60,10 +60,12 @@ public final class GeneratorPull extends Pull {
     }
 
     /**
-     * Lets several threads emit, as callbacks often do. Braid cannot interrupt them, so closing the lane releases those that wait.
+     * Lets several threads emit elements, as callback-based APIs often do. Braid cannot interrupt these threads, so it unblocks them by
+     * closing the lane.
      *
-     * <p>Without backpressure, such a thread would drain its queue before the generator has unsubscribed. Blocking it is no better, because
-     * unsubscribing may need that very thread. So each dropped element costs a short pause, for a limited time.
+     * <p>A closed lane applies no backpressure, so such a thread could drain its own queue before the generator has unsubscribed. Blocking
+     * the thread is no better, because unsubscribing may need that same thread. Instead, for a limited time, the thread pauses briefly
+     * after each dropped element.
      */
     private static final class SharedOutput implements LaneMerger.Output {
 
@@ -82,7 +84,7 @@ public final class GeneratorPull extends Pull {
         /** When the generator's task was cancelled; written before {@link #stopped}. */
         private long cancelledAt;
 
-        /** Whether the generator was cancelled or has returned; written by the cancelling thread and the generator's. */
+        /** Whether the generator was cancelled or has returned; written by the cancelling thread and by the generator's thread. */
         private volatile boolean stopped;
 
         SharedOutput(LaneMerger.Output lane) {
@@ -115,11 +117,12 @@ public final class GeneratorPull extends Pull {
         }
 
         private void stopOrThrottleCaller() throws InterruptedException {
-            // An unrelated thread, such as a shared event dispatcher, would take the exception as a request to stop.
+            // Throw only if this thread is itself cancelled or interrupted. An unrelated thread, such as a shared event dispatcher, would
+            // treat the exception as a request to stop.
             if (Context.current().isCancelled() || Interrupts.interrupted()) {
                 throw new InterruptedException("the pipeline needs no more elements");
             }
-            boolean sharesClock = CurrentContext.host() == host; // real pauses would never use up a test's virtual time
+            boolean sharesClock = CurrentContext.host() == host; // real pauses would never advance a test's virtual clock
             if (sharesClock && !returned.isDone() && host.nanoTime() - cancelledAt < THROTTLE_NANOS) {
                 var pause = new Waiter(new ContextNode(host));
                 var _ = returned.thenRun(pause::signal);

@@ -14,7 +14,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Emits the lines of a text. */
+/** Emits the lines of a text file or input stream. */
 public final class LinePull extends SourcePull {
 
     private final String label;

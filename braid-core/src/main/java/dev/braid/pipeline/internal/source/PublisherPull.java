@@ -25,7 +25,10 @@ public final class PublisherPull extends SourcePull {
         this.publisher = publisher;
     }
 
-    /** Describes a source that subscribes in each run. No task fills its buffer: the publisher may emit on the thread that requests. */
+    /**
+     * Describes a source that subscribes to the publisher once per run. Its buffer is not filled by a separate task, and the publisher may
+     * emit on the requesting thread.
+     */
     public static Stage of(Flow.Publisher<?> publisher) {
         return StageDescription.source(
                 "publisher",

@@ -73,7 +73,8 @@ public final class ResourcePull extends Pull {
                 closeAction.accept(opened);
                 return true;
             });
-            resource = null; // after the allocations, so that a retry still finds it if the heap was full
+            // Clear the field only after the allocations above, so that a retry after an OutOfMemoryError still finds the resource.
+            resource = null;
             closing.run(closeResource);
         }
     }

@@ -7,7 +7,7 @@ import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.pipeline.internal.graph.Pull;
 
-/** An opened source that produces elements on the pulling thread. Every long-running loop on a pipeline thread pulls from one. */
+/** An opened source that produces elements on the pulling thread. Every long-running loop on a pipeline thread pulls from such a source. */
 public abstract class SourcePull extends Pull {
 
     private final TimeSlice slice = new TimeSlice();
@@ -28,13 +28,14 @@ public abstract class SourcePull extends Pull {
     private void checkContextAndSlice() {
         Context context = Context.current();
         if (context.isCancelled()) {
-            context.throwIfCancelled(); // guarded by the check above, because this call would otherwise yield too
+            context.throwIfCancelled(); // called only when cancelled, because it would otherwise also yield the carrier
         }
         Host host = CurrentContext.host();
         long now = host.workNanos();
         boolean hasWaited = slice.hasGapUntil(now);
         if (slice.recordReading(now)) {
-            // CPU-bound runs leave most carriers free anyway, and yielding here would keep all their workers from the source.
+            // Do not yield in a CPU-bound run. Such runs leave most carriers free anyway, and yielding here would block all of the run's
+            // workers from reading the source.
             TaskWorker worker = TaskWorker.current();
             if (!hasWaited && (worker == null || !worker.run().plan().threads().computing())) {
                 host.yieldCarrier();

@@ -33,14 +33,15 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     private final Gate gate = new Gate();
     private final Lane lane = new Lane(gate, new Gate());
 
-    /** Set once by the publisher, and once by the thread that closes. */
+    /** The subscription. Set once by the publisher, and replaced with {@link #CLOSED} by the closing thread. */
     private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
 
-    /** The failure after the last element; written by the publisher's thread before it ends the lane. */
+    /** The failure to throw after the last element. Written by the publisher's thread before it ends the lane. */
     private volatile @Nullable Throwable failure;
 
     /**
-     * Whether the inbox itself ended the lane, so the subscription must still be cancelled; written by the publisher's thread beforehand.
+     * Whether the inbox itself ended the lane, in which case the subscription must still be cancelled. Written by the publisher's thread
+     * before the lane ends.
      */
     private volatile boolean endedByInbox;
 
@@ -59,7 +60,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
         this(Lane.CAPACITY);
     }
 
-    /** Sets how many elements may wait here. Called before the first request. */
+    /** Sets the maximum number of buffered elements. Called before the first request. */
     void setCapacity(int elements) {
         capacity = elements;
         lane.setCapacity(elements);
@@ -89,7 +90,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
                         + capacity + " elements are already buffered, and a publisher must not exceed the demand"));
             }
         } catch (OutOfMemoryError full) {
-            endByInbox(full); // if onNext threw it, the publisher would send no more, and the reader would wait forever
+            endByInbox(full); // If onNext threw this error, the publisher would stop sending, and the reader would wait forever.
         }
     }
 
@@ -117,11 +118,11 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** Returns the next element or {@link Signal#END}, waiting if necessary. Throws the publisher's failure after the last element. */
     Object take(Segment segment) throws Exception {
         while (true) {
-            // A synchronous publisher may block in request(), so the previous element has to be passed on first.
+            // Request more only now that the previous element has been passed on, because a synchronous publisher may block in request().
             if (needsDemand() && !lane.hasEnded()) {
                 request();
             }
-            boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
+            boolean ended = lane.hasEnded(); // read before polling: if the flag is set, an empty lane stays empty
             Object element = lane.poll();
             if (element != null) {
                 requested--;

@@ -8,10 +8,10 @@ import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.Optional;
 
-/** Emits elements computed from a state, until the function returns none. */
+/** Emits elements computed from a state, until the function returns an empty optional. */
 public final class UnfoldPull extends SourcePull {
 
-    /** The message for a function that returns null. */
+    /** The error message for a function that returns null. */
     public static final String NULL_STEP = "unfold: the function returned null; return Optional.empty() after the last element";
 
     private final TaskFunction<Object, Optional<Step>, Exception> function;

@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Decodes UTF-8, and throws only after it has returned all text before the invalid bytes. An {@code InputStreamReader} loses the valid text
- * in its buffer, and with it the line number. For use under a {@code BufferedReader}, whose reads have room for a surrogate pair.
+ * in its buffer, and with it the line number. This reader must be wrapped in a {@code BufferedReader}, whose reads are always large enough
+ * for a surrogate pair.
  */
 final class Utf8Reader extends Reader {
 
@@ -30,7 +31,7 @@ final class Utf8Reader extends Reader {
         while (true) {
             CoderResult result = decoder.decode(bytes, out, isAtEnd);
             if (out.position() > offset) {
-                return out.position() - offset; // an error recurs in the next call
+                return out.position() - offset; // any decoding error will occur again in the next call
             }
             if (!result.isUnderflow()) {
                 result.throwException();
@@ -42,7 +43,7 @@ final class Utf8Reader extends Reader {
         }
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // the buffer is this class's own
+    @SuppressWarnings("ByteBufferBackingArray") // this class allocated the buffer
     private void fill() throws IOException {
         bytes.compact();
         int count = in.read(bytes.array(), bytes.position(), bytes.remaining());

@@ -1,4 +1,4 @@
-/** Sources: they emit the elements of a pipeline. */
+/** Sources, which emit the elements of a pipeline. */
 @NullMarked
 package dev.braid.pipeline.internal.source;
 

@@ -5,7 +5,7 @@ import dev.braid.internal.stream.ParallelStageSpec;
 import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Signal;
 
-/** Turns the results and failures of a parallel stage's tasks into elements, where a stage downstream handles failed elements. */
+/** Converts the results and failures of a parallel stage's tasks to elements. Used when a downstream stage handles failed elements. */
 enum ArrivalMapping implements ParallelStageSpec.Arrival {
 
     /** A failure becomes a failed element. */
@@ -21,7 +21,9 @@ enum ArrivalMapping implements ParallelStageSpec.Arrival {
         }
     },
 
-    /** Results and failures become outcomes. An element that had failed upstream is a result here: a {@link Signal}. */
+    /**
+     * Results and failures become outcomes. An element that failed upstream arrives as a successful result whose value is a {@link Signal}.
+     */
     OUTCOMES {
         @Override
         public Object mapSuccess(Object result, int attempts) {

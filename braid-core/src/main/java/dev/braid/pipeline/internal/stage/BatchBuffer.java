@@ -13,8 +13,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects elements for the next list, up to its size; an element that is heavier than that is alone in its list. A signal or an exception
- * that comes after them is held back until the list is released.
+ * Accumulates elements for the next batch, up to the batch size. An element that exceeds the maximum weight forms a batch by itself. A
+ * signal or exception that follows the accumulated elements is deferred until their batch has been emitted.
  */
 final class BatchBuffer {
 
@@ -26,7 +26,10 @@ final class BatchBuffer {
     /** Whether any of the {@link #elements} is tracked. */
     private boolean hasTracked;
 
-    /** The element that was pulled last, until a list takes it: one that is too heavy for the current list waits here for the next. */
+    /**
+     * The most recently pulled element, until it is added to a batch. An element that is too heavy for the current batch stays here for the
+     * next batch.
+     */
     private @Nullable Object pulled;
 
     /** The weight of {@link #pulled}. */
@@ -38,7 +41,7 @@ final class BatchBuffer {
     }
 
     /**
-     * Pulls the first element of the next list, unless it is here already or the input has ended.
+     * Pulls the first element of the next batch, unless it has already been pulled or the input has ended.
      *
      * @throws Exception if the calling code is cancelled
      */
@@ -47,8 +50,8 @@ final class BatchBuffer {
     }
 
     /**
-     * Pulls elements until the list is full or {@code pull} returns null. Returns the list; if there are no elements, returns the signal, or
-     * throws the exception, that came instead.
+     * Pulls elements until the batch is full or {@code pull} returns null, and returns the batch. If the batch is empty, returns the
+     * deferred signal or throws the deferred exception instead.
      */
     Object next(Callable<? extends @Nullable Object> pull) throws Exception {
         Callable<@Nullable Object> weighing = () -> weigh(pull.call());
@@ -66,7 +69,7 @@ final class BatchBuffer {
         return elements.isEmpty() ? deferred.release() : release();
     }
 
-    /** Returns the next element for a list, after pulling it if necessary; null if there is none. */
+    /** Returns the next element to add to a batch, pulling it if necessary, or null if there is none. */
     private @Nullable Object peek(Callable<? extends @Nullable Object> weighing) throws Exception {
         if (pulled == null && !deferred.isWaiting()) {
             pulled = deferred.next(weighing);
@@ -96,12 +99,12 @@ final class BatchBuffer {
         return batch;
     }
 
-    /** Returns how many elements wait here. */
+    /** Returns the number of buffered elements. */
     int waiting() {
         return elements.size() + (pulled == null ? 0 : 1);
     }
 
-    /** Hands over the elements, and an exception that will not be thrown any more. */
+    /** Passes the buffered elements and any deferred exception to {@code closing}. */
     void close(PipelineCloser closing) {
         elements.forEach(closing::release);
         closing.release(pulled);

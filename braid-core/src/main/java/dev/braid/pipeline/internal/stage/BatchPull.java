@@ -7,7 +7,7 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
 
-/** Collects elements into lists. When the input ends or fails, a shorter list of the elements collected so far comes first. */
+/** Collects elements into batches. When the input ends or fails, any partial batch is emitted first. */
 public final class BatchPull extends FusedPull {
 
     private final BatchBuffer batch;

@@ -6,23 +6,23 @@ import dev.braid.pipeline.internal.graph.UserFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a list is full: at a number of elements or at a total weight, whichever comes first.
+ * The size limit of a batch: a maximum element count or a maximum total weight, whichever is reached first.
  *
  * @param method the name of the stage
- * @param maxWeight the total weight
- * @param maxCount the maximum number of elements, whatever they weigh
+ * @param maxWeight the maximum total weight
+ * @param maxCount the maximum number of elements, regardless of their weight
  * @param weight returns the weight of an element; null if each weighs 1
  */
 public record BatchSize(String method, long maxWeight, int maxCount, @Nullable TaskFunction<Object, Object, Exception> weight) {
 
     public static final int ANY_COUNT = Integer.MAX_VALUE;
 
-    /** Returns the size of lists of {@code count} elements. */
+    /** Returns a batch size of {@code count} elements. */
     public static BatchSize ofElements(int count) {
         return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "the batch size"), ANY_COUNT, null);
     }
 
-    /** Returns the size of lists that weigh {@code maxWeight} or have {@code maxCount} elements. */
+    /** Returns a batch size that is limited to both {@code maxWeight} and {@code maxCount} elements. */
     public static BatchSize ofWeight(long maxWeight, int maxCount, TaskFunction<?, Long, ?> weight) {
         if (maxWeight < 1) {
             throw new IllegalArgumentException("Pipeline.batchByWeight(" + maxWeight + ", …): the maximum weight must be at least 1");

@@ -21,14 +21,15 @@ public final class BranchingStages {
     }
 
     /**
-     * Returns the pipeline that {@code graph} builds from a branch for the elements that {@code predicate} accepts, and one for the rest.
+     * Returns the pipeline that {@code graph} builds from two branches. The first receives the elements that {@code predicate} accepts, and
+     * the second receives the rest.
      */
     public static Stage partition(
             Stage input, TaskFunction<Object, Object, Exception> predicate, Function<List<BranchStage>, Stage> graph) {
         return splitAndJoin("partition", new SplitterStage("partition", input, true), 2, RoutingBranches.byPredicate(predicate), graph);
     }
 
-    /** Merges {@code branches} identical pipelines built by {@code branch}. Each element goes to a free branch. */
+    /** Merges {@code branches} identical pipelines built by {@code branch}. Each element goes to an idle branch. */
     public static Stage balance(Stage input, int branches, Function<BranchStage, Stage> branch) {
         ArgumentChecks.atLeastOne(branches, "balance", "the number of branches");
         return splitAndJoin(

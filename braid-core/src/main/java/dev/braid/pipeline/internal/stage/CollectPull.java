@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
-/** Collects all elements and returns the collector's result as the only element. Failed elements pass. */
+/** Collects all elements and returns the collector's result as the only element. Failed elements pass through. */
 public final class CollectPull<A extends @Nullable Object> extends FusedPull {
 
     private final Collector<?, A, ?> collector;

@@ -18,7 +18,9 @@ public final class ConcatPull extends Pull {
         this.inputs = inputs;
     }
 
-    /** Describes a concatenation. Nested ones are flattened, so that a program may build one of any length in a loop. */
+    /**
+     * Describes a concatenation. Nested concatenations are flattened, so that a program can concatenate any number of pipelines in a loop.
+     */
     public static Stage of(List<Stage> parts) {
         return StageDescription.of(
                 "concat",

@@ -12,14 +12,14 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
-/** Returns an element once no other has followed it for a given time, and always the last one. */
+/** Emits an element once a given time has passed without a newer element. The last element is always emitted. */
 public final class DebouncePull extends PrefetchingPull {
 
     private final long quietNanos;
     private final DeferredSignal deferred = new DeferredSignal();
     private final LatestElement latest = new LatestElement();
 
-    /** When the held element is emitted unless another one arrives, in nanoseconds on the host's clock. */
+    /** The time at which the held element is emitted unless another one arrives, in nanoseconds on the host's clock. */
     private long quietEnd;
 
     private DebouncePull(OpeningContext opening, Stage input, long quietNanos) {
@@ -52,7 +52,7 @@ public final class DebouncePull extends PrefetchingPull {
                 quietEnd = now + quietNanos;
             } else if (deferred.isFailedElement()) {
                 latest.add(deferred.release());
-                boolean isFlooded = latest.readyCount() > 0; // then take() may never time out
+                boolean isFlooded = latest.readyCount() > 0; // take() may never time out while failed elements keep arriving
                 if (isFlooded && now - quietEnd >= 0) {
                     latest.flush();
                 }

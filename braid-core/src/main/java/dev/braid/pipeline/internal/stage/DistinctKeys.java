@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The memory of a {@code distinct} or {@code distinctWithin} stage in one run: the keys that it has seen, and the results that it kept. */
+/** The state of a {@code distinct} or {@code distinctWithin} stage in one run: the keys that it has seen, and the results that it kept. */
 final class DistinctKeys {
 
     /** Null if each element is its own key. */
@@ -24,7 +24,7 @@ final class DistinctKeys {
 
     private final KeptResults kept;
 
-    /** The entries of {@link #kept} that are forgotten with each key; null if no key is ever forgotten. */
+    /** Maps each key to the entries to remove from {@link #kept} when that key is evicted. Null if keys are never evicted. */
     private final @Nullable Map<Object, List<Object>> entriesByKey;
 
     private DistinctKeys(
@@ -38,12 +38,12 @@ final class DistinctKeys {
         this.entriesByKey = entriesByKey;
     }
 
-    /** Returns a memory of all keys. */
+    /** Returns an instance that remembers all keys. */
     static DistinctKeys all(@Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
         return new DistinctKeys(key, new HashSet<Object>()::add, kept, null);
     }
 
-    /** Returns a memory of the keys of the {@code last} elements. */
+    /** Returns an instance that remembers only the keys of the most recent {@code last} elements. */
     static DistinctKeys recent(int last, @Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
         Map<Object, List<Object>> entriesByKey = new HashMap<>();
         var keys = new RecentKeys(last, forgotten -> {
@@ -55,7 +55,7 @@ final class DistinctKeys {
         return new DistinctKeys(key, keys::add, kept, entriesByKey);
     }
 
-    /** Returns whether the element has a new key, so that the stage keeps it. */
+    /** Returns whether the element has a new key, in which case the stage keeps it. */
     boolean add(Object element) throws Exception {
         Object value = Ownership.valueOf(element);
         Object key = keyFunction == null ? value : UserFunctions.requireKey(keyFunction.apply(value));

@@ -5,12 +5,12 @@ import dev.braid.pipeline.internal.graph.TrackedElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current input of a function that may emit any number of elements for it. The function passes the input on if that is the first
- * element that it emits, and may then emit it again. Otherwise it has received the input.
+ * Tracks ownership of the current input of a one-to-many function. If the first element that the function emits is the input itself, the
+ * input remains tracked and may be emitted again. Otherwise, the input counts as received by user code.
  */
 final class ExpandedElement {
 
-    /** Null if the input is not tracked, or has been received. */
+    /** The current input, or null if it is untracked or user code has received it. */
     private @Nullable TrackedElement input;
 
     private boolean isPassedOn;
@@ -47,7 +47,7 @@ final class ExpandedElement {
         }
     }
 
-    /** Called if the function has thrown, and so has received its input. */
+    /** Called if the function has thrown. Its input then counts as received by user code. */
     void fail() {
         if (input != null) {
             Ownership.receive(input);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes some elements and drops the others: {@code filter}, {@code drop}, {@code dropWhile}, {@code distinct} and {@code distinctWithin}.
- * A predicate has received the elements that it rejects. The others are discarded.
+ * An element dropped by a user's predicate counts as received by user code. Other dropped elements are discarded.
  */
 public final class FilterPull extends FusedPull {
 
@@ -33,7 +33,7 @@ public final class FilterPull extends FusedPull {
         this.failures = failures;
     }
 
-    /** Decides whether an element, which may be tracked, passes. May keep state, so each run has its own. */
+    /** Decides whether to keep an element, which may be tracked. A test may be stateful, so each run gets its own instance. */
     @FunctionalInterface
     private interface Test {
 
@@ -71,7 +71,7 @@ public final class FilterPull extends FusedPull {
         }));
     }
 
-    /** Passes all elements from the first one that {@code predicate} rejects. */
+    /** Drops elements until {@code predicate} first returns false, and passes on all elements from then on. */
     public static Stage dropWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         return new FusedStage("dropWhile", input, factory("dropWhile", () -> new Test() {
@@ -95,7 +95,7 @@ public final class FilterPull extends FusedPull {
         return distinct("distinct", "distinct", input, kept -> DistinctKeys.all(key, kept));
     }
 
-    /** As {@link #distinct}, but compares each key only with the {@code last} keys before it, and forgets the older ones. */
+    /** Like {@link #distinct}, but compares each key only with the {@code last} keys before it, and forgets the older ones. */
     public static Stage distinctWithin(Stage input, int last, @Nullable TaskFunction<?, ?, ?> key) {
         ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
         return distinct("distinctWithin", "distinct within " + last, input, kept -> DistinctKeys.recent(last, key, kept));

@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 
-/** Replaces each element by the elements of a collection that a function makes of it. */
+/** Replaces each element with the contents of the collection that a function returns for it. */
 public final class FlatMapAllPull extends FusedPull {
 
     private final TaskFunction<Object, Object, Exception> function;
@@ -22,7 +22,7 @@ public final class FlatMapAllPull extends FusedPull {
     private final ExpandedElement expanded = new ExpandedElement();
     private Iterator<?> inner = Collections.emptyIterator();
 
-    /** The element of which {@link #inner} was made; the end if there is none. */
+    /** The element from which {@link #inner} was built, or the end signal if there is none. */
     private Object outer = Signal.END;
 
     private FlatMapAllPull(Pull upstream, FailureHandling handling, TaskFunction<Object, Object, Exception> function) {
@@ -50,7 +50,7 @@ public final class FlatMapAllPull extends FusedPull {
                 return failures.toSignal(t, outer);
             }
             expanded.end();
-            outer = Signal.END; // so that the element can be collected while the next one is made
+            outer = Signal.END; // lets the element be garbage collected while the next one is produced
             Object next = upstream.next();
             if (next instanceof Signal) {
                 return next;

@@ -85,10 +85,10 @@ public final class FlatMapPull extends FusedPull {
         PipelineCloser.close(open).throwFailure();
     }
 
-    /** Closes an element's pipeline that has failed, and returns the element as failed. */
+    /** Closes an inner pipeline that has failed, and returns the outer element as a failed element. */
     private Object failElement(Pull open, Throwable thrown) throws Exception {
         if (opening.segment().hasSinkFailed()) {
-            throw StageFailures.sneakyThrow(thrown); // the element is not the cause
+            throw StageFailures.sneakyThrow(thrown); // the sink failed, so do not blame the element
         }
         Signal failed = failures.toSignal(thrown, outer);
         inner = null;

@@ -15,13 +15,13 @@ import java.util.Queue;
 import java.util.stream.Gatherer;
 import org.jspecify.annotations.Nullable;
 
-/** Passes elements through a gatherer of Java's streams. Failed elements pass by it. */
+/** Passes elements through a stream {@link Gatherer}. Failed elements bypass the gatherer. */
 public final class GatherPull<A extends @Nullable Object> extends FusedPull implements Gatherer.Downstream<Object> {
 
     private final Gatherer<Object, A, Object> gatherer;
     private final ElementFailures failures;
 
-    /** What the gatherer has emitted, and the exception that it threw after that. */
+    /** The elements that the gatherer has emitted but this stage has not yet returned. */
     private final Queue<Object> results = new ArrayDeque<>();
 
     private final DeferredSignal deferred = new DeferredSignal();
@@ -63,7 +63,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
         return deferred.isWaiting() ? deferred.release() : Signal.END;
     }
 
-    /** Passes an element or the end to the gatherer; returns null, or the failed element if the gatherer throws. */
+    /** Passes an element or the end signal to the gatherer. Returns a failed element if the gatherer throws, and otherwise null. */
     private @Nullable Object pass(Object next) throws Exception {
         try {
             if (next == Signal.END) {
@@ -104,7 +104,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
         return isClosed;
     }
 
-    /** Finishes the gatherer, which may have tasks of its own; it sees that nothing more is wanted. */
+    /** Runs the gatherer's finisher, because the gatherer may have tasks of its own. The finisher sees a rejecting downstream. */
     @Override
     public void close(PipelineCloser closing) {
         isClosed = true;

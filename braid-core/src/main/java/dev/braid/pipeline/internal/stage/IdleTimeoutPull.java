@@ -14,8 +14,8 @@ import java.time.Duration;
  * Fails if its reader waits too long for an element. The task that reads the input may still be blocked at that point; it is cancelled when
  * the run terminates.
  *
- * <p>In a branch or a group, elements also stop coming while the splitter waits for room in a slow sibling. That is backpressure and says
- * nothing about the source, so the silence is measured from the end of such a wait.
+ * <p>In a branch or a group, elements also stop coming while the splitter is blocked on a slow sibling. That is backpressure and says
+ * nothing about the source, so the idle time is measured from the end of such a wait.
  */
 public final class IdleTimeoutPull extends PrefetchingPull {
 

@@ -33,7 +33,8 @@ public final class InterleavePull extends Pull {
                 turn++;
                 return forward(next);
             }
-            PipelineCloser.close(open.remove(turn)).throwFailure(); // otherwise a task that feeds it might wait for room forever
+            // Close the exhausted input now. Otherwise, a task that feeds it might block forever on a full buffer.
+            PipelineCloser.close(open.remove(turn)).throwFailure();
         }
         return Signal.END;
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  *
  * <p>Failed elements are never dropped, and do not replace the held element. To preserve the order, they wait behind it, and become ready
- * when it is flushed or replaced. If too many wait, the oldest overtakes it, because blocking the source would make the element stale.
+ * when it is flushed or replaced. If too many are waiting, the oldest overtakes the held element, because blocking the source would make
+ * that element stale.
  */
 final class LatestElement {
 
@@ -39,7 +40,7 @@ final class LatestElement {
         return replaced;
     }
 
-    /** Makes the held element ready, followed by the failed elements behind it. Returns whether there was one. */
+    /** Makes the held element ready, followed by the failed elements behind it. Returns whether an element was held. */
     boolean flush() {
         if (held == null) {
             return false;

@@ -11,7 +11,7 @@ import dev.braid.pipeline.internal.graph.StageFailures;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Replaces failures: those of failed elements, and the one that ends the stream. */
+/** Maps the exceptions of failed elements, as well as an exception that terminates the stream. */
 public final class MapErrorPull extends FusedPull {
 
     private final Function<Throwable, Throwable> function;

@@ -23,7 +23,7 @@ public final class MergePull extends Pull {
         }
     }
 
-    /** Describes a merge. Nested ones are flattened, so that a merge that a program builds in a loop costs no more than a single one. */
+    /** Describes a merge. Nested merges are flattened, so building a merge in a loop costs no more than merging all inputs at once. */
     public static Stage of(List<Stage> parts) {
         return StageDescription.of(
                 "merge",

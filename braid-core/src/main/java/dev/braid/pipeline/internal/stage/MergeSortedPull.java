@@ -15,7 +15,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 
-/** Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads only to replace it. */
+/**
+ * Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads from an input only after its head has
+ * been emitted.
+ */
 public final class MergeSortedPull extends Pull {
 
     private final List<SortedInput> inputs = new ArrayList<>();
@@ -56,7 +59,8 @@ public final class MergeSortedPull extends Pull {
             Object next = input.pull.next();
             if (next == Signal.END) {
                 unread.remove();
-                PipelineCloser.close(input.pull).throwFailure(); // otherwise a task that feeds it might wait for room forever
+                // Close the exhausted input now. Otherwise, a task that feeds it might block forever on a full buffer.
+                PipelineCloser.close(input.pull).throwFailure();
             } else if (next instanceof Signal) {
                 return next;
             } else {
@@ -78,7 +82,8 @@ public final class MergeSortedPull extends Pull {
 
     /** Inserts an element. Any comparison may throw, so the list is modified only after the last one. */
     private void insert(Head head) {
-        heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head); // never found: each input has only one head
+        // The search never finds a match, because each input has only one head.
+        heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head);
     }
 
     @Override

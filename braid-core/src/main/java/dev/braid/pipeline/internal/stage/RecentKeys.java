@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/** The keys of the last elements, for a given number of these. */
+/** Remembers the keys of a fixed number of the most recent elements. */
 final class RecentKeys {
 
     private final int maxElements;
     private final Consumer<Object> onForgotten;
 
-    /** The number of the last element with each key; the key that has not come for longest is the first. */
+    /** Maps each key to the sequence number of its latest element. The least recently seen key comes first. */
     private final SequencedMap<Object, Long> lastNumbers = new LinkedHashMap<>(16, 0.75f, true);
 
     private long number;
@@ -20,11 +20,11 @@ final class RecentKeys {
         this.onForgotten = onForgotten;
     }
 
-    /** Adds the key of the next element, and returns whether none of the elements before it has the key. */
+    /** Adds the next element's key, and returns true if none of the remembered elements has that key. */
     boolean add(Object key) {
         number++;
         boolean isNew = lastNumbers.put(key, number) == null;
-        if (lastNumbers.firstEntry().getValue() <= number - maxElements) { // at most one: it was the last before the element just added
+        if (lastNumbers.firstEntry().getValue() <= number - maxElements) { // the window advances by one, so at most one key expires
             onForgotten.accept(lastNumbers.pollFirstEntry().getKey());
         }
         return isNew;

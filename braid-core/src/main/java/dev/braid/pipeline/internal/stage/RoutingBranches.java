@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Branches with a lane each. A task pulls the input and puts each element into the lanes of one or several branches. */
+/** Branches that each have their own lane. A task pulls the input and puts each element into the lanes of one or several branches. */
 final class RoutingBranches implements Branches {
 
     private final String label;
@@ -39,7 +39,7 @@ final class RoutingBranches implements Branches {
     /** Whether all branches that receive failed elements handle them. */
     private boolean handled = true;
 
-    /** Applies if they do. */
+    /** The failure handling to use if {@link #handled} is true. */
     private final FailureHandling handling;
 
     private final List<Lane> lanes = new ArrayList<>();
@@ -50,10 +50,12 @@ final class RoutingBranches implements Branches {
     /** How many elements have been routed; written by the task, read racily by other threads for progress reports. */
     private long routed;
 
-    /** Set by the thread that is about to close the branches: an element that is routed from then on would be lost in a closed lane. */
+    /**
+     * Set by the thread that is about to close the branches. Routing must then stop, because elements would be lost in the closed lanes.
+     */
     private volatile boolean stopped;
 
-    /** The failure of the input; written by the task, read after the task has ended. */
+    /** The failure of the input; written by the task, read after the task has finished. */
     private @Nullable Throwable pending;
 
     private RoutingBranches(OpeningContext opening, String label, List<String> edges, Routing routing) {
@@ -109,7 +111,7 @@ final class RoutingBranches implements Branches {
     /**
      * How elements are routed.
      *
-     * @param failureRecipients the number of branches that receive failed elements; these are the first ones
+     * @param failureRecipients the number of branches that receive failed elements, counting from the first branch
      */
     private record Routing(int failureRecipients, Router router) {}
 
@@ -132,7 +134,8 @@ final class RoutingBranches implements Branches {
                 routing.router.put(next, failures, lanes);
                 routed++;
                 if (stopped) {
-                    new Gate().awaitOrCancel(() -> false); // until the cancel: returning would end the lanes, as if the input had ended
+                    // Block until cancelled. Returning would end the lanes as if the input were exhausted.
+                    new Gate().awaitOrCancel(() -> false);
                 }
             }
         } catch (Throwable t) {

@@ -39,7 +39,10 @@ public final class SamplePull extends Pull {
     /** The end of the current interval, in nanoseconds on the host's clock. */
     private long intervalEnd;
 
-    /** Whether a sampled element waits behind failed ones. Sampling pauses meanwhile, or a slow reader would never catch up. */
+    /**
+     * Whether a sampled element is queued behind failed elements. Sampling pauses in the meantime, because a slow reader would otherwise
+     * never catch up.
+     */
     private boolean isElementReady;
 
     private SamplePull(OpeningContext opening, Stage upstream, long periodNanos) {
@@ -60,7 +63,7 @@ public final class SamplePull extends Pull {
             Object replaced = add(next);
             gate.wake();
             Ownership.release(replaced);
-            if (!hasRoom()) { // the stages downstream do not keep up with the failed elements
+            if (!hasRoom()) { // the downstream stages cannot keep up with the failed elements
                 inputSegment.await(writerGate, this::hasRoom, Wait.forElement(this::hasRoom, List.of(segment)));
             }
         }
@@ -113,7 +116,7 @@ public final class SamplePull extends Pull {
         if (isHolding()) {
             segment.beforeWaiting();
             gate.await(this::isReady, intervalEnd - host.nanoTime());
-        } else { // perhaps no element will ever arrive, so wait where the deadlock detector sees it
+        } else { // an element may never arrive, so use a wait that the deadlock detector can see
             BooleanSupplier hasInput = () -> isHolding() || isReady();
             segment.await(gate, hasInput, Wait.forElement(hasInput, List.of(inputSegment)));
             intervalEnd += period * Math.ceilDiv(Math.max(0, host.nanoTime() - intervalEnd), period);

@@ -19,7 +19,10 @@ public final class ScanPull extends FusedPull {
     private final Of2<Object, Object, Object, Exception> function;
     private final ElementFailures failures;
 
-    /** If the function has passed a tracked element on, the stage keeps a copy, because the function may return it again. */
+    /**
+     * The current state. If the function returned a tracked element, the stage keeps its own reference to that element, because the
+     * function may return it again.
+     */
     private Object state;
 
     private ScanPull(Pull upstream, FailureHandling handling, Object first, Of2<Object, Object, Object, Exception> function) {
@@ -58,7 +61,7 @@ public final class ScanPull extends FusedPull {
         }
         Object passed = Ownership.passOn(next, result);
         if (passed == next) {
-            Ownership.release(Ownership.takeBack(state)); // the function has replaced its state, which was passed on earlier
+            Ownership.release(Ownership.takeBack(state)); // the old state was emitted earlier and has now been replaced
             state = passed;
         } else {
             state = Ownership.passOn(state, result);

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A buffer that does not block upstream: elements for which it has no room are dropped, counted and passed to a consumer. Only failed
- * elements wait for room.
+ * A buffer that drops elements when it is full, instead of blocking upstream. Dropped elements are counted and passed to a consumer. Only
+ * failed elements wait for free space.
  */
 public final class SheddingBufferPull extends Pull {
 
@@ -62,7 +62,7 @@ public final class SheddingBufferPull extends Pull {
     public Object next() throws Exception {
         task.startOnce();
         while (true) {
-            boolean inputEnded = task.isEnded(); // read before the queue: if true, an empty queue stays empty
+            boolean inputEnded = task.isEnded(); // read before polling: if the flag is set, an empty queue stays empty
             Object next = queue.poll();
             if (next != null) {
                 return forward(next);

@@ -12,7 +12,7 @@ import dev.braid.pipeline.internal.graph.TrackedElement;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Returns with each element a list of the last {@code size} elements; nothing before the first {@code size} have arrived. */
+/** Emits a sliding window of the last {@code size} elements for each new element. Emits nothing until the first window is full. */
 public final class SlidingPull extends FusedPull {
 
     private final int size;

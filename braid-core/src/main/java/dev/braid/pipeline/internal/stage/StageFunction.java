@@ -25,7 +25,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
     }
 
     /**
-     * The function in one run of the pipeline.
+     * The function, prepared for one run of the pipeline.
      *
      * @param plan the options under which this machine runs it
      * @param limit limits how many elements are taken from upstream
@@ -37,7 +37,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
         return local(policy, Policy.planOf(policy), function);
     }
 
-    /** Returns a function whose tasks are not the user's elements, but each combine several of them. */
+    /** Returns the function for a reduction, in which each task combines several elements instead of processing a single element. */
     public static StageFunction combining(FanOut policy, TaskFunction<Object, Object, Exception> function) {
         RunPlan all = Policy.planOf(policy);
         return local(policy, RunPlan.basedOn(all).with(all.run()).with(all.limits()).with(all.failures()).with(all.attempts()), function);

@@ -16,7 +16,7 @@ import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.stage.StepPull.ElementStep;
 import java.util.Objects;
 
-/** The stages that are a single {@linkplain StepPull step}. */
+/** Factory methods for the stages that consist of a single {@linkplain StepPull step}. */
 public final class Steps {
 
     /** Receives the input element of the stage that failed, and the failure. */

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Passes at most a given number of elements in any period of a given length; the others wait. */
+/** Emits at most a given number of elements in any period of a given length, and delays the rest. */
 public final class ThrottlePull extends FusedPull {
 
     private final long periodNanos;

@@ -52,7 +52,7 @@ public final class ZipPull extends Pull {
             throw t;
         }
         rightEnded = second == Signal.END;
-        if (first instanceof Signal failed) { // even if the right input has ended: no failure may be lost
+        if (first instanceof Signal failed) { // checked even if the right input has ended, so that no failure is lost
             if (Signal.isFailed(second)) {
                 Failures.suppress(failed.failure(), List.of(((Signal) second).failure()));
             }
@@ -73,7 +73,7 @@ public final class ZipPull extends Pull {
         return emit(toElement(first, second, result));
     }
 
-    /** Returns the element for the function's result. The function has received each input that it does not pass on. */
+    /** Returns the element for the function's result. Any input that the function did not return counts as received by user code. */
     private static Object toElement(Object first, Object second, Object result) {
         if (first instanceof TrackedElement one && second instanceof TrackedElement other && one.results().equals(other.results())
                 && (one.isPassedOnAs(result) || other.isPassedOnAs(result))) { // two branches carry the same result

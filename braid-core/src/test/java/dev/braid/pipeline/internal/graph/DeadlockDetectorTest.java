@@ -12,18 +12,18 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The cost of the search for deadlocks. */
+/** Tests the cost of deadlock detection. */
 class DeadlockDetectorTest {
 
     private static final int SEGMENTS = 1_000;
 
     @BeforeAll
     static void loadBraid() {
-        assertThat(FanOut.unlimited()).isNotNull(); // its initialization installs what the detector's timers need
+        assertThat(FanOut.unlimited()).isNotNull(); // initializing FanOut sets up the state that the detector's timers need
     }
 
     @Test
-    void a_wait_is_registered_without_a_check_and_one_check_for_all_follows_soon() {
+    void waits_are_not_checked_on_registration_but_together_in_one_delayed_check() {
         Simulation.inManySchedules(_ -> {
             var checks = new AtomicInteger();
             var deadlocks = new DeadlockDetector();
