@@ -9,7 +9,7 @@ import dev.braid.internal.limit.PermitRequest;
 import dev.braid.internal.limit.RateRequest;
 import java.util.function.Function;
 
-/** Gives Braid's packages the hidden part of the public {@link Retry}, {@link Hedge}, {@link Permits} and {@link Rate}. */
+/** Gives Braid's packages access to the internal objects behind {@link Retry}, {@link Hedge}, {@link Permits} and {@link Rate}. */
 public final class AttemptAccess {
 
     public static final InternalAccess<Function<Retry, RetryRule>> RETRY = new InternalAccess<>(Retry.class);

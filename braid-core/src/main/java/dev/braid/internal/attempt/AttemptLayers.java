@@ -23,7 +23,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps a task's function in the policies for its attempts, from the outside in: retry, hedge, permits, rate limits, timeout. */
+/**
+ * Wraps a task's function in its attempt policies. From outermost to innermost, they are retry, hedge, permits, rate limits and timeout.
+ */
 public final class AttemptLayers {
 
     private AttemptLayers() {}
@@ -39,12 +41,13 @@ public final class AttemptLayers {
     }
 
     /**
-     * Wraps the function of a run that the calling code starts. Returns the function itself if there are no policies.
+     * Wraps the task function of a run that the calling code is about to start. Returns the function unchanged if the plan has no attempt
+     * policies.
      *
      * @param parent the parent of the run's context
      * @throws IllegalStateException if the run would wait for permits that the enclosing code holds
      */
-    @SuppressWarnings("unchecked") // no layer looks at tasks or results
+    @SuppressWarnings("unchecked") // the layers do not depend on the types of tasks or results
     public static <T, R extends @Nullable Object> TaskFunction<? super T, ? extends R, ?> wrap(
             TaskFunction<? super T, ? extends R, ?> function, RunPlan plan, ContextNode parent) {
         AttemptOptions options = plan.attempts();
@@ -71,7 +74,7 @@ public final class AttemptLayers {
         return (TaskFunction<? super T, ? extends R, ?>) layered;
     }
 
-    /** Returns the pools and rates of a policy. */
+    /** Returns a policy's permit pools and rate limits. */
     public static LimitSet limitsOf(SharedLimitOptions shared) {
         return new LimitSet(requests(shared.permits(), AttemptAccess.PERMITS), requests(shared.rates(), AttemptAccess.RATE));
     }

@@ -6,17 +6,17 @@ import dev.braid.internal.text.Durations;
 import java.util.Arrays;
 
 /**
- * The delay after which the second attempt begins: fixed, or the 95th percentile of recent latencies. Thread-safe.
+ * The delay before a hedged task's second attempt starts. It is either fixed or the 95th percentile of recent latencies. Thread-safe.
  *
  * <p>A {@code DurationEstimate} could supply the percentile, but it allocates two objects per sample to account for calls that were cut
- * off. Only successes count here, and every hedged task would pay for those objects.
+ * short. This class samples only successes, so every hedged task would pay for objects that it does not need.
  */
 public final class HedgeDelay {
 
     private static final int SAMPLES = 256;
     private static final int MIN_SAMPLES = 32;
 
-    /** The number of samples between updates of the percentile, because sorting costs more than adding a sample. */
+    /** The number of samples between updates of the percentile. An update sorts the samples, which costs more than adding a sample. */
     private static final int UPDATE_INTERVAL = 16;
 
     private final long initial;
@@ -48,7 +48,7 @@ public final class HedgeDelay {
         return nanos;
     }
 
-    /** Records a success, now, of a task whose first attempt began at {@code start}. */
+    /** Records the latency of a task that has just succeeded, and whose first attempt started at {@code start}. */
     void recordSuccess(Host host, long start) {
         if (latencies.length > 0) {
             add(Math.max(0, host.nanoTime() - start));

@@ -17,7 +17,10 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
 
     private final HedgeSource attempts;
 
-    /** True if this task's success may cancel other tasks, or if its pool needs the retry rule's verdict on the result. */
+    /**
+     * Whether the winning attempt keeps its permits. That is necessary if this task's success may cancel other tasks, or if an adaptive
+     * pool needs to know whether the retry rule rejects the result.
+     */
     private final boolean winnerKeepsPermits;
 
     @GuardedBy("this")
@@ -36,8 +39,8 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
     private @Nullable Object slowerValue;
 
     /**
-     * The permits of the attempt that decided the task's outcome. If that outcome may cancel the outer run, they are held until it is
-     * recorded there; otherwise another task could start with them after the first failure.
+     * The permits of the attempt that decided the task's outcome. If that outcome may cancel the outer run, the permits are held until the
+     * outer run has recorded it. Otherwise another task could acquire them and start after the first failure.
      */
     @GuardedBy("this")
     private @Nullable HoldingContext held;
@@ -106,7 +109,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
         return List.copyOf(failures);
     }
 
-    /** Returns true for a success even if the run was cancelled before it. */
+    /** Returns true if an attempt succeeded, even if the run had already been cancelled by then. */
     @Override
     public synchronized boolean isSatisfied() {
         return succeeded;

@@ -27,7 +27,10 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         this.function = function;
     }
 
-    /** Wraps the function that attempts call once they have their permits and tokens, so that the hedge delay counts from there. */
+    /**
+     * Wraps the function so that the first attempt starts the hedge timer when it calls the function. The hedge delay therefore excludes
+     * the wait for permits and tokens.
+     */
     static TaskFunction<Object, @Nullable Object, Exception> startingTimer(TaskFunction<Object, @Nullable Object, Exception> function) {
         return task -> {
             TaskWorker worker = TaskWorker.requireCurrent();
@@ -42,7 +45,9 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
     public @Nullable Object apply(Object task) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
         boolean first = worker.attempts() == 1;
-        if (first && worker.mustStop()) { // a claimed task gets its first attempt even then, but a nested run would not start it
+        // A claimed task gets its first attempt even after cancellation. A nested run would not start that attempt, so call the function
+        // directly.
+        if (first && worker.mustStop()) {
             return function.apply(task);
         }
         ContextNode context = worker.context();
@@ -107,7 +112,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
 
         @Override
         public Supplier<String> placeAtDeadline() {
-            return attempts.reportAtDeadline()::placeOfFirstTask; // a shared report, so no stack is captured twice
+            return attempts.reportAtDeadline()::placeOfFirstTask; // the report is shared, so no stack trace is captured twice
         }
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The source of a hedged task's two attempts: the first can be claimed at once, the second after {@link #releaseSecond()}. */
 public final class HedgeSource implements Source {
 
-    // FIRST_READY → FIRST_ALONE → SECOND_READY → CLOSED; closed at any time.
+    // The states are FIRST_READY → FIRST_ALONE → SECOND_READY → CLOSED. Any state can also move directly to CLOSED.
     private static final int FIRST_READY = 0;
     private static final int FIRST_ALONE = 1;
     private static final int SECOND_READY = 2;
@@ -24,7 +24,7 @@ public final class HedgeSource implements Source {
     private final long taskIndex;
     private final @Nullable TaskWorker hedged;
 
-    /** Changed by CAS by claiming threads, the timer and a failed first attempt; set by the thread that closes the source. */
+    /** Claiming threads, the timer and a failed first attempt update the state with a CAS. Closing the source overwrites it. */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
 
     /** Schedules {@link #releaseSecond()}; written before the run, called by the thread of the first attempt. */
@@ -48,7 +48,7 @@ public final class HedgeSource implements Source {
         return taskIndex;
     }
 
-    /** Returns the worker of the task that an attempt belongs to: the hedged task's, or else the attempt's own. */
+    /** Returns the worker of the hedged task that {@code attempt} belongs to, or {@code attempt} itself if the task is not hedged. */
     public static TaskWorker taskOf(TaskWorker attempt) {
         return attempt.run().source() instanceof HedgeSource source && source.hedged != null ? source.hedged : attempt;
     }

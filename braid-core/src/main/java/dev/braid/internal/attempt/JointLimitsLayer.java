@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each attempt wait for several pools, or for pools and rates. Nesting a {@link PermitsLayer} for each pool around a
- * {@link RateLayer} would hold the outer permits during the inner waits. Those two remain as the faster paths for simpler policies.
+ * Makes each attempt wait for several permit pools, or for both pools and rate limits. Nesting a {@link PermitsLayer} for each pool around
+ * a {@link RateLayer} would hold the outer permits during the inner waits. Those two layers serve as fast paths for simpler policies.
  */
 public final class JointLimitsLayer extends WorkerFunction {
 
@@ -35,7 +35,8 @@ public final class JointLimitsLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        worker.setQueued(true); // also creates what holding needs, so that the permits are not lost for lack of memory
+        // This also allocates the worker's state for holding permits, so an OutOfMemoryError cannot leak them after they are acquired.
+        worker.setQueued(true);
         var expected = task instanceof ExpectedTask submitted ? submitted : null;
         var acquisition = new JointAcquisition(limits, elementOf.apply(task), worker.context(), expected);
         ContextSupplier outer = worker.innermostContext();

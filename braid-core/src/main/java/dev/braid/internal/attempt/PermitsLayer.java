@@ -12,7 +12,10 @@ import dev.braid.internal.run.WorkerFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes each attempt wait for permits, and hold them until its outcome is recorded: if that cancels others, they must not begin. */
+/**
+ * Makes each attempt acquire permits and hold them until its outcome is recorded. The outcome may cancel other tasks, which could otherwise
+ * start with the released permits.
+ */
 public final class PermitsLayer extends WorkerFunction {
 
     private final PermitRequest permits;
@@ -33,7 +36,8 @@ public final class PermitsLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        worker.setQueued(true); // also creates what holding needs, so that the permits are not lost for lack of memory
+        // This also allocates the worker's state for holding permits, so an OutOfMemoryError cannot leak them after they are acquired.
+        worker.setQueued(true);
         var expected = task instanceof PermitDemand.ExpectedTask submitted ? submitted : null;
         PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), requester, expected);
         worker.setQueued(false);

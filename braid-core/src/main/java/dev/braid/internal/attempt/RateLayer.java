@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes each attempt wait for its tokens in all of the policy's rates. */
+/** Makes each attempt wait for tokens from all of the policy's rate limits. */
 public final class RateLayer extends WorkerFunction {
 
     private final List<RateRequest> rates;

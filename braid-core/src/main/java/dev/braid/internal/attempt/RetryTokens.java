@@ -25,7 +25,7 @@ public final class RetryTokens {
         return (int) (balance.get() / TOKEN);
     }
 
-    /** Adds one task's fraction. */
+    /** Adds the fraction of a token that each task earns. */
     void deposit() {
         if (perTask != 0 && balance.get() < capacity) {
             balance.accumulateAndGet(perTask, (current, added) -> Math.min(capacity, current + added));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The clock decides whether an attempt that throws has timed out, because a client that was given the remaining time may give up before
  * Braid's timer fires. Its exception is then the timeout's <em>original failure</em>, which retry rules match too. An {@link Error} is
- * never taken for a client's timeout.
+ * never treated as a client's timeout.
  */
 public final class TimeoutLayer extends WorkerFunction {
 
@@ -84,8 +84,8 @@ public final class TimeoutLayer extends WorkerFunction {
     }
 
     /**
-     * Returns whether an attempt was cancelled by its own timeout. The cause is an {@link OutOfMemoryError} if there was no memory for the
-     * exception. If the timeout belongs to an outer task, the run has the same cause.
+     * Returns whether an attempt was cancelled by its own timeout. The cause is an {@link OutOfMemoryError} if the timeout exception could
+     * not be allocated. An enclosing task's timeout can be told apart because it is also the run's cancellation cause.
      */
     private static boolean isOwnTimeout(TaskWorker worker, Throwable cause) {
         return (cause instanceof TaskTimeoutException || cause instanceof OutOfMemoryError) && cause != worker.run().context().ownCause();

@@ -1,6 +1,7 @@
 /**
- * Retries, hedges, permits, rate limits and timeouts: the policies that wrap a task's function, one small class each: {@code RetryLayer},
- * {@code HedgeLayer}, one of {@code PermitsLayer}, {@code RateLayer} and {@code JointLimitsLayer}, and {@code TimeoutLayer}.
+ * The policies that wrap a task's function: retries, hedging, permits, rate limits and timeouts. Each is one small class:
+ * {@code RetryLayer}, {@code HedgeLayer}, one of {@code PermitsLayer}, {@code RateLayer} and {@code JointLimitsLayer}, and
+ * {@code TimeoutLayer}.
  *
  * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest, and {@link dev.braid.FanOut} gives the reasons. A run
  * whose policy has none of them calls the function directly. All of them wait on the task's own thread, using a {@code Waiter}, so

@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's action for the cancellation of a context. It either starts or is removed, whichever comes first. The action runs in a shield,
- * because it cleans up and the cancelling thread may itself belong to a task that has just been interrupted. Its exceptions are logged.
+ * A user's {@code onCancel} action. Starting and removing the action race, and only one of them succeeds. The action runs in a shield,
+ * because it performs cleanup, and the cancelling thread may itself belong to a task that has just been interrupted. Exceptions from the
+ * action are logged.
  */
 public final class CancelAction extends CancelListener implements Context.Registration, Runnable {
 
@@ -49,7 +50,8 @@ public final class CancelAction extends CancelListener implements Context.Regist
             return;
         }
         try {
-            // Unlike shield.run, this sets the registering thread's state even if the cancelling thread has its own.
+            // Unlike shield.run, this installs the registering thread's propagated state even if the cancelling thread has state of its
+            // own.
             new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
                 ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(cause)));
                 return true;

@@ -2,7 +2,7 @@ package dev.braid.internal.context;
 
 import dev.braid.Context;
 
-/** An action of Braid's own for the cancellation of a context. It is quick and does not throw. */
+/** An internal callback that runs when a context is cancelled. It must be quick and must not throw. */
 public final class CancelCallback extends CancelListener implements Context.Registration {
 
     private final ContextTreeNode context;

@@ -4,15 +4,16 @@ import dev.braid.internal.host.IntrusiveList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is called once, when its context is cancelled or when that has ended otherwise. Listens to one context at most. It is a node of that
- * context's list and then of a {@link CancelPropagation}'s, so that a cancel needs no memory to reach all listeners.
+ * A listener that is called once, when its context is either cancelled or completed. It is registered with at most one context. The
+ * listener is itself a list node, first in the context's list and then in a {@link CancelPropagation}'s, so cancellation can reach all
+ * listeners without allocating.
  */
 abstract class CancelListener extends IntrusiveList.Node<CancelListener> {
 
-    /** Why the context was cancelled; written by the propagation. */
+    /** The context's cancellation cause; set by {@link CancelPropagation}. */
     @Nullable Throwable cause;
 
-    /** Returns whether this is a user's action, which may take long. */
+    /** Returns whether this is a user's {@code onCancel} action, which may be slow. */
     boolean isAction() {
         return false;
     }
@@ -20,6 +21,6 @@ abstract class CancelListener extends IntrusiveList.Node<CancelListener> {
     /** Called when the context is cancelled, as part of {@code propagation}. */
     abstract void cancelled(Throwable cause, CancelPropagation propagation);
 
-    /** Called when the context has ended without a cancel. The contexts around it may still be cancelled. */
+    /** Called when the context completes without being cancelled. Its ancestors may still be cancelled later. */
     void orphaned() {}
 }

@@ -6,21 +6,21 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries one cancel down the tree of contexts. It reaches all contexts before it calls the first user's action, which may take long. It
- * loops instead of recursing, because runs may be nested deeper than a stack allows. Used by one thread.
+ * Propagates one cancellation down the context tree. All contexts are cancelled before any user action is called, because actions may be
+ * slow. The traversal is iterative, because runs may be nested too deeply for recursion. Confined to one thread.
  */
 public final class CancelPropagation {
 
     private final ContextTreeNode origin;
     private final Executor actionExecutor;
 
-    /** Listeners still to be called, those of inner contexts before those of outer ones. */
+    /** The listeners still to be called, ordered from inner contexts to outer contexts. */
     private final IntrusiveList<CancelListener> pending = new IntrusiveList<>();
 
-    /** The last action in {@link #pending} that has been passed over, because other listeners come first. */
+    /** The last user action in {@link #pending} that has been skipped so that internal listeners run first. */
     private @Nullable CancelListener passed;
 
-    /** The first exception of a listener; the others are called all the same. */
+    /** The first exception that a listener threw. The remaining listeners are still called. */
     private @Nullable Throwable thrown;
 
     private CancelPropagation(ContextTreeNode origin, Executor actionExecutor) {
@@ -29,10 +29,10 @@ public final class CancelPropagation {
     }
 
     /**
-     * Starts a propagation at {@code origin}, before that has a cause. This is the only memory that a cancel needs besides its cause, so it
-     * is waited for: other threads free some before long, as do the tasks that this cancels.
+     * Starts a propagation at {@code origin}, before its cancellation cause is set. Apart from the cause, this is the only allocation that
+     * cancellation needs, so it is retried if the heap is full. Other threads will soon free some memory, as will the cancelled tasks.
      *
-     * @param actionExecutor runs the users' actions
+     * @param actionExecutor runs the user's {@code onCancel} actions
      */
     static CancelPropagation start(ContextTreeNode origin, Executor actionExecutor) {
         while (true) {
@@ -51,8 +51,8 @@ public final class CancelPropagation {
     }
 
     /**
-     * Adds the listeners of a context that has been cancelled with {@code cause}, in front of all that have not been looked at: first
-     * Braid's own, such as the contexts below, then the users' actions.
+     * Inserts the listeners of a context that was cancelled with {@code cause} ahead of all unvisited listeners. Internal listeners, such
+     * as links to child contexts, come before user actions.
      */
     void addAll(IntrusiveList<CancelListener> listeners, Throwable cause) {
         CancelListener lastInternal = passed;
@@ -77,7 +77,7 @@ public final class CancelPropagation {
         run();
     }
 
-    /** Cancels all contexts below, then calls the actions. To be called exactly once, even if something was thrown before. */
+    /** Cancels all descendant contexts, then calls the user actions. Must be called exactly once, even if an earlier step threw. */
     void run() {
         try {
             for (CancelListener next = pending.next(passed); next != null; next = pending.next(passed)) {

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes exceptions that only report a cancellation from real failures. A cancelled task nearly always throws the former, and P2
- * keeps them out of the caller's exception.
+ * Distinguishes exceptions that merely report a cancellation from real failures. A cancelled task nearly always throws such a report, which
+ * guarantee P2 excludes from the caller's exception.
  */
 public final class CancellationReports {
 
@@ -33,12 +33,12 @@ public final class CancellationReports {
     /** The complete messages that libraries use to report an interrupt or a cancelled request in a generic exception type. */
     private static final String KNOWN_MESSAGES = CLOSED_BY_INTERRUPT
             + "|(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?" // HTTP clients, among others
-            + "|#block(?:Optional\\((?:timeout)?\\))? has been interrupted" // Reactor suppresses this in the exception for the interrupt
-            + "|#block terminated with an error" // and this in any other; it only shows the blocked stack
+            + "|#block(?:Optional\\((?:timeout)?\\))? has been interrupted" // Reactor adds this suppressed exception after an interrupt
+            + "|#block terminated with an error" // Reactor adds this to any other exception, only to show the blocked stack
             + "|(?:ERROR: )?canceling statement due to user request(?s:\\n  \\w.*)?" // PostgreSQL; the driver adds lines of details
             + "|Statement cancelled due to client request" // MySQL's driver
             + "|(?:\\(conn=\\d+\\) )?Query execution was interrupted" // MySQL and MariaDB
-            + "|(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])" // H2, which adds the statement
+            + "|(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])" // H2, which includes the SQL text
             + "|ORA-01013: user requested cancel of current operation\\s*"
             + "|The query was canceled\\."; // SQL Server
 
@@ -48,7 +48,7 @@ public final class CancellationReports {
     /** Compiled by the first thread that needs it. A static initializer could run out of memory, and would then never be retried. */
     private static volatile @Nullable Pattern knownMessages;
 
-    /** A chain of causes may be circular. */
+    /** Bounds the traversal of a cause chain, which may be circular. */
     private static final int MAX_CAUSES = 100;
 
     private CancellationReports() {}
@@ -58,7 +58,10 @@ public final class CancellationReports {
         return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
     }
 
-    /** Marks the exceptions in {@code thrown} that Braid has caused, so that they count as reports whatever their messages are. */
+    /**
+     * Marks the exceptions in the cause chain of {@code thrown} that Braid provoked, so that they count as cancellation reports regardless
+     * of their messages.
+     */
     public static void mark(Throwable thrown, Predicate<Throwable> isCausedByBraid) {
         for (Throwable link : withCauses(thrown, null)) {
             if (isCausedByBraid.test(link) && !isMarked(link)) {
@@ -87,14 +90,15 @@ public final class CancellationReports {
     }
 
     /**
-     * Returns the real failures in what a cancelled task has thrown. That is the exception itself, unless it only reports the cancellation.
-     * In that case each exception that is suppressed in it, or in one of its causes, is judged in the same way.
+     * Returns the real failures in an exception that a cancelled task threw. The exception itself is the failure, unless it merely reports
+     * the cancellation. In that case, the same test is applied to its suppressed exceptions and to those of its causes.
      *
-     * <p>After an interrupt has closed a socket, the client's cleanup often fails on it. So "Socket closed" only reports the cancellation
-     * if it accompanies the interrupt's exception. A {@code finally} block may have replaced that exception, but the JDK leaves the
-     * interrupt pending, so that counts as evidence too. Otherwise, other code closed the socket, which may be a bug.
+     * <p>After an interrupt has closed a socket, the client's cleanup often fails with "Socket closed". That failure counts as a
+     * cancellation report if it accompanies the exception that the interrupt caused. A {@code finally} block may have replaced that
+     * exception, but the JDK leaves the interrupt status set, so the status counts as evidence too. Without such evidence, other code
+     * closed the socket, which may be a bug.
      *
-     * @param reason why the task was cancelled. It is reported anyway, so the search skips it
+     * @param reason the task's cancellation cause, which the search skips because it is reported anyway
      */
     public static List<Throwable> failuresIn(Throwable thrown, @Nullable Throwable reason) {
         if (Failures.holdsError(thrown, reason)) {

@@ -30,7 +30,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> function) throws X, InterruptedException {
         Shieldable shieldedTask = context.isShielding() && task != null && task.shield() ? task : null;
         Shieldable shieldedBlock = context.isShielding() && block != null && block.shield() ? block : null;
-        interruptTaken = context.isShielding() && Thread.interrupted(); // the caller's own interrupt; Braid's are already deferred
+        interruptTaken = context.isShielding() && Thread.interrupted(); // defer an external interrupt; Braid's are already deferred
         try {
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
@@ -74,7 +74,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
         return Thread.currentThread() == thread;
     }
 
-    // For Braid's own waits
+    // Support for Braid's blocking operations
 
     @Override
     public boolean takeInterrupt() {
@@ -89,7 +89,8 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     }
 
     /**
-     * Also returns null in a thread that inherited the binding, because the code that started that thread is responsible for stopping it.
+     * Returns this binding, or null if its context cannot be cancelled. Also returns null in a thread that inherited the binding, because
+     * the code that started that thread is responsible for stopping it.
      */
     @Override
     public @Nullable Cancellation cancellation() {
@@ -105,7 +106,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
 
     @Override
     public boolean isCancelled() {
-        return context.ownCause() != null; // registering has linked the context, so its own cause is enough
+        return context.ownCause() != null; // registerWakeUp linked the context, so there is no need to check ancestors
     }
 
     @Override

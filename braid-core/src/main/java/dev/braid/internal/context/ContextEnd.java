@@ -3,11 +3,12 @@ package dev.braid.internal.context;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a context ended. The factory methods return one even if the heap is full.
+ * The terminal state of a context. The factory methods succeed even if the heap is full.
  *
- * @param cause why the context was cancelled; null if its run ended first
- * @param nanos the time of the cancel, on the clock of deadlines; tells whether an unnoticed deadline of a context below passed first
- * @param expired whether a deadline cancelled it, its own or one above
+ * @param cause the cancellation cause; null if the context completed without being cancelled
+ * @param nanos the time of cancellation on the host's clock, used to decide whether a descendant's own deadline had already passed
+ *     unnoticed
+ * @param expired whether the context was cancelled by its own or an ancestor's deadline
  */
 public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired) {
 
@@ -19,7 +20,7 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
         return of(cause, nanos, false);
     }
 
-    /** Returns the end of a context whose own deadline has passed. */
+    /** Returns the terminal state for a context whose own deadline has passed. */
     static ContextEnd expired(ContextState context) {
         Throwable cause;
         try {
@@ -30,13 +31,13 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
         return of(cause, context.deadlineNanos(), true);
     }
 
-    /** Returns the end of {@code context} if this is its parent's end, with {@code parentCause}. */
+    /** Returns the terminal state that {@code context} inherits when its parent is cancelled with this state and {@code parentCause}. */
     ContextEnd inheritedBy(ContextState context, Throwable parentCause) {
         Throwable own = parentCause;
         try {
             own = expired ? context.inheritedDeadlineCause(parentCause) : parentCause;
         } catch (Throwable thrown) {
-            // the parent's cause does
+            // Fall back to the parent's cause.
         }
         return of(own, nanos, expired);
     }
@@ -49,7 +50,10 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
         }
     }
 
-    /** A stack trace would retain the classes, and so the class loader, of the first application that called Braid. */
+    /**
+     * An error without a stack trace. A stack trace would retain the classes, and thus the class loader, of the first application that
+     * called Braid.
+     */
     private static final class StacklessOutOfMemoryError extends OutOfMemoryError {
 
         private static final long serialVersionUID = 1;

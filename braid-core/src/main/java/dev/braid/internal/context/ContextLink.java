@@ -5,8 +5,9 @@ import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links a context to its parent and to its deadline timer, so that a cancellation reaches its listeners and tasks. A context without any
- * has no link: it checks its parent and deadline on demand. It therefore needs no closing, and a long-lived parent does not retain it.
+ * Links a context to its parent and to its deadline timer, so that a cancellation reaches its listeners and tasks. A context without
+ * listeners or tasks has no link, and checks its parent and deadline on demand. Such a context does not need to be closed, and a long-lived
+ * parent does not retain it.
  */
 public final class ContextLink extends CancelListener {
 
@@ -22,11 +23,13 @@ public final class ContextLink extends CancelListener {
     @GuardedBy("this")
     private @Nullable ContextLink successor;
 
-    /** Opening and closing may overlap, because opening calls other objects outside the lock. */
+    /**
+     * Whether the link is closed. It may be closed while it is still being opened, because opening calls other objects outside the lock.
+     */
     @GuardedBy("this")
     private boolean closed;
 
-    /** Whether the chain of links from here to the top may still have a gap. */
+    /** Whether some links between this context and its outermost cancellable ancestor may not be open yet. */
     @GuardedBy("this")
     private boolean incomplete = true;
 
@@ -41,8 +44,9 @@ public final class ContextLink extends CancelListener {
     }
 
     /**
-     * Called when another listener relies on this link. A cancellation might miss it while the chain is incomplete, so the top context
-     * counts that time as in progress. Counting every opening instead would make all calls write a field that all tasks read.
+     * Called when an additional listener starts to rely on this link. While the chain of links is incomplete, a cancellation might not
+     * reach that listener, so the top context's in-progress count is raised until the chain is complete. Raising it for every new link
+     * would make all calls write to a field that all tasks read.
      */
     synchronized void share() {
         if (incomplete && !countedInProgress) {
@@ -63,7 +67,8 @@ public final class ContextLink extends CancelListener {
     }
 
     /**
-     * Links the context, which has just been checked for a cancellation; may cancel it before returning. Called without any lock.
+     * Links the context to its parent and timer, which may cancel the context before this method returns. The caller must have just checked
+     * for cancellation, and must not hold a lock.
      *
      * @return the parent's own link, if the caller has to {@linkplain ContextTreeNode#openLinks open} it next; otherwise null
      */
@@ -115,7 +120,7 @@ public final class ContextLink extends CancelListener {
             started.cancel();
         }
         ContextLink ofParent = above == null ? null : above.unregister(this);
-        return next == null ? ofParent : next; // with a successor, the parent has completed and closes its own link
+        return next == null ? ofParent : next; // if there is a successor, the parent has completed and closes its own link
     }
 
     @Override
@@ -129,7 +134,7 @@ public final class ContextLink extends CancelListener {
         try {
             openSuccessor();
         } catch (Throwable thrown) {
-            node.cancel(thrown); // no later cancellation would reach it
+            node.cancel(thrown); // without a link, no later cancellation would reach the context
         }
     }
 

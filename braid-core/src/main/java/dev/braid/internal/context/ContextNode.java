@@ -103,7 +103,10 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return node;
     }
 
-    /** Returns what this context's timeout is a part of: the owner of the enclosing deadline, or else a task's run; null if neither. */
+    /**
+     * Returns the context of the larger call that this context's timeout is nested in, or null if there is none. That is the owner of the
+     * enclosing deadline. A task's context overrides this method to fall back to its run.
+     */
     public @Nullable ContextNode enclosingCall() {
         return around == null || around.deadlineNanos() == NO_DEADLINE ? null : around.deadlineOwner();
     }
@@ -133,7 +136,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         }
     }
 
-    /** Returns whether no enclosing code waits for the code in this context. */
+    /** Returns whether this context is detached, meaning that no enclosing code waits for the code that runs in it. */
     final boolean isDetached() {
         return hasNoParent() && !shielding;
     }
@@ -167,12 +170,15 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     public final void throwIfCancelled() {
         RunningTask task = CurrentContext.task();
         if (task != null) {
-            task.yieldIfDue(); // before the check: the context may be cancelled while other threads run
+            task.yieldIfDue(); // yield first, because the context may be cancelled while other threads run
         }
         throwIfCancelledWithoutYield();
     }
 
-    /** As {@link #throwIfCancelled()}, for a thread that is about to park: yielding could use up the unpark that it waits for. */
+    /**
+     * Like {@link #throwIfCancelled()}, but does not yield. Intended for a thread that is about to park, because yielding could consume the
+     * unpark permit that the thread is waiting for.
+     */
     public final void throwIfCancelledWithoutYield() {
         Throwable reason = causeOrNull();
         if (reason != null && isCancelledByDeadline()) {
@@ -184,8 +190,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns whether {@code thrown} only reports that this context was cancelled, as far as is recorded here. A task may throw that before
-     * it is interrupted, because it has checked its context.
+     * Returns whether {@code thrown} merely reports the cancellation that is recorded in this context. A task that polls its context may
+     * throw such an exception before it is interrupted.
      */
     public final boolean isCauseOf(Throwable thrown) {
         Throwable reason = ownCause();

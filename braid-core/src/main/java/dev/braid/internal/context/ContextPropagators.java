@@ -18,12 +18,15 @@ public final class ContextPropagators {
 
     public static final ContextPropagators NONE = new ContextPropagators(List.of(), List.of());
 
-    /** Whether any context has ever had a propagator. Most programs have none, and skip a scoped value lookup on every submission. */
+    /**
+     * Whether any context has ever had a propagator. Most programs use none, and this flag saves them a scoped value lookup on every
+     * submission.
+     */
     private static volatile boolean inUse;
 
     private final List<Propagator> propagators;
 
-    /** What the propagators captured for the innermost shield or detached context. All its children share this list. */
+    /** The state that the propagators captured for the innermost shield or detached context, whose children all share this list. */
     private final List<Propagator.Snapshot> detachedState;
 
     private ContextPropagators(List<Propagator> propagators, List<Propagator.Snapshot> detachedState) {
@@ -73,7 +76,7 @@ public final class ContextPropagators {
         }
         ContextPropagators current = current();
         if (current.detachedState == detachedState) {
-            return null; // the thread is inside already
+            return null; // the thread already has this state
         }
         return current == NONE ? this : current.detach();
     }

@@ -12,9 +12,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a context: its deadline, its place in the tree of contexts, and how it ended. A context that is asked whether it is
- * cancelled checks its own cause, its deadline and its parent. Contexts may be nested too deeply for recursion, so every walk up the tree
- * is iterative. The cost of starting a run or a task does not depend on the nesting depth.
+ * The state of a context: its deadline, its place in the tree of contexts, and its terminal state. A cancellation check examines the
+ * context's own cause, its deadline and its parent. Contexts may be nested too deeply for recursion, so every walk up the tree is
+ * iterative. The cost of starting a run or a task does not depend on the nesting depth.
  */
 abstract class ContextState {
 
@@ -47,11 +47,12 @@ abstract class ContextState {
     private volatile int inProgress;
 
     /**
-     * Whether an ancestor's cancellation is complete only when it has reached this context; written before anything runs in this context.
+     * Whether this context is linked to its parent, so that an ancestor's cancellation stays in progress until it has reached this context.
+     * Written before any code runs in this context.
      */
     private volatile boolean linked;
 
-    /** How this context ended, or null. Set once, by CAS: by the first thread to cancel it, or when its run or task finishes. */
+    /** The terminal state, or null while active. Set once, with a CAS, by the first thread that cancels or completes this context. */
     private volatile @Nullable ContextEnd end;
 
     /** Whether the run or task of this context has finished; written after {@link #end}. */
@@ -126,8 +127,8 @@ abstract class ContextState {
     }
 
     /**
-     * Adjusts the count of cancellations that are propagating, and shared links that are being opened, from this context or a descendant.
-     * The count must be incremented before a cause is set.
+     * Adjusts the top context's count of operations in progress: cancellations that are propagating, and shared links that are being
+     * opened. The count must be incremented before a cancellation cause is set.
      */
     final void addInProgress(int delta) {
         IN_PROGRESS.getAndAdd(top, delta);
@@ -141,8 +142,8 @@ abstract class ContextState {
     }
 
     /**
-     * Cancels this context if its deadline has passed or an ancestor was cancelled, whichever came first. Without a link nothing else does
-     * that, and with one the timer or the cancelling thread may be late.
+     * Cancels this context if its deadline has passed or an ancestor was cancelled, whichever came first. Nothing else cancels an unlinked
+     * context, and for a linked context the timer or the cancelling thread may be late.
      */
     public final void applyOverdueCancellation() {
         if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) { // no ancestor has an earlier deadline
@@ -151,11 +152,12 @@ abstract class ContextState {
         try {
             cancelFromTop();
         } catch (OutOfMemoryError full) {
-            cancel(ContextEnd.cancelled(full, host.nanoTime()), SystemHost.OFF_TIMER); // it is cancelled, or about to be
+            // The context must be cancelled regardless, so use the error as the cause.
+            cancel(ContextEnd.cancelled(full, host.nanoTime()), SystemHost.OFF_TIMER);
         }
     }
 
-    /** Returns whether a deadline or a task timeout has cancelled this context. Goes by the clock, because the timer may be late. */
+    /** Returns whether a deadline or a task timeout has cancelled this context. Reads the clock, because the timer may be late. */
     final boolean hasExpired() {
         if (deadline == NO_DEADLINE) {
             return false;
@@ -203,7 +205,7 @@ abstract class ContextState {
         return completed;
     }
 
-    /** As {@link Context#isEnded()}. */
+    /** Implements {@link Context#isEnded()}. */
     public final boolean isEnded() {
         ContextState node = this;
         while (!node.completed && !node.belongsToTasks() && node.parent != null) {
@@ -228,7 +230,7 @@ abstract class ContextState {
 
     // Termination
 
-    /** Records how this context ended; returns false if that was already recorded. */
+    /** Sets the terminal state; returns false if it was already set. */
     final boolean trySetEnd(ContextEnd newEnd) {
         return END.compareAndSet(this, null, newEnd);
     }
@@ -261,7 +263,7 @@ abstract class ContextState {
         return parentCause;
     }
 
-    /** Returns whether this context has a deadline other than its parent's, which the parent watches itself. */
+    /** Returns whether this context has a deadline that differs from its parent's. An inherited deadline is enforced by the parent. */
     final boolean hasOwnDeadline() {
         ContextState above = activeParent();
         return deadline != NO_DEADLINE && (above == null || deadline != above.deadline);

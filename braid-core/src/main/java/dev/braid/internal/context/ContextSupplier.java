@@ -1,11 +1,11 @@
 package dev.braid.internal.context;
 
-/** A context, or something that has one and creates it only when some code asks for it. */
+/** Supplies a context, which may be created lazily. A context supplies itself. */
 public interface ContextSupplier {
 
     /** Returns the same context each time. */
     ContextNode context();
 
-    /** Returns the context's propagators without creating it. */
+    /** Returns the context's propagators without forcing the context to be created. */
     ContextPropagators propagators();
 }

@@ -24,7 +24,7 @@ public abstract class ContextTreeNode extends ContextState {
     @GuardedBy("this")
     private @Nullable ContextLink link;
 
-    /** Whether the cancelling thread has taken the listeners, so that a later one is called at once. */
+    /** Whether the cancelling thread has taken the listeners. A listener that is added afterward is called immediately. */
     @GuardedBy("this")
     private boolean listenersTaken;
 
@@ -46,7 +46,7 @@ public abstract class ContextTreeNode extends ContextState {
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
 
-    /** As {@link #cancel(Throwable)}, but user actions run on callback threads, so this does not block. */
+    /** Like {@link #cancel(Throwable)}, but user actions run on callback threads, so this does not block. */
     public final void cancelWithoutWaiting(Throwable reason) {
         if (end() == null) {
             cancel(ContextEnd.cancelled(reason, host().nanoTime()), host());
@@ -107,8 +107,8 @@ public abstract class ContextTreeNode extends ContextState {
     // Listening
 
     /**
-     * Registers an internal action, which must be quick and not throw. The cancelling thread calls it once. A call that is under way may
-     * still happen after the registration has been removed.
+     * Registers an internal action, which must be quick and must not throw. The cancelling thread calls it once. If cancellation is already
+     * in progress, the action may still run after the registration has been removed.
      */
     public final Context.Registration onCancelled(Runnable action) {
         var listener = new CancelCallback(this, action);
@@ -117,8 +117,8 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Registers an internal action, which must be quick and not throw, for when the deadline cancels this context. Unlike a listener, it
-     * starts no timer. So it runs only if other code is still using the context at the deadline.
+     * Registers an internal action that runs when the deadline cancels this context. The action must be quick and must not throw. Unlike a
+     * listener, it starts no timer, so it runs only if other code is still using the context at the deadline.
      */
     public final synchronized void watchExpiry(Runnable action) {
         if (expiryWatchers == null) {
@@ -128,7 +128,7 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     final void addListener(CancelListener listener) {
-        applyOverdueCancellation(); // without listeners, this context was not linked
+        applyOverdueCancellation(); // a context without listeners may be unlinked, and may have missed a cancellation
         try {
             openLinks(register(listener));
         } catch (Throwable thrown) {
@@ -138,9 +138,9 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Adds the listener, or calls it at once if this context is cancelled already.
+     * Adds the listener, or calls it immediately if this context is already cancelled.
      *
-     * @return the new link to parent and timer that the listener needs and the caller has to {@linkplain #openLinks open}; null if none
+     * @return a new link to the parent and the timer, which the caller must {@linkplain #openLinks open}; null if no new link is needed
      */
     final @Nullable ContextLink register(CancelListener listener) {
         ContextLink opening = null;
@@ -190,7 +190,7 @@ public abstract class ContextTreeNode extends ContextState {
         ContextLink.close(unregister(listener));
     }
 
-    /** Removes the listener. Returns the link that was open for this listener alone, which the caller has to close; null if none. */
+    /** Removes the listener. If the link was open only for this listener, returns it for the caller to close; otherwise returns null. */
     final @Nullable ContextLink unregister(CancelListener listener) {
         synchronized (this) {
             if (listeners != null) {
@@ -241,7 +241,7 @@ public abstract class ContextTreeNode extends ContextState {
             keepsLink = false;
             if (listeners != null && !listeners.isEmpty()) {
                 remaining = listeners;
-                addInProgress(1); // until the children are relinked to the next ancestor
+                addInProgress(1); // decremented once the children are relinked to the next ancestor
             }
             if (trySetEnd(ContextEnd.NOT_CANCELLED)) {
                 listeners = null;
@@ -253,7 +253,7 @@ public abstract class ContextTreeNode extends ContextState {
         ContextLink.close(closing);
         if (remaining != null) {
             try {
-                if (end() == ContextEnd.NOT_CANCELLED) { // else the cancelling thread calls them
+                if (end() == ContextEnd.NOT_CANCELLED) { // otherwise the cancelling thread calls the listeners
                     for (CancelListener next = remaining.poll(); next != null; next = remaining.poll()) {
                         next.orphaned();
                     }

@@ -5,12 +5,12 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the context of the calling code, and the task and the scope's block that the code belongs to. */
+/** Looks up the calling code's context, and the task or scope block that the code is running in. */
 public final class CurrentContext {
 
     /**
-     * Bound in each thread that runs in a context. Its value is always a {@link ThreadContext}. A thread that runs tasks binds it once for
-     * all of them: the value returns the context of the current one.
+     * The binding of each thread that runs in a context. Its value is always a {@link ThreadContext}. A worker thread binds it once for all
+     * its tasks, and the value returns the current task's context.
      */
     public static final ScopedValue<Cancellation.Caller> BINDING = Cancellation.CALLER;
 
@@ -23,26 +23,26 @@ public final class CurrentContext {
         return BINDING.isBound() ? (ThreadContext) BINDING.get() : null;
     }
 
-    /** Returns the context; outside of all contexts one that nothing cancels, on the machine that the calling code runs on. */
+    /** Returns the current context or, if there is none, a root context on the caller's host. */
     public static ContextNode node() {
         ThreadContext current = binding();
         return current == null ? root() : current.context();
     }
 
-    /** Returns a context that nothing cancels, on the machine that the calling code runs on. */
+    /** Returns a context on the caller's host that can never be cancelled. */
     public static ContextNode root() {
         Host host = host();
         return host == ROOT.host() ? ROOT : new ContextNode(host);
     }
 
-    /** Returns {@code base}, or a context that nothing cancels if a test has replaced the machine on which the calling code runs. */
+    /** Returns {@code base}, or a root context if a test has replaced the caller's host. */
     public static ContextNode rootOr(ContextNode base) {
         return base.host() == host() ? base : root();
     }
 
     /**
-     * Returns whether the calling code belongs directly to a task, whose thread Braid interrupts when its context is cancelled. Code in a block
-     * of a context or of a scope does not.
+     * Returns whether the calling code runs directly in a task, whose thread Braid interrupts on cancellation. Returns false inside
+     * {@code Context.call} or a scope block.
      */
     public static boolean isOfTask() {
         ThreadContext current = binding();
@@ -64,10 +64,7 @@ public final class CurrentContext {
         return current == null ? null : current.runningTask();
     }
 
-    /**
-     * Returns the innermost scope's block that the calling code is in; null if none, or in another thread than the one that opened the
-     * scope.
-     */
+    /** Returns the innermost scope block that encloses the calling code; null if there is none, or if another thread opened the scope. */
     public static @Nullable Shieldable block() {
         ThreadContext current = binding();
         return current == null ? null : current.block();

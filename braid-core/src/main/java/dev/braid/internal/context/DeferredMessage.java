@@ -6,7 +6,7 @@ package dev.braid.internal.context;
  */
 public interface DeferredMessage {
 
-    /** Returns a message that is complete already. */
+    /** Returns a message with fixed text. */
     static DeferredMessage of(String text) {
         return () -> text;
     }
@@ -17,6 +17,9 @@ public interface DeferredMessage {
      */
     String text();
 
-    /** Names the tasks in the message, and drops their elements. Runs user code, so it is called once these tasks have finished. */
+    /**
+     * Computes the names of the tasks in the message, and releases their input elements. This runs user code, so it is called only after
+     * those tasks have finished.
+     */
     default void resolveNames() {}
 }

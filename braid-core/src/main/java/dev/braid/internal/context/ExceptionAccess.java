@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Gives Braid's packages the hidden members of the public exceptions: their constructors, and the deadline that one is about. */
+/** Gives Braid's packages access to non-public members of the public exceptions, such as constructors and deadline identities. */
 public final class ExceptionAccess {
 
     public static final InternalAccess<DeadlineAccess> DEADLINE_EXCEEDED = new InternalAccess<>(DeadlineExceededException.class);
 
-    /** Creates one with a message and a cause. */
+    /** Creates a {@link FanOutException} from a message and a cause. */
     public static final InternalAccess<BiFunction<String, Throwable, FanOutException>> FAN_OUT =
             new InternalAccess<>(FanOutException.class);
 
@@ -23,7 +23,7 @@ public final class ExceptionAccess {
     /** The hidden members of {@link DeadlineExceededException}. */
     public interface DeadlineAccess {
 
-        /** Creates a cancellation cause about {@code deadline}, an object that identifies it. It has no stack trace. */
+        /** Creates a cancellation cause without a stack trace. {@code deadline} is a token that identifies the deadline. */
         DeadlineExceededException create(DeadlineProgress progress, Object deadline);
 
         /** Returns a copy with the stack trace of the calling thread. */

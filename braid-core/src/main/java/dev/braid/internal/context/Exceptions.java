@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the exceptions that Braid cancels with and throws, and wraps or rethrows those of users. */
+/** Creates Braid's cancellation causes and exceptions, and wraps or rethrows exceptions from user code. */
 public final class Exceptions {
 
     private Exceptions() {}
 
-    // Cancelled
+    // Cancellation
 
     /** Creates the exception to throw in code whose context was cancelled with {@code cause}. */
     public static CancelledException cancelledBy(String message, Throwable cause) {
@@ -27,8 +27,8 @@ public final class Exceptions {
     }
 
     /**
-     * Creates a cause for a cancel that must happen, with the message {@code subject + reason}; returns the {@link OutOfMemoryError} if
-     * there is no memory for one.
+     * Creates a cancellation cause with the message {@code subject + reason}. If the heap is full, returns the {@link OutOfMemoryError}
+     * instead, so that cancellation can still proceed.
      */
     public static Throwable cancelled(String subject, String reason) {
         try {
@@ -38,26 +38,26 @@ public final class Exceptions {
         }
     }
 
-    // Deadline exceeded. All exceptions about one deadline share an object that identifies it: the cause of the deadline's context, the
-    // causes of the contexts below, and the exceptions that are thrown for any of these.
+    // Deadlines. All exceptions for the same deadline share a token that identifies it. They include the cancellation causes of the
+    // deadline's context and of its descendants, and the copies of those causes that are thrown.
 
     /** Creates the cause with which a context is cancelled when its own deadline passes. */
     public static DeadlineExceededException deadlineExceeded(DeadlineProgress progress) {
         return ExceptionAccess.DEADLINE_EXCEEDED.get().create(progress, new Object());
     }
 
-    /** As {@link #deadlineExceeded(DeadlineProgress)}, for a context without tasks. */
+    /** Like {@link #deadlineExceeded(DeadlineProgress)}, for a context without tasks. */
     public static DeadlineExceededException deadlineExceeded(String message) {
         return deadlineExceeded(new DeadlineProgress(DeferredMessage.of(message), 0, List.of(), OptionalLong.empty()));
     }
 
-    /** Creates an exception about the same deadline as {@code other}, with the progress of another run. */
+    /** Creates an exception for the same deadline as {@code other}, with the progress of another run. */
     public static DeadlineExceededException aboutSameDeadline(DeadlineExceededException other, DeadlineProgress progress) {
         DeadlineAccess access = ExceptionAccess.DEADLINE_EXCEEDED.get();
         return access.create(progress, access.deadlineOf(other));
     }
 
-    /** Returns a copy of {@code cause} with the stack of the calling thread, which throws it. */
+    /** Returns a copy of {@code cause} for the calling thread to throw, with that thread's stack trace. */
     public static DeadlineExceededException copyOf(DeadlineExceededException cause) {
         return ExceptionAccess.DEADLINE_EXCEEDED.get().copyOf(cause);
     }
@@ -76,7 +76,10 @@ public final class Exceptions {
         return taskTimeout(DeferredMessage.of(message), timeout);
     }
 
-    /** Records what an overdue attempt threw before Braid had cancelled it. A nested call's timeout passes on its original failure. */
+    /**
+     * Records the exception that an overdue attempt threw before Braid cancelled it. If that exception is a nested call's timeout and has
+     * an original failure itself, records that failure instead.
+     */
     public static void setOriginalFailure(TaskTimeoutException timeout, Throwable failure) {
         ExceptionAccess.TASK_TIMEOUT.get().setOriginalFailure(timeout, Objects.requireNonNullElse(originalFailureOf(failure), failure));
     }
@@ -94,7 +97,7 @@ public final class Exceptions {
         return thrown instanceof TaskTimeoutException timeout ? ExceptionAccess.TASK_TIMEOUT.get().messageOf(timeout) : null;
     }
 
-    /** Compares two messages, without formatting one that both exceptions share. */
+    /** Returns whether two exceptions have the same message. Avoids formatting a deferred message that they share. */
     public static boolean haveSameMessage(Throwable one, Throwable other) {
         DeferredMessage deferred = deferredMessageOf(one);
         return (deferred != null && deferred == deferredMessageOf(other)) || Objects.equals(one.getMessage(), other.getMessage());
@@ -118,7 +121,7 @@ public final class Exceptions {
         return ExceptionAccess.FAN_OUT.get().apply(message, cause);
     }
 
-    /** Wraps an {@link InterruptedException} that Braid did not cause, and that must not be taken for an interrupt of the caller. */
+    /** Wraps an {@link InterruptedException} that Braid did not cause, and that must not be mistaken for an interrupt of the caller. */
     public static FanOutException foreignInterrupt(String subject, Throwable interrupt) {
         return fanOutException(subject + " threw an InterruptedException although Braid did not interrupt it", interrupt);
     }

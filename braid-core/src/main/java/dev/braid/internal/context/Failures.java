@@ -77,7 +77,10 @@ public final class Failures {
         return leftOut;
     }
 
-    /** Calls no overridable method, because unrelated runs that throw the same instance share its monitor. */
+    /**
+     * Adds {@code other} as a suppressed exception if possible. Calls no overridable method while holding the monitor, because unrelated
+     * runs that throw the same instance share that monitor.
+     */
     private static boolean trySuppress(Throwable thrown, Throwable other) {
         synchronized (thrown) { // the monitor that addSuppressed itself takes
             Throwable[] before = thrown.getSuppressed();
@@ -99,7 +102,7 @@ public final class Failures {
             return from == to;
         }
         Set<Throwable> reached = reachable(from, null);
-        return reached.contains(to) || reached.size() > MAX_VISITED; // the latter is treated as a cycle
+        return reached.contains(to) || reached.size() > MAX_VISITED; // a graph that is too large to search counts as a cycle
     }
 
     /** Returns whether {@code thrown} is an error, or has one among its causes and suppressed exceptions, skipping {@code except}. */

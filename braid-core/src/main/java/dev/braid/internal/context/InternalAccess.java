@@ -4,12 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Gives Braid's packages a member that a public class hides from users. The class provides it in its static initializer. */
+/** Gives Braid's packages access to a non-public member of a public class. The class provides the member in its static initializer. */
 public final class InternalAccess<V> {
 
     private final Class<?> provider;
 
-    /** Written once, by the provider's static initializer; null before. */
+    /** Written once, by the provider's static initializer; null until then. */
     private volatile @Nullable V value;
 
     public InternalAccess(Class<?> provider) {

@@ -3,7 +3,7 @@ package dev.braid.internal.context;
 /** The task that the calling code belongs to. */
 public interface RunningTask extends Shieldable {
 
-    /** Lets other virtual threads run if the task has kept its carrier for long. Called by the task's own thread only. */
+    /** Yields to other virtual threads if the task has occupied its carrier for too long. Called only by the task's own thread. */
     void yieldIfDue();
 
     /** Returns whether Braid's interrupt was pending when this thread's task, or its source, last threw an exception. */

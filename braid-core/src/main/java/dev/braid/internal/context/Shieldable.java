@@ -1,15 +1,15 @@
 package dev.braid.internal.context;
 
-/** Code that Braid interrupts to stop it, and that can keep these interrupts away for a while: a task, or the block of a scope. */
+/** A task or scope block that Braid stops with interrupts, and that can temporarily defer those interrupts. */
 public interface Shieldable {
 
     /**
-     * Keeps Braid's interrupts away until {@link #unshield()}. Called by the code's own thread only.
+     * Defers Braid's interrupts until {@link #unshield()}. Called only by the thread that runs the task or block.
      *
-     * @return false if they are kept away already: then {@link #unshield()} must not be called
+     * @return false if interrupts are already deferred, in which case {@link #unshield()} must not be called
      */
     boolean shield();
 
-    /** Ends the {@link #shield()}. An interrupt that was kept away arrives now. */
+    /** Undoes {@link #shield()}, and delivers any deferred interrupt. */
     void unshield();
 }

@@ -19,7 +19,7 @@ public final class StageWait {
         try {
             waiter.await();
         } catch (InterruptedException | RuntimeException cancelled) {
-            future.cancel(true); // the JDK's HTTP client aborts its exchange only with true
+            future.cancel(true); // the JDK's HTTP client aborts its exchange only if mayInterruptIfRunning is true
             if (future.state() == Future.State.FAILED) {
                 Failures.suppress(cancelled, List.of(future.exceptionNow()));
             }

@@ -20,7 +20,7 @@ public final class SwitchableBinding implements ThreadContext {
         this.enclosing = enclosing;
     }
 
-    /** Runs {@code loop} in the calling code's context, except where it has {@linkplain #setSwitched switched} to the enclosing one. */
+    /** Runs {@code loop} in the current context. The loop can temporarily {@linkplain #setSwitched switch} to the enclosing context. */
     public <R extends @Nullable Object> R call(TaskCallable<R, Exception> loop) throws Exception {
         return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(loop::call);
     }

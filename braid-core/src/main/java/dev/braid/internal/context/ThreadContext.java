@@ -4,7 +4,7 @@ import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
 import org.jspecify.annotations.Nullable;
 
-/** Is bound to a thread and gives the context of its code, and the task or scope's block through which Braid may interrupt it. */
+/** A per-thread binding that provides the current context, and the task or scope block through which Braid may interrupt the thread. */
 public interface ThreadContext extends Cancellation.Caller {
 
     ContextNode context();
@@ -21,10 +21,7 @@ public interface ThreadContext extends Cancellation.Caller {
     /** Returns the task that runs in the thread; null if none. */
     @Nullable RunningTask runningTask();
 
-    /**
-     * Returns the innermost scope's block that the calling code is in; null if none, or in another thread than the one that opened the
-     * scope.
-     */
+    /** Returns the innermost scope block that encloses the calling code; null if there is none, or if another thread opened the scope. */
     default @Nullable Shieldable block() {
         return null;
     }

@@ -11,50 +11,50 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One wait of the calling thread. It ends when it is signaled, when the context in which it was made is cancelled, or when the thread is
- * interrupted, whichever comes first. All of Braid's own waits inside a task are waiters, so that none outlasts a cancel, with interrupts
- * or without.
+ * A one-shot wait by the calling thread. The thread blocks until it is signaled or interrupted, or until the context in which the waiter
+ * was created is cancelled. Braid uses a waiter whenever it blocks inside a task, so cancellation aborts the wait even if interrupts are
+ * disabled.
  */
 public final class Waiter extends IntrusiveList.Node<Waiter> {
 
     private final Thread thread = Thread.currentThread();
     private final ContextNode context;
 
-    /** Says where the work is that the thread waits for, if that is not its own stack; written before the wait. */
+    /** Describes where the awaited work is running, if the thread's stack trace does not show that; written before the wait. */
     private @Nullable Supplier<String> place;
 
     /** Whether the wait is over; written by the signaling thread before it unparks the waiting one. */
     private volatile boolean signaled;
 
-    /** What {@link #await()} throws, if the wait has failed; written before {@link #signaled}. */
+    /** The exception that {@link #await()} throws, if the wait has failed; written before {@link #signaled}. */
     private @Nullable Throwable failure;
 
     public Waiter() {
         this(CurrentContext.node());
     }
 
-    /** Creates a wait that {@code context} aborts, instead of the current context. */
+    /** Creates a waiter that is aborted by the cancellation of {@code context} rather than of the current context. */
     public Waiter(ContextNode context) {
         this.context = context;
     }
 
-    /** Sets what reports say about the wait, such as {@code at 10.0.0.5:5701}, in place of the method that waits. */
+    /** Sets the location that reports show instead of the waiting method, such as {@code at 10.0.0.5:5701}. */
     public void setPlace(Supplier<String> description) {
         place = description;
     }
 
-    /** Returns what {@code thread} waits for, if its wait has a {@linkplain #setPlace place} of its own; null otherwise. */
+    /** Returns the {@linkplain #setPlace location} of the work that {@code thread} is waiting for, or null if none was set. */
     public static @Nullable String placeOf(Thread thread) {
         return LockSupport.getBlocker(thread) instanceof Waiter waiter && waiter.place != null ? waiter.place.get() : null;
     }
 
-    /** Ends the wait, even if it has not begun. Does not block. */
+    /** Wakes the waiting thread. If the thread is not waiting yet, its wait will return immediately. Does not block. */
     public void signal() {
         signaled = true;
         LockSupport.unpark(thread);
     }
 
-    /** Ends the wait with an exception, which the waiting thread throws. Does not block. */
+    /** Wakes the waiting thread and makes it throw {@code thrown}. Does not block. */
     public void fail(Throwable thrown) {
         failure = thrown;
         signal();
@@ -71,15 +71,18 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     /**
      * Waits for the signal.
      *
-     * @throws InterruptedException if the thread is interrupted, before or meanwhile
-     * @throws dev.braid.CancelledException if the context is cancelled, before or meanwhile; if by its deadline, a
-     *     {@link dev.braid.DeadlineExceededException}
+     * @throws InterruptedException if the thread is interrupted before or during the wait
+     * @throws dev.braid.CancelledException if the context is cancelled before or during the wait, other than by its deadline
+     * @throws dev.braid.DeadlineExceededException if the context is cancelled by its deadline
      */
     public void await() throws InterruptedException {
         await(LockSupport::park);
     }
 
-    /** Like {@link #await()}, for a signal that tasks send. Tests that run tasks on the caller's thread run them here. */
+    /**
+     * Like {@link #await()}, for a signal that comes from tasks. A test host that runs tasks on the caller's thread runs them during this
+     * call.
+     */
     public void awaitTasks() throws InterruptedException {
         await(host()::parkForTasks);
     }
@@ -97,7 +100,8 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     }
 
     /**
-     * Waits for the signal, at most for {@code nanos}. With 0 it only checks for a cancel or interrupt. Throws as {@link #await()} does.
+     * Waits up to {@code nanos} for the signal. If {@code nanos} is 0, only checks for cancellation and interruption. Throws the same
+     * exceptions as {@link #await()}.
      */
     public void awaitNanos(long nanos) throws InterruptedException {
         if (nanos == 0) {
@@ -112,7 +116,7 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
         }
     }
 
-    /** Throws as {@link #await()} does if the calling thread is interrupted, or the context of its code cancelled. */
+    /** Throws the same exceptions as {@link #await()} if the calling thread is interrupted or {@code context} is cancelled. */
     public static void throwIfCancelled(ContextNode context) throws InterruptedException {
         if (Interrupts.interrupted()) {
             throw new InterruptedException();

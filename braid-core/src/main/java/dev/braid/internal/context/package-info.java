@@ -8,7 +8,8 @@
  * <li>{@link dev.braid.internal.context.CurrentContext} finds the context of the calling code.
  * <li>{@link dev.braid.internal.context.Waiter} parks a thread until it is woken or its context is cancelled.
  * <li>{@link dev.braid.internal.context.Exceptions} and {@link dev.braid.internal.context.Failures} create exceptions and attach later
- *     ones. {@code CancellationReports} determines which of them only report a cancellation, and a {@code FailureNote} identifies the task.
+ *     failures to them. {@code CancellationReports} determines which exceptions merely report a cancellation, and a {@code FailureNote}
+ *     identifies the task.
  * <li>{@code CancelPropagation} propagates a cancellation down the tree; it calls the {@code CancelListener}s, with user
  *     {@code CancelAction}s last.
  * <li>{@code CancellableContextNode} implements {@code withCancel()}, {@code HoldingContext} is the context of code that holds a resource,

@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that wait for room in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
+ * The threads that wait for space in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
  * no task finishes, which is a deadlock if one of them holds a lock that the tasks need. Not thread-safe; guarded by its owner.
  *
- * <p>Slow tasks look the same. So if the stall resolves, another one is logged only if it lasts twice as long, until the executor has been
- * idle. That keeps slow tasks from flooding the log, and a later deadlock is still reported.
+ * <p>Slow tasks are indistinguishable from a deadlock. After a stall resolves, the next stall is therefore logged only if it lasts twice as
+ * long. The threshold is reset when the executor becomes idle. That keeps slow tasks from flooding the log, and a later deadlock is still
+ * reported.
  *
  * <p>Under ordinary backpressure, nearly every submission blocks. To keep that cheap, all of them share one timer, and progress only
  * updates a timestamp.
@@ -95,7 +96,7 @@ final class BlockedSubmitters {
     }
 
     void checkForStall() {
-        cancelTimer(); // a timer that was cancelled too late may have a successor already
+        cancelTimer(); // this call may come from a stale timer, in which case a newer timer may be pending
         Waiter first = waiters.first();
         if (first == null || warned) {
             return;

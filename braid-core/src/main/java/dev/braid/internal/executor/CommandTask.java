@@ -7,14 +7,15 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task from {@code execute}. A {@link java.util.concurrent.CompletableFuture} may wait for what the command does, and the executor has no
- * way to abort that wait. So a command still runs, in a cancelled context, if it is cancelled or its policy fails before it starts.
+ * A task submitted with {@code execute}. A {@link java.util.concurrent.CompletableFuture} may depend on the command to complete it, and the
+ * executor has no way to fail that future. A command therefore still runs, in a cancelled context, if it is cancelled or its policy fails
+ * before it starts.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 
     private final Runnable command;
 
-    // Used by the threads of all attempts, one after the other.
+    // Each attempt's thread accesses these fields, but never concurrently.
     private boolean begun;
     private @Nullable UncaughtExceptionHandler handler; // the handler of the thread on which the last attempt failed
 
@@ -45,7 +46,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
         try {
             return policy.call(runner, this, this);
         } catch (Throwable thrown) {
-            return recover(thrown); // here the command still sees the propagated state
+            return recover(thrown); // recover here, while the propagated state is still visible to the command
         }
     }
 

@@ -30,8 +30,9 @@ public final class FanOutExecutor extends AbstractExecutorService {
 
     // Submitting
 
-    // Tracing agents instrument the inherited submit methods, and restore the submitter's state inside the task, on top of what Braid has
-    // set. So they must see the detached state. Otherwise, under OpenTelemetry's agent, a task would be cancelled with its gRPC call.
+    // Tracing agents instrument the inherited submit methods: they capture the submitter's state and restore it inside the task, overriding
+    // the state that Braid has set. These methods must therefore be called with the detached state. Otherwise, under OpenTelemetry's agent,
+    // a task would be cancelled together with the gRPC call that submitted it.
 
     @Override
     public <V extends @Nullable Object> Future<V> submit(Callable<V> task) {
@@ -80,7 +81,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
             task.withdraw();
             Thread.currentThread().interrupt();
             throw rejected("interrupted", e);
-        } catch (CancelledException | DeadlineExceededException e) { // from the submitter's context
+        } catch (CancelledException | DeadlineExceededException e) { // the submitter's context was cancelled
             task.withdraw();
             throw rejected("cancelled", e);
         } catch (Throwable thrown) {

@@ -18,12 +18,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code invokeAll} or {@code invokeAny}. It does what the JDK's executors do, and discards the results that the caller does not
- * get. Its tasks do not wait for room in the executor's queue: they are in memory already, and the caller waits for their end.
+ * One call of {@code invokeAll} or {@code invokeAny}. It behaves as in the JDK's executors, but also discards the results that the caller
+ * does not receive. Its tasks bypass the executor's queue bound, because they are already in memory and the caller waits for them to
+ * finish.
  */
 final class Invocation<V extends @Nullable Object> {
 
-    /** For a caller that waits without a limit. */
+    /** The timeout value that means no timeout. */
     static final long NO_LIMIT = Long.MAX_VALUE;
 
     private final FanOutExecutor executor;
@@ -31,15 +32,15 @@ final class Invocation<V extends @Nullable Object> {
     private final List<Future<V>> futures;
     private final BlockingQueue<Future<V>> ended = new LinkedBlockingQueue<>();
 
-    /** When the caller's time is up, if it is limited. */
+    /** The time at which the call times out, if it has a timeout. */
     private final long due;
 
     private final boolean timed;
 
-    /** How many tasks the executor has got. */
+    /** The number of tasks submitted to the executor so far. */
     private int begun;
 
-    /** The result that {@code invokeAny} returns; written by the caller before it cancels the other tasks, and read by those. */
+    /** The result that {@code invokeAny} returns. The caller writes it before cancelling the other tasks, whose threads read it. */
     private volatile @Nullable V returned;
 
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
@@ -59,7 +60,9 @@ final class Invocation<V extends @Nullable Object> {
             super(task, task);
         }
 
-        /** Also cancels the future: the caller waits for it, and whoever gets the task from {@code shutdownNow} need not run it. */
+        /**
+         * Also cancels the future, because the invoking thread is waiting for it and the caller of {@code shutdownNow} might never run it.
+         */
         @Override
         void forgetTask() {
             super.forgetTask();
@@ -68,7 +71,8 @@ final class Invocation<V extends @Nullable Object> {
 
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
-            // Any other object may have gone back to a pool by the time that this task returns it.
+            // Skip a duplicate of the returned result only if it is compared by value. Any other object may have been released to a pool
+            // and acquired again by this task.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
         }
 
@@ -84,13 +88,13 @@ final class Invocation<V extends @Nullable Object> {
         begun++;
     }
 
-    /** Returns the next future that is done; null if the caller's time is up. */
+    /** Waits for the next future to complete and returns it; returns null on timeout. */
     private @Nullable Future<V> awaitNext() throws InterruptedException {
         return Interrupts.<@Nullable Future<V>, RuntimeException>await(
                 timed ? due - System.nanoTime() : NO_LIMIT, nanos -> timed ? ended.poll(nanos, TimeUnit.NANOSECONDS) : ended.take());
     }
 
-    /** Returns the futures when all are done, if need be by a cancel when the time is up. */
+    /** Waits for all futures to complete and returns them. On timeout, cancels the unfinished futures. */
     List<Future<V>> all() throws InterruptedException {
         boolean complete = false;
         try {
@@ -137,7 +141,7 @@ final class Invocation<V extends @Nullable Object> {
                     return result;
                 } catch (ExecutionException e) {
                     failure = e;
-                } catch (CancellationException e) { // by shutdownNow
+                } catch (CancellationException e) { // cancelled by shutdownNow
                     failure = new ExecutionException(e);
                 }
             }
@@ -147,7 +151,7 @@ final class Invocation<V extends @Nullable Object> {
         }
     }
 
-    /** Cancels all tasks but one, and discards their results. */
+    /** Cancels all tasks other than {@code except}, and discards their results. */
     private void giveUp(@Nullable Future<V> except) {
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {

@@ -29,13 +29,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects a command at submission if it would overflow the bounded queue of a permit pool. After that, the executor could no longer tell
- * the submitter. A task with a future counts toward the bound, but is left for the pool to reject.
+ * Rejects a command at submission if it would overflow the bounded queue of a permit pool. A later rejection could not be reported to the
+ * submitter. A task with a future counts toward the bound, but is left for the pool to reject.
  *
- * <p>A task that has to wait for the concurrency limit, its key or an earlier pool does not lengthen the queue; see {@link PermitDemand}.
- * So the keys of a per-key limit are needed at submission. The run gets a {@link KeyGroup} in place of each key, so that the key function
- * is still called once per task. The key and cost functions run outside this object's lock, because they may need a lock that another
- * submitter holds.
+ * <p>A task that has to wait for the concurrency limit, a per-key limit or an earlier pool does not lengthen the queue; see
+ * {@link PermitDemand}. Keys must therefore be computed at submission. The run gets a {@link KeyGroup} in place of each key, so that the
+ * key function is still called only once per task. The key and cost functions run outside this object's lock, because they may need a lock
+ * that another submitter holds.
  */
 final class LoadShedder {
 
@@ -164,7 +164,7 @@ final class LoadShedder {
         }
     }
 
-    /** What was counted for one task. It must be closed when the task has finished or will never run. */
+    /** The permit demand that was registered for one task. It must be closed when the task has finished or will never run. */
     final class Admission {
 
         private final KeyGroup group;
@@ -198,7 +198,7 @@ final class LoadShedder {
         void close() {
             forecasts.forEach(Forecast::close);
             if (group != withoutKey) {
-                SystemHost.runOffTimer(this::leaveGroup); // calls the keys' equals
+                SystemHost.runOffTimer(this::leaveGroup); // calls equals on the keys, which is user code
             }
         }
 

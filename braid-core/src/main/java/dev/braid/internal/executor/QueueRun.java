@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an executor's tasks, and their source. It starts with the first task and terminates when all tasks have finished. So an idle
- * executor has neither threads nor a run, and nothing that a run accumulates outlives it for long.
+ * A run that executes an executor's tasks, and also serves as their source. It starts with the first task and terminates when all tasks
+ * have finished. An idle executor therefore has neither threads nor a run, and does not retain the state that a run accumulates.
  */
 final class QueueRun implements Source, TaskEndListener {
 
@@ -48,7 +48,7 @@ final class QueueRun implements Source, TaskEndListener {
                 .finishWhenTasksEnd(() -> gate.onRunClosed(this));
     }
 
-    // For the gate
+    // Methods called by SubmissionGate
 
     /** Adds a task; returns false if the run is over. The caller must then call {@link #update()}. */
     boolean add(SubmittedTask task) {
@@ -69,7 +69,7 @@ final class QueueRun implements Source, TaskEndListener {
     void update() {
         if (!started && starting.compareAndSet(false, true)) {
             run.start();
-            started = true; // another thread may have changed the queue meanwhile
+            started = true; // continue below, because another thread may have changed the queue in the meantime
         }
         if (started) {
             run.ensureWorkers();
@@ -118,12 +118,12 @@ final class QueueRun implements Source, TaskEndListener {
         return queue.isDrained();
     }
 
-    // For the crew
+    // Methods called by the crew
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
         VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
-        if (queue.size() == 0 && context.host().carriers() > 1) { // short tasks often arrive in quick succession
+        if (queue.size() == 0 && context.host().carriers() > 1) { // spin briefly: short tasks often arrive in bursts
             long deadline = Spinner.deadline(8 * CHECK_INTERVAL_NANOS);
             while (queue.size() == 0 && !queue.isExhausted() && Spinner.pause(deadline, CHECK_INTERVAL_NANOS)) {}
         }
@@ -144,7 +144,7 @@ final class QueueRun implements Source, TaskEndListener {
         return begins;
     }
 
-    /** A command must run, even if it was claimed too late. */
+    /** Returns true, because a claimed command must run even if the run has been cancelled in the meantime. */
     @Override
     public boolean consumes() {
         return true;
@@ -152,7 +152,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     @Override
     public boolean onEnded(Object task) {
-        removeDeferred((SubmittedTask) task); // its key function may have failed
+        removeDeferred((SubmittedTask) task); // the task is still deferred if its key function failed
         Throwable failure = run.termination().failure();
         if (failure != null && task instanceof CallableTask callable) {
             callable.failUnlessDone(failure); // there may have been no memory to report its outcome
@@ -186,7 +186,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     /**
      * Fails the waiting tasks if the run has failed for lack of memory. If the enclosing context was cancelled, the run continues, and
-     * performs the tasks in its cancelled context: commands run, the others fail.
+     * processes the tasks in its cancelled context: commands still run, and tasks with a future fail.
      */
     @Override
     public void close() {

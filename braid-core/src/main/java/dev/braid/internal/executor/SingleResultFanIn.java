@@ -3,7 +3,9 @@ package dev.braid.internal.executor;
 import dev.braid.internal.fanin.FanIn;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of the nested run of one task. Keeps its result even if the run is cancelled. Read after the join. */
+/**
+ * The fan-in for a single task's nested run. It keeps the task's result even if the run is cancelled. Read only after the run is joined.
+ */
 final class SingleResultFanIn<V extends @Nullable Object> extends FanIn<V, V> {
 
     private boolean hasResult;

@@ -34,11 +34,11 @@ final class SubmissionGate {
     /** Whether new tasks are rejected. Written under the lock. */
     private volatile boolean shutdown;
 
-    /** How many runs have not finished; a cancelled one may still have tasks. */
+    /** The number of unfinished runs. It can exceed 1, because a cancelled run may still have tasks. */
     @GuardedBy("this")
     private int runs;
 
-    /** The threads that wait for room. */
+    /** The threads that are waiting for queue capacity. */
     @GuardedBy("this")
     private final BlockedSubmitters submitters;
 
@@ -61,7 +61,9 @@ final class SubmissionGate {
         return context;
     }
 
-    /** Asks the policy for its base context again if the current one was cancelled: an application that was stopped may have restarted. */
+    /**
+     * Gets a new base context from the policy if the current context was cancelled, because a stopped application may have been restarted.
+     */
     void renewContextIfCancelled() {
         if (context.isCancelled()) {
             ContextNode base = policy.baseContext();
@@ -83,7 +85,7 @@ final class SubmissionGate {
      */
     void add(SubmittedTask task, boolean waits) throws InterruptedException {
         if (shutdown) {
-            throw shutdownException(); // checked first, because a full queue would tell the submitter to try again
+            throw shutdownException(); // checked first, because a QueueFullException would invite the submitter to retry
         }
         task.admit();
         task.watchDeadline();
@@ -103,7 +105,9 @@ final class SubmissionGate {
     private QueueRun addWhenRoom(SubmittedTask task) throws InterruptedException {
         QueueRun current = addIfRoom(task);
         if (current == null && CurrentContext.node().isWithin(context)) {
-            return addIgnoringCapacity(task); // a task must not wait for room, which may free up only when it finishes
+            // The submitter is one of this executor's own tasks. It must not block, because the queue may not drain until that task
+            // finishes.
+            return addIgnoringCapacity(task);
         }
         while (current == null) {
             awaitRoom();
@@ -125,9 +129,11 @@ final class SubmissionGate {
         rejectIfEnded();
         QueueRun current = run;
         if (current == null || !current.add(task)) {
-            rejectIfEnded(); // again: if cancellation has just closed the run, its tasks may still be running and count toward the limit
+            // Check again, because cancellation may have just closed the run. Its tasks may still be running, so a new run could exceed the
+            // concurrency limit.
+            rejectIfEnded();
             current = open();
-            current.add(task); // before other threads see the run: without a task it would neither start nor finish
+            current.add(task); // add the task before publishing the run, because an empty run would neither start nor finish
             run = current;
             runs++;
         }
@@ -140,7 +146,7 @@ final class SubmissionGate {
             throw shutdownException();
         }
         if (context.isCancelledHereOrAbove()) {
-            submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the room
+            submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the free capacity
             throw new BaseCancelledException(context);
         }
     }
@@ -166,7 +172,7 @@ final class SubmissionGate {
         } catch (Throwable thrown) {
             synchronized (this) {
                 if (!submitters.remove(waiter)) {
-                    submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the room
+                    submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the free capacity
                 }
             }
             throw thrown;
@@ -184,14 +190,14 @@ final class SubmissionGate {
                 if (hasRoom()) {
                     submitters.wakeFirst();
                 }
-                submitters.onProgress(); // last, because it reads the clock only if a submitter is still waiting
+                submitters.onProgress(); // called after the wakeup, which saves a clock read if no other submitter is waiting
             }
         }
     }
 
     // Shutdown
 
-    /** Accepts no more tasks. */
+    /** Stops accepting tasks. */
     void shutdown() {
         QueueRun current;
         synchronized (this) {
@@ -205,12 +211,12 @@ final class SubmissionGate {
         }
     }
 
-    /** Accepts no more tasks, cancels the running ones, and returns the submissions that have not started. */
+    /** Stops accepting tasks, cancels the running tasks, and returns the submissions that have not started. */
     List<Runnable> shutdownNow() {
         shutdown();
         QueueRun current = run;
         List<SubmittedTask> waiting = current == null ? List.of() : current.removeAll();
-        // They are withdrawn before the cancellation, which would fail their futures.
+        // Withdraw the waiting tasks before cancelling the context, because cancellation would fail their futures.
         List<Runnable> submitted = waiting.stream().map(SubmittedTask::withdraw).toList();
         context.cancel(Exceptions.cancelled(policy.label(), ": its executor was shut down"));
         return submitted;
@@ -252,7 +258,10 @@ final class SubmissionGate {
         return (current == null ? 0 : current.waiting()) + " tasks waiting" + (isTerminated() ? ", terminated" : shutdown ? ", shut down" : "");
     }
 
-    /** Carries a rejection out of the lock. Getting the cause may run {@code onCancel} actions, and its text is user code too. */
+    /**
+     * Signals a rejection, so that the real exception can be built after the lock is released. Building it can run user code: reading the
+     * cancellation cause may run {@code onCancel} actions, and the message calls the cause's {@code toString}.
+     */
     @SuppressWarnings("serial") // never leaves this class
     private static final class BaseCancelledException extends RuntimeException {
 

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of one run that wait for a thread. Submitting threads push their tasks onto a lock-free stack; a thread that needs a task takes
- * the whole stack and reverses it into FIFO order. So the two sides seldom contend.
+ * the whole stack and reverses it into FIFO order. Submitters and workers therefore seldom contend.
  */
 final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
-    /** A task. It is in one queue at most. */
+    /** A queued task, which can be in at most one queue at a time. */
     abstract static class Submission extends IntrusiveList.Node<Submission> {
 
         // Valid while the task is on the stack.
@@ -25,7 +25,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         private int height; // the number of tasks on the stack up to and including this one
     }
 
-    /** On top of the stack when no more tasks may be added. */
+    /** A sentinel that replaces the top of the stack once no more tasks may be added. */
     private static final Submission CLOSED = new Submission() {};
 
     private final AtomicReference<@Nullable Submission> top = new AtomicReference<>();
@@ -42,10 +42,13 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     /** The tasks that were taken and have not started; null if tasks start as soon as they are taken. Changed under the lock. */
     private final @Nullable Set<T> deferred;
 
-    /** The size of {@link #inOrder}; increased before tasks are moved there, so that none is overlooked. Written under the lock. */
+    /**
+     * The size of {@link #inOrder}. It is increased before tasks are moved to that list, so that {@link #size()} never misses a task.
+     * Written under the lock.
+     */
     private final AtomicInteger sizeInOrder = new AtomicInteger();
 
-    /** Creates a queue; {@code defers} tells whether tasks that were taken may have to wait again, because of a per-key limit. */
+    /** Creates a queue. {@code defers} is true if a per-key limit may delay tasks after they have been taken. */
     SubmissionQueue(boolean defers) {
         deferred = defers ? new LinkedHashSet<>() : null;
     }
@@ -74,7 +77,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** Returns the number of queued tasks; may overcount while another thread is moving them. */
     int size() {
-        int stacked = height(top.get()); // read first
+        int stacked = height(top.get()); // read the stack first, so that tasks that are moving to the list are not missed
         return stacked + sizeInOrder.get();
     }
 
@@ -143,7 +146,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return all;
     }
 
-    @SuppressWarnings("unchecked") // only such tasks are added
+    @SuppressWarnings("unchecked") // only instances of T are added
     @GuardedBy("this")
     private @Nullable T poll() {
         if (inOrder.isEmpty()) {
@@ -154,7 +157,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return task;
     }
 
-    /** Moves all tasks from the stack to the end of the list, and leaves {@code newTop} in the stack. */
+    /** Moves all tasks from the stack to the end of the list, and sets the top of the stack to {@code newTop}. */
     @GuardedBy("this")
     private void drainStack(@Nullable Submission newTop) {
         Submission last = inOrder.last();

@@ -28,12 +28,12 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     private ContextNode parent;
 
     /**
-     * The run in whose queue the task is, or was; written before it is added there. If the deadline passes before that, the task fails but
-     * is still queued, and is then performed in its cancelled context.
+     * The run that the task was submitted to; written before the task is queued. If the deadline passes before that, the task fails but is
+     * still queued, and is later processed in its cancelled context.
      */
     private @Nullable QueueRun run;
 
-    /** Null if the policy sheds no load; written before the task is queued. */
+    /** Null if the policy does not use load shedding; written before the task is queued. */
     private LoadShedder.@Nullable Admission admission;
 
     /** Creates a task on the submitting thread; {@code parent} is the enclosing context. */
@@ -72,7 +72,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         parent = entered.parentContext();
     }
 
-    /** Starts the timer for the task's deadline, if any. May finish a pending cancellation, so the caller must hold no lock. */
+    /** Starts the timer for the task's deadline, if any. This may propagate a pending cancellation, so the caller must not hold a lock. */
     final void watchDeadline() {
         if (deadline != ContextNode.NO_DEADLINE) {
             cancellable.context().link(); // otherwise nothing would cancel a queued task at its deadline
@@ -88,21 +88,22 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     abstract Runnable submitted();
 
-    // For the run
+    // Methods called by the run
 
     @Override
     public final long forkedAt() {
         return submittedAt;
     }
 
-    /** Each task is a separate call, possibly on behalf of a different user than the next. */
+    /** Treats each task as a separate call, because successive tasks may run on behalf of different users. */
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
         ContextNode own = cancellable.contextIfCreated();
-        return own != null && runContext.isWithin(own) ? runContext : own; // in the first case, the run is this task's own nested run
+        // A run whose context is within the task's context is the task's own nested run.
+        return own != null && runContext.isWithin(own) ? runContext : own;
     }
 
-    /** Runs the task in the calling thread, which is {@code runner}'s. {@link TaskFanIn} then records its result or exception. */
+    /** Runs the task on the calling thread, which belongs to {@code runner}. {@link TaskFanIn} then records its result or exception. */
     final @Nullable Object perform(TaskWorker runner) throws Exception {
         Thread thread = Thread.currentThread();
         UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
@@ -113,7 +114,8 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
             return recover(thrown);
         } finally {
             cancellable.leave(runner, null);
-            if (thread.getUncaughtExceptionHandler() != handler) { // otherwise the task's handler would get other tasks' failures
+            // Restore the original handler, so that a handler that this task installed does not receive the failures of later tasks.
+            if (thread.getUncaughtExceptionHandler() != handler) {
                 thread.setUncaughtExceptionHandler(handler);
             }
             closeAdmission();
@@ -122,7 +124,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     abstract @Nullable Object call(TaskWorker runner) throws Exception;
 
-    /** Returns the handler for the results of this task that nobody receives. */
+    /** Returns the handler for this task's undelivered results. */
     DiscardHandler discardHandler() {
         return policy.discardHandler();
     }
@@ -173,7 +175,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
             return parent;
         }
 
-        /** The task's context is not derived from the submitter's, but nested calls need the same propagators. */
+        /** Returns the submitter's propagators. Nested calls need them, although the task's context is not derived from the submitter's. */
         @Override
         public ContextPropagators propagators() {
             return snapshot.inherited();

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 /** Fan-in of an executor: completes each task's future with its outcome. No failure cancels the run. */
 final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
-    /** A placeholder for the result of a task that was removed before it started. Its future belongs to whoever removed it. */
+    /**
+     * A placeholder for the result of a task that was removed before it started. The code that removed the task is responsible for its
+     * future.
+     */
     static final Object REMOVED = new Object();
 
     @Override

@@ -11,18 +11,18 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future of a submitted task. The JDK's class keeps the result and serves those who wait for it.
+ * The future of a submitted task. The superclass stores the result and manages waiting threads.
  *
- * <p>Until an executor accepts it, it is a plain {@link FutureTask}: an {@link java.util.concurrent.ExecutorCompletionService} creates one
- * and runs it in a command of its own.
+ * <p>Until an executor accepts this future, it behaves as a plain {@link FutureTask}. That is needed by
+ * {@link java.util.concurrent.ExecutorCompletionService}, which creates a future and runs it inside a command of its own.
  */
 class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
 
-    // Cleared when the future is done, because it may be kept much longer.
+    // Cleared on completion, because the caller may retain the future for much longer.
     private @Nullable Object submitted;
     private @Nullable Callable<V> function;
 
-    /** The task of the executor that has accepted this. */
+    /** The executor's task for this future; null unless an executor has accepted the future and it is not done yet. */
     private volatile @Nullable CallableTask task;
 
     TaskFuture(Object submitted, Callable<V> function) {
@@ -31,8 +31,8 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
         this.function = function;
     }
 
-    /** Returns a task with this future, for an executor; null if there is one already, or the future is done. */
-    @SuppressWarnings("unchecked") // the task passes on what the function has returned
+    /** Creates the executor task that completes this future. Returns null if the future already has a task or is done. */
+    @SuppressWarnings("unchecked") // the task completes the future only with the function's result, which is a V
     final @Nullable CallableTask newTask(TaskPolicy policy, ContextNode parent) {
         Object known = submitted;
         Callable<V> wanted = function;
@@ -44,18 +44,18 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
         return created;
     }
 
-    /** The executor will not run the task: makes this a plain future again. */
+    /** Turns this back into a plain future, because the executor will not run its task. */
     void forgetTask() {
         task = null;
     }
 
-    /** Returns whether the future has taken the result. */
+    /** Completes the future with {@code value}; returns false if the future was cancelled. */
     final boolean succeed(V value) {
         set(value);
         return !isCancelled();
     }
 
-    /** Returns the handler for the results of this future's task that nobody receives, given the policy's handler. */
+    /** Returns the handler for the task's undelivered results, given the policy's handler. */
     DiscardHandler discardHandler(DiscardHandler ofPolicy) {
         return ofPolicy;
     }
@@ -83,7 +83,7 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
         } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new AssertionError(e); // no other is declared
+            throw new AssertionError(e); // get declares no other checked exceptions
         }
     }
 

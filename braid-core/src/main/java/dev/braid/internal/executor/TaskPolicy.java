@@ -20,14 +20,14 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a policy between an executor's shared run, which gets the limits, and each individual task, which gets the rest. A task's
- * deadline, margin included, belongs to its context; its attempts and observers need a nested run.
+ * Splits a policy between an executor's shared run, which enforces the concurrency limits, and the individual tasks, to which all other
+ * options apply. A task's context carries its deadline, including any margin. Attempt policies and observers require a nested run per task.
  */
 final class TaskPolicy {
 
     private final RunPlan policy;
 
-    /** The plan of the nested run of one task; null if tasks need none. */
+    /** The plan for each task's nested run; null if no nested run is needed. */
     private final @Nullable RunPlan taskPlan;
 
     private final @Nullable LoadShedder shedder;
@@ -40,7 +40,9 @@ final class TaskPolicy {
         this.shedder = LoadShedder.of(policy);
     }
 
-    /** Returns the plan of the shared run. It has no action for unstarted tasks, because {@code shutdownNow()} returns those. */
+    /**
+     * Returns the plan of the shared run. It has no action for unstarted tasks, because {@code shutdownNow()} returns them to its caller.
+     */
     RunPlan sharedPlan() {
         ElementOptions elements =
                 shedder == null ? ForkedTask.applyTo(ElementOptions.limitedBy(policy.elements().limitPerKey())) : shedder.runElements();
@@ -50,7 +52,7 @@ final class TaskPolicy {
                 .with(taskPlan == null ? policy.threads() : policy.threads().forWaiting());
     }
 
-    /** As {@link LoadShedder#admit}; returns null if the policy sheds no load. */
+    /** Delegates to {@link LoadShedder#admit}; returns null if the policy does not use load shedding. */
     LoadShedder.@Nullable Admission admit(SubmittedTask task) {
         return shedder == null ? null : shedder.admit(task);
     }
@@ -72,7 +74,7 @@ final class TaskPolicy {
         return policy.label();
     }
 
-    /** Captures what is propagated from the thread that submits a task. */
+    /** Captures the submitting thread's state for propagation to the task. */
     ContextSnapshot capture() {
         return ContextSnapshot.captureDetached(policy).betweenTasks(policy);
     }
@@ -92,7 +94,8 @@ final class TaskPolicy {
         if (taskPlan == null) {
             return function.call();
         }
-        // A second attempt of a command could finish at once without doing anything: a CompletableFuture calls its function only once.
+        // Commands are not hedged. A CompletableFuture calls its function only once, so a second attempt could win immediately without
+        // doing any work.
         RunPlan plan = task instanceof CommandTask ? taskPlan.with(taskPlan.attempts().sequential()) : taskPlan;
         boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {

@@ -8,6 +8,6 @@ package dev.braid.internal.host;
 @SuppressWarnings("unused")
 public abstract class CacheLinePadding {
 
-    private int gap; // fills the space after the object header, or the JVM would put a field of the subclass there
+    private int gap; // fills the gap after the object header, where the JVM would otherwise put a subclass field
     private long p0, p1, p2, p3, p4, p5, p6, p7, p8, p9, p10, p11, p12, p13, p14;
 }

@@ -11,7 +11,10 @@ public interface Cancellation {
     /** The value of {@link #CALLER}. */
     interface Caller {
 
-        /** Returns null if nothing can cancel the calling code, or if a cancellation interrupts its thread. */
+        /**
+         * Returns the cancellation state that waits must check; null if the calling code cannot be cancelled, or if cancellation interrupts
+         * its thread.
+         */
         @Nullable Cancellation cancellation();
 
         /** Returns the host on which the calling code runs. */
@@ -31,7 +34,7 @@ public interface Cancellation {
     /** Bound in each thread that runs in a context. */
     ScopedValue<Caller> CALLER = ScopedValue.newInstance();
 
-    /** Returns the cancellation of the calling code; null if its waits need not check it. */
+    /** Returns the calling code's cancellation state, or null if blocking operations need not check it. */
     static @Nullable Cancellation ofCaller() {
         return CALLER.isBound() ? CALLER.get().cancellation() : null;
     }
@@ -42,6 +45,6 @@ public interface Cancellation {
     /** Returns whether the calling code must stop waiting. */
     boolean isCancelled();
 
-    /** Throws an exception with the cause if this is cancelled. */
+    /** If the calling code is cancelled, throws an exception that reports the cause. */
     void throwIfCancelled();
 }

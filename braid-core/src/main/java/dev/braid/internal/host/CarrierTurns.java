@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  * only when its {@link TimeSlice} is used up.
  *
  * <p>All parked threads resume through one scheduler queue, and a carrier looks for other threads only when that queue is empty. With more
- * CPU-bound threads than carriers, it never would be. So only the first thread in line parks that way, and the others wait here. Once the
- * first has a carrier again, it wakes the next. A new virtual thread therefore waits only a few time slices, however many threads are
- * computing.
+ * CPU-bound threads than carriers, that queue would never be empty. Only the first thread in line therefore parks that way, while the
+ * others wait in this class. Once the first thread has a carrier again, it wakes the next. A new virtual thread therefore waits only a few
+ * time slices, however many threads are computing.
  */
 final class CarrierTurns {
 
-    /** Low enough that no carrier waits for a thread to resume, but high enough that the scheduler's queue is often empty. */
+    /**
+     * The number of carriers per line of waiting threads. It is low enough that no carrier sits idle waiting for a thread to resume, but
+     * high enough that the scheduler's queue is often empty.
+     */
     private static final int CARRIERS_PER_LINE = 4;
 
     private static final long PATIENCE_NANOS = 20_000_000;
@@ -60,7 +63,7 @@ final class CarrierTurns {
         LINES[(int) (turn.thread.threadId() % LINES.length)].await(turn);
     }
 
-    /** As {@link #await()}, in this line. */
+    /** Like {@link #await()}, but waits in this particular line. */
     void await(Turn turn) {
         Turn first = join(turn);
         try {
@@ -72,7 +75,7 @@ final class CarrierTurns {
                 first = first();
                 boolean woken = System.nanoTime() - start < patience;
                 if (first != turn && (woken || first == previous)) {
-                    return; // otherwise, if this thread is pinned, the first in line could be waiting for its carrier
+                    return; // stop waiting: if this thread is pinned, it may hold the carrier that the first thread in line needs
                 }
             }
             TimedPark.park(1);
@@ -81,7 +84,7 @@ final class CarrierTurns {
         }
     }
 
-    /** Adds a turn; returns the first in line. */
+    /** Appends {@code turn} to the line, and returns the head of the line. */
     synchronized Turn join(Turn turn) {
         line.add(turn);
         return first();

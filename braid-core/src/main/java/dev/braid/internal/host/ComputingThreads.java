@@ -6,32 +6,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs long CPU-bound tasks for {@code perCore()} and {@code forComputing()}. A virtual thread that computes keeps its carrier and starves
- * other virtual threads. A platform thread does not, but starting platform threads up front would make short runs many times slower. So a
- * few virtual threads may compute, most carriers are left to others, and platform threads do the rest. They are not pooled, because
- * thread-locals would then leak between runs (P11).
+ * other virtual threads. A platform thread does not, but starting platform threads up front would make short runs many times slower. As a
+ * compromise, a few virtual threads may run CPU-bound work, which leaves most carriers free, and platform threads do the rest. The platform
+ * threads are not pooled, because thread-locals would then leak between runs (P11).
  */
 final class ComputingThreads {
 
-    /** The limit on platform threads that compute. Work beyond it, such as deep recursion, runs on virtual ones. */
+    /** The maximum number of CPU-bound platform threads. Any further work, for example from deep recursion, runs on virtual threads. */
     private static final int MAX_PLATFORM_THREADS = 256;
 
     static final int CARRIERS =
             Integer.getInteger("jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors());
 
     /**
-     * The virtual threads that compute, null for a free slot. Set by these threads themselves. The number of slots is a quarter of the
-     * carriers, at least one, but none if there is only one carrier.
+     * The virtual threads that are running CPU-bound work; null marks a free slot. Each thread claims its own slot. There is one slot per
+     * four carriers, with a minimum of one, unless there is only a single carrier, in which case there are no slots.
      */
     private static final AtomicReferenceArray<@Nullable Thread> VIRTUAL_SLOTS =
             new AtomicReferenceArray<>(CARRIERS == 1 ? 0 : Math.max(1, CARRIERS / 4));
 
-    /** The number of platform threads that compute; changed by the virtual threads that wait for them. */
+    /** The number of platform threads that are running CPU-bound work; updated by the virtual threads that wait for them. */
     private static final AtomicInteger PLATFORM_THREADS = new AtomicInteger();
 
     private ComputingThreads() {}
 
     /**
-     * Runs {@code part} in the calling thread, which is virtual, if that gets a slot; otherwise on a platform thread, if one can be had.
+     * Runs {@code part} on the calling virtual thread if a slot is available, and otherwise on a platform thread. Falls back to the calling
+     * thread if no platform thread is available either.
      */
     static void run(PlatformDelegate delegate, Runnable part) {
         Thread thread = Thread.currentThread();
@@ -43,7 +44,7 @@ final class ComputingThreads {
             part.run();
         } finally {
             if (slot >= 0) {
-                VIRTUAL_SLOTS.compareAndSet(slot, thread, null); // unless another thread has taken it meanwhile
+                VIRTUAL_SLOTS.compareAndSet(slot, thread, null); // free the slot, unless another thread has taken it over
             }
         }
     }
@@ -60,7 +61,7 @@ final class ComputingThreads {
         return -1;
     }
 
-    /** Runs {@code part} on the delegate's platform thread and waits for its end; returns false if no thread can be had. */
+    /** Runs {@code part} on the delegate's platform thread and waits for it to finish; returns false if no thread is available. */
     static boolean runOnPlatform(PlatformDelegate delegate, Runnable part) {
         try {
             return PLATFORM_THREADS.incrementAndGet() <= MAX_PLATFORM_THREADS && delegate.call(part);

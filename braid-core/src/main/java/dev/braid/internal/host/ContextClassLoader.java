@@ -3,7 +3,7 @@ package dev.braid.internal.host;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs users' code on Braid's threads with the context class loader of the user's thread, by which frameworks find their classes. */
+/** Runs user code on Braid's threads with the original thread's context class loader, which frameworks use to find classes. */
 public final class ContextClassLoader {
 
     private ContextClassLoader() {}
@@ -13,7 +13,7 @@ public final class ContextClassLoader {
         return Thread.currentThread().getContextClassLoader();
     }
 
-    /** Runs {@code action} in the calling thread with this context class loader, and restores its own. */
+    /** Runs {@code action} on the calling thread with {@code loader} as the context class loader, then restores the previous loader. */
     public static void run(@Nullable ClassLoader loader, Runnable action) {
         ContextClassLoader.<@Nullable Object>call(loader, () -> {
             action.run();
@@ -21,7 +21,7 @@ public final class ContextClassLoader {
         });
     }
 
-    /** As {@link #run}, with a result. */
+    /** Like {@link #run}, but returns the action's result. */
     public static <V extends @Nullable Object> V call(@Nullable ClassLoader loader, Supplier<V> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -29,11 +29,11 @@ public final class ContextClassLoader {
         try {
             return action.get();
         } finally {
-            set(thread, before); // the action itself may have changed it
+            set(thread, before); // always restore the loader, because the action itself may have changed it
         }
     }
 
-    /** Sets the context class loader of {@code thread}, unless it is set already. */
+    /** Sets the context class loader of {@code thread}, unless it is already {@code loader}. */
     public static void set(Thread thread, @Nullable ClassLoader loader) {
         if (thread.getContextClassLoader() != loader) {
             thread.setContextClassLoader(loader);

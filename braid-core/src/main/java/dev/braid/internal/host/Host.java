@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /**
- * The machine that a run uses: its clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
+ * Provides a run's clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
  * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control it.
  *
  * <p>Users' tests run on the same virtual-time host as Braid's own. For that, this package is exported to {@code dev.braid.test}, which
@@ -38,7 +38,7 @@ public interface Host extends Executor {
         return Cancellation.CALLER.isBound() ? Cancellation.CALLER.get().host() : CURRENT.orElse(SystemHost.INSTANCE);
     }
 
-    /** Returns the time by which durations are measured, in nanoseconds from an arbitrary origin. */
+    /** Returns the current time for measuring durations, in nanoseconds from an arbitrary origin. */
     long nanoTime();
 
     /** Returns the wall-clock time, for deadlines that are given as an instant. */
@@ -57,12 +57,15 @@ public interface Host extends Executor {
      */
     ThreadFactory threads(String name);
 
-    /** Returns whether a run's thread may park until there is another task; false in tests that run such threads' work on their own. */
+    /**
+     * Returns whether an idle worker thread may park until another task arrives. False for test hosts that run workers on the caller's
+     * thread.
+     */
     default boolean allowsIdleThreads() {
         return true;
     }
 
-    /** Returns the source of randomness for the calling thread, which must not keep it. */
+    /** Returns a random generator for the calling thread. The caller must not retain it. */
     default RandomGenerator random() {
         return ThreadLocalRandom.current();
     }
@@ -71,15 +74,14 @@ public interface Host extends Executor {
     @Override
     void execute(Runnable action);
 
-    /** As {@link #execute}, for an action that is expected to block, so that it must not share a thread with other actions. */
+    /** Like {@link #execute}, for an action that is expected to block and therefore needs its own thread. */
     default void executeBlocking(String threadName, Runnable action) {
         execute(action);
     }
 
     /**
      * Runs {@code part}, which may be a long computation, and returns when it has finished. It runs in the calling thread or, if that would
-     * leave too few carriers for other threads, on a platform thread. In virtual time all threads are alike, and it runs in the calling
-     * one.
+     * leave too few carriers for other threads, on a platform thread. A virtual-time host always runs it in the calling thread.
      */
     default void compute(PlatformDelegate platform, Runnable part) {
         part.run();
@@ -90,17 +92,17 @@ public interface Host extends Executor {
         return false;
     }
 
-    /** Returns whether a report may capture the stack of one more thread. The real machine limits the rate, because that is slow. */
+    /** Returns whether a report may capture another stack trace. The system host rate-limits captures, because they are slow. */
     default boolean mayCaptureStack() {
         return true;
     }
 
-    /** Returns the time by which threads measure how long their tasks take. Real time, except in tests where a seed decides it. */
+    /** Reads the clock that workers use to measure task durations. This is real time, except in tests that derive it from a seed. */
     default long workNanos() {
         return System.nanoTime();
     }
 
-    /** Returns {@link #nanoTime}, given the current {@link #workNanos}: where both are one clock, that saves reading it again. */
+    /** Returns {@link #nanoTime}, given the current {@link #workNanos}. This saves a clock read if both methods use the same clock. */
     default long nanoTimeAt(long workNanos) {
         return nanoTime();
     }
@@ -119,21 +121,21 @@ public interface Host extends Executor {
     }
 
     /**
-     * Parks the calling thread, which waits for tasks of a run. May return spuriously, as {@link LockSupport#park(Object)} may. Tests that
-     * run tasks on the caller's thread run them here.
+     * Parks the calling thread while it waits for a run's tasks. May return spuriously, like {@link LockSupport#park(Object)}. A test host
+     * that runs tasks on the caller's thread runs them during this call.
      */
     default void parkForTasks(Object blocker) {
         LockSupport.park(blocker);
     }
 
-    /** Returns how many virtual threads run in parallel; 0 in tests, where no result may be delayed until a timer fires. */
+    /** Returns the number of carrier threads. Test hosts return 0, so that results are never held back until a timer fires. */
     default int carriers() {
         return 0;
     }
 
     /**
-     * Signals that the calling thread has submitted a task that it may wait for outside of Braid. Tests that run tasks on the caller's
-     * thread run it here.
+     * Signals that the calling thread has submitted a task that it may wait for outside of Braid. A test host that runs tasks on the
+     * caller's thread runs the task during this call.
      */
     default void onTaskSubmitted() {}
 

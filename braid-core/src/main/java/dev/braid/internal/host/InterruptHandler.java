@@ -1,6 +1,6 @@
 package dev.braid.internal.host;
 
-/** Receives Braid's interrupts in place of a thread that is in a call which has a better way to stop, such as a JDBC statement. */
+/** Intercepts Braid's interrupts while a thread is in a call that has a better way to be cancelled, such as a JDBC statement. */
 public interface InterruptHandler {
 
     /**

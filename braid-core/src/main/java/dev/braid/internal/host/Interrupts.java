@@ -3,12 +3,12 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interrupts of the calling thread, as Braid's own waits respond to them. In a shield they do not: the shield takes the interrupt, and
- * delivers it when it ends.
+ * Shield-aware interrupt handling for Braid's blocking operations. Inside a shield, those operations ignore interrupts: the shield clears
+ * the interrupt status, and restores it on exit.
  */
 public final class Interrupts {
 
-    /** A wait of the JDK's, at most for the given nanoseconds. */
+    /** A blocking JDK call with a timeout in nanoseconds. */
     @FunctionalInterface
     public interface TimedWait<V extends @Nullable Object, X extends Exception> {
         V await(long nanos) throws X, InterruptedException;
@@ -16,7 +16,7 @@ public final class Interrupts {
 
     private Interrupts() {}
 
-    /** Waits at most for {@code nanos}; waits again if an interrupt ends the wait in a shield. */
+    /** Waits for up to {@code nanos}. Inside a shield, resumes waiting after an interrupt. */
     public static <V extends @Nullable Object, X extends Exception> V await(long nanos, TimedWait<V, X> wait) throws X, InterruptedException {
         long start = System.nanoTime();
         while (true) {
@@ -31,13 +31,13 @@ public final class Interrupts {
         }
     }
 
-    /** As {@link Thread#isInterrupted()}, but false in a shield. */
+    /** Like {@link Thread#isInterrupted()}, but returns false inside a shield. */
     public static boolean isInterrupted() {
         return Thread.currentThread().isInterrupted()
                 && !(Cancellation.CALLER.isBound() && Cancellation.CALLER.get().takeInterrupt());
     }
 
-    /** As {@link Thread#interrupted()}, but false in a shield. */
+    /** Like {@link Thread#interrupted()}, but returns false inside a shield. */
     public static boolean interrupted() {
         return isInterrupted() && Thread.interrupted();
     }

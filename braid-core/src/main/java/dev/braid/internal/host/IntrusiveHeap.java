@@ -5,11 +5,11 @@ import java.util.function.BiPredicate;
 
 /**
  * A binary heap whose nodes know their positions, so that any node can be removed in logarithmic time. Like an {@link IntrusiveList}, it
- * works on a full heap, as long as its capacity has been reserved. Not thread-safe.
+ * does not allocate, and so works when memory is exhausted, as long as its capacity has been reserved. Not thread-safe.
  */
 public final class IntrusiveHeap<N extends IntrusiveHeap.HeapNode> {
 
-    /** Is in one heap at most. */
+    /** A node, which can be in at most one heap at a time. */
     public abstract static class HeapNode {
 
         int index = -1;
@@ -26,7 +26,7 @@ public final class IntrusiveHeap<N extends IntrusiveHeap.HeapNode> {
         return nodes.size();
     }
 
-    /** Returns the first node if {@code index} is 0. The others are in no particular order. */
+    /** Returns the node at {@code index}. Index 0 is the head of the heap, and the other nodes are not sorted. */
     public N get(int index) {
         return nodes.get(index);
     }
@@ -40,7 +40,7 @@ public final class IntrusiveHeap<N extends IntrusiveHeap.HeapNode> {
         sift(node, nodes.size() - 1);
     }
 
-    /** Removes {@code node} if it is in this heap. It is not compared, so its sort key may have changed. */
+    /** Removes {@code node} if it is in this heap. The node is never compared, so this is safe even if its sort key has changed. */
     public void remove(N node) {
         if (node.index >= 0) {
             N last = nodes.removeLast();

@@ -4,13 +4,12 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A linked list whose entries are the nodes themselves, so that nothing here needs memory: however full the heap is, a thread that releases
- * a resource must be able to pass it on, a cancel must reach all listeners, and no claimed task may be lost. Not thread-safe; guarded by
- * its owner.
+ * A linked list whose elements are its nodes, so that no operation allocates. Even when the heap is full, a released resource must be
+ * handed to the next waiter, cancellation must reach all listeners, and no claimed task may be lost. Not thread-safe; guarded by its owner.
  */
 public class IntrusiveList<N extends IntrusiveList.Node<N>> {
 
-    /** Is in one list at most. */
+    /** A node, which can be in at most one list at a time. */
     public abstract static class Node<N extends Node<N>> {
 
         @Nullable IntrusiveList<N> list;
@@ -38,17 +37,17 @@ public class IntrusiveList<N extends IntrusiveList.Node<N>> {
         return last;
     }
 
-    /** Returns the node behind another one, or the first if that is null; null if there is none. */
+    /** Returns the node after {@code previous}, or the first node if {@code previous} is null. Returns null if there is no such node. */
     public @Nullable N next(@Nullable N previous) {
         return previous == null ? first : previous.next;
     }
 
-    /** Returns the node in front of another one; null if there is none. */
+    /** Returns the node before {@code node}, or null if there is none. */
     public @Nullable N previous(N node) {
         return node.previous;
     }
 
-    /** Adds a node to a list that is sorted by {@code key}, behind nodes with an equal key. Searches from the nearer end. */
+    /** Adds a node to a list that is sorted by {@code key}, after any nodes with an equal key. Searches from the nearer end. */
     public void addSorted(N node, ToLongFunction<? super N> key) {
         long value = key.applyAsLong(node);
         N previous = last;
@@ -68,7 +67,7 @@ public class IntrusiveList<N extends IntrusiveList.Node<N>> {
         addAfter(last, node);
     }
 
-    /** Adds a node behind another one; in front of all if that is null. */
+    /** Inserts {@code node} after {@code previous}, or at the head of the list if {@code previous} is null. */
     public void addAfter(@Nullable N previous, N node) {
         N next = next(previous);
         node.list = this;

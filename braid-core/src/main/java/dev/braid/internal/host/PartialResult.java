@@ -28,7 +28,7 @@ public final class PartialResult<S extends @Nullable Object> implements AutoClos
         return known;
     }
 
-    /** Allocates nothing. */
+    /** Drops the value because the heap is full. Does not allocate. */
     public void drop(OutOfMemoryError full) {
         error = full;
         value = null;

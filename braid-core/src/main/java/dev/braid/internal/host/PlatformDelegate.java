@@ -7,12 +7,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The platform thread that computes for one virtual thread, its owner, while the owner waits. It is started on demand, and may stay parked
- * between calls until the owner dismisses it.
+ * A platform thread that runs CPU-bound work on behalf of one virtual thread, its owner, while the owner waits. It is started on demand,
+ * and may stay parked between calls until the owner dismisses it.
  */
 public final class PlatformDelegate {
 
-    /** Idle threads have their own budget. If they counted as computing, stalled runs would force other runs onto the carriers. */
+    /**
+     * The maximum number of idle platform threads. If they counted toward the limit on CPU-bound threads instead, stalled runs would force
+     * other runs onto the carriers.
+     */
     private static final int MAX_IDLE = 256;
 
     /** The number of idle platform threads in the JVM; incremented by those threads, and decremented by their owners. */
@@ -28,11 +31,11 @@ public final class PlatformDelegate {
     /** Whether no more calls follow; written by the owner. */
     private volatile boolean dismissed;
 
-    // Written by the platform thread before it clears the part, and then used by the owner.
+    // Written by the platform thread before it clears the "part" field, and then read by the owner.
     private @Nullable Throwable thrown;
     private @Nullable Thread idleThread;
 
-    /** Creates a delegate for the calling thread. After each call, {@code expectsCalls} decides whether the platform thread stays. */
+    /** Creates a delegate for the calling thread. After each call, {@code expectsCalls} decides whether the platform thread stays alive. */
     public PlatformDelegate(String name, BooleanSupplier expectsCalls) {
         this.name = name;
         this.expectsCalls = expectsCalls;
@@ -80,7 +83,7 @@ public final class PlatformDelegate {
             Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name(name).start(this::serve);
             return true;
         } catch (OutOfMemoryError e) {
-            return false; // the system has no more threads
+            return false; // the operating system cannot create another thread
         }
     }
 
@@ -92,7 +95,7 @@ public final class PlatformDelegate {
         }
     }
 
-    /** Returns whether the thread stays for another call. */
+    /** Runs the current call, and returns whether the thread should stay alive for another. */
     private boolean runPart() {
         try {
             Objects.requireNonNull(part).run();
@@ -111,6 +114,6 @@ public final class PlatformDelegate {
 
     private void park() {
         LockSupport.park(this);
-        Thread.interrupted(); // this thread runs no task now, and an interrupt would keep it from parking
+        Thread.interrupted(); // no task is running on this thread, and a leftover interrupt would prevent it from parking
     }
 }

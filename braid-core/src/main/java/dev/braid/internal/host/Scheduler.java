@@ -7,17 +7,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs actions after a delay, on one daemon platform thread as long as they are quick, and on more if they are not. The threads are
- * platform threads because CPU-bound tasks may hold all carriers for seconds.
+ * Runs actions after a delay. It uses a single daemon thread while the actions are quick, and adds threads if they are slow. The threads
+ * are platform threads because CPU-bound tasks may hold all carriers for seconds.
  *
- * <p><b>Waiting.</b> A thread that finds nothing due becomes the {@link #waiter}, or exits if there is one already. The waiter publishes
- * when it will wake up and then checks for new entries; {@link #schedule} adds its entry and then reads that time. So one of the two sees
- * the other, and a timer that is due later wakes nobody. The last thread exits by the same protocol after the keep-alive time.
+ * <p><b>Waiting.</b> A thread that finds nothing due becomes the {@link #waiter}, or exits if another thread is already waiting. The waiter
+ * publishes its wakeup time and then checks for new entries, whereas {@link #schedule} adds its entry and then reads that time. At least
+ * one of them therefore sees the other's write, and an entry that is due after the wakeup time needs no unpark. The last thread uses the
+ * same protocol to exit after the keep-alive time.
  *
- * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If the
- * actions of a whole period were slow, it adds a thread. It adds twice as many each time as long as the threads are blocked, or more of
- * them get more done; they do not if actions compete for the CPU or for a lock. So one blocked action delays the others by at
- * most two periods, and n of them by about log n periods.
+ * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If actions
+ * were slow for a whole period, it adds a thread. The number of added threads doubles each period as long as the threads are blocked or
+ * throughput keeps rising, which is not the case if actions compete for the CPU or for a lock. As a result, one blocked action delays the
+ * others by at most two periods, and n blocked actions delay them by about log n periods.
  */
 final class Scheduler {
 
@@ -36,13 +37,13 @@ final class Scheduler {
     /** Incremented after a thread has started, and decremented by a thread that is about to exit. */
     private final AtomicInteger threads = new AtomicInteger();
 
-    /** Held while the first thread is started. Callers never take this object's own lock, so they cannot delay its threads. */
+    /** The lock for starting the first thread. Callers never take the scheduler's own lock, so they cannot delay its threads. */
     private final Object starting = new Object();
 
     /** The thread that waits for the next action; null if all are busy. Set by that thread under the lock, and cleared by it. */
     private volatile @Nullable Thread waiter;
 
-    /** When the waiter wakes up by itself; written before {@link #waiter}. */
+    /** The time at which the waiter's park times out; written before {@link #waiter}. */
     private volatile long wakeAt;
 
     /** Whether the monitor has a check scheduled. */
@@ -67,7 +68,7 @@ final class Scheduler {
     private int growth;
 
     /**
-     * Creates a scheduler, which starts its first thread with its first action.
+     * Creates a scheduler, which starts no thread until an action is scheduled.
      *
      * @param monitor null if the actions never block
      */
@@ -78,7 +79,7 @@ final class Scheduler {
         this.periodNanos = periodNanos;
     }
 
-    /** Runs {@code action} after {@code delayNanos}, and logs what it throws. */
+    /** Runs {@code action} after {@code delayNanos}, and logs any exception that it throws. */
     Timer schedule(long delayNanos, Runnable action) {
         long due = System.nanoTime() + Math.clamp(delayNanos, 0, MAX_DELAY_NANOS);
         var entry = new TimerQueue.ScheduledAction(due, action);
@@ -146,7 +147,8 @@ final class Scheduler {
             waiter = Thread.currentThread();
         }
         try {
-            if (!queue.hasNewEntries() && queue.nanosToNext(now) == nanos) { // a busy thread may have sorted the new entries
+            // Check the next due time too, because a busy thread may already have moved the new entries to the heap.
+            if (!queue.hasNewEntries() && queue.nanosToNext(now) == nanos) {
                 LockSupport.parkNanos(this, wakeAt - now);
             }
         } finally {
@@ -155,7 +157,7 @@ final class Scheduler {
         return System.nanoTime() - now < keepAliveNanos || !tryRetire();
     }
 
-    /** Lets the calling thread exit if it is the only one and the queue is empty. While others are blocked, it has to stay. */
+    /** Lets the calling thread exit if it is the only thread and the queue is empty. It must stay alive while other threads are blocked. */
     private boolean tryRetire() {
         if (threads.decrementAndGet() <= 0 && !queue.hasNewEntries() && queue.nanosToNext(0) == Long.MAX_VALUE) {
             return true;
@@ -197,7 +199,7 @@ final class Scheduler {
                 startThread();
             }
         } catch (OutOfMemoryError full) {
-            // The system has no more threads, so the actions wait for the existing ones.
+            // The operating system cannot create more threads, so the actions must wait for the existing threads.
         }
         synchronized (this) {
             monitored = false;
@@ -214,7 +216,7 @@ final class Scheduler {
         finishedInLastPeriod = finishedSinceCheck;
         if (caughtUp || finishedSinceCheck >= QUICK_ACTIONS_PER_PERIOD * running) {
             growth = 0;
-        } else if (threadsHelp || growth == 1) { // the second step probes whether they help
+        } else if (threadsHelp || growth == 1) { // always double once, to probe whether more threads help
             growth = Math.clamp(2L * growth, 1, running);
         } else {
             growth = 1;
@@ -230,7 +232,10 @@ final class Scheduler {
         return group;
     }
 
-    /** May outlive the thread that starts it, and so inherits nothing: no thread-locals, context class loader, group or priority. */
+    /**
+     * A scheduler thread. It may outlive the thread that starts it, so it inherits no thread-locals, context class loader, group or
+     * priority.
+     */
     private final class SchedulerThread extends Thread {
 
         SchedulerThread() {
@@ -252,7 +257,7 @@ final class Scheduler {
                         return;
                     }
                 } catch (OutOfMemoryError full) {
-                    // Even logging failed. This thread is still counted, so no other would replace it.
+                    // Even logging failed. Keep running, because this thread is still counted and would not be replaced.
                 }
             }
         }

@@ -3,24 +3,29 @@ package dev.braid.internal.host;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits briefly for a handoff from another thread, because parking and waking a thread take as long as many handoffs.
+ * Spins briefly while waiting for a handoff from another thread, because parking and waking a thread costs as much as many handoffs.
  *
- * <p>Spinning pays only while the other thread runs on another CPU, and only success shows whether it does. So a success allows the longest
- * spin, and each failure shortens the next. Once the budget is zero, waits skip the spin, except for retries with exponential backoff.
- * Spinning therefore costs almost nothing where it never pays, as with a thousand stages on two CPUs.
+ * <p>Spinning pays off only while the other thread is running on another CPU, and the only way to find out is to try. A successful spin
+ * therefore resets the spin budget to its maximum, and each failed spin reduces it. Once the budget is zero, waits skip spinning, except
+ * for occasional retries with exponential backoff. Spinning thus costs almost nothing where it never pays off, as with a thousand stages on
+ * two CPUs.
  *
- * <p>Spins are bounded by {@link System#nanoTime}: the pause instruction is several times longer on some CPUs than on others, and a
- * {@link Host}'s clock may stand still. Any waiting thread writes the fields without a lock, since a lost update only affects the estimate.
+ * <p>Spins are bounded by {@link System#nanoTime}, because the pause instruction takes several times longer on some CPUs than on others,
+ * and a {@link Host}'s clock may not advance. Waiting threads write the fields without a lock, since a lost update only affects the
+ * estimate.
  */
 public final class Spinner extends CacheLinePadding {
 
-    /** About the cost of parking and waking a virtual thread, or of starting another. */
+    /** The approximate cost of parking and waking a virtual thread, or of starting a new one. */
     public static final int PARK_NANOS = 3_000;
 
     /** Returned by {@link #spin} when its time is up. */
     public static final long EXPIRED = Long.MIN_VALUE;
 
-    /** Outlasts the wakeup of the other thread. With shorter spins, threads that have parked once keep taking turns to park. */
+    /**
+     * The default spin time, which is long enough for the other thread to wake up. With shorter spins, once one thread has parked, the two
+     * threads keep parking alternately.
+     */
     private static final int DEFAULT_NANOS = 2 * PARK_NANOS;
 
     /** How much longer a platform thread spins, because the operating system is slower to wake it. */
@@ -31,7 +36,10 @@ public final class Spinner extends CacheLinePadding {
     private static final int STEPS = 8;
     private static final int MAX_SKIPS = 1024;
 
-    /** After this many successes one wait parks. Two threads that always find each other spinning would never free their carriers. */
+    /**
+     * The number of successful spins after which one wait is forced to park. Otherwise, two threads whose spins always succeed would never
+     * release their carriers.
+     */
     private static final int MAX_STREAK = 1000;
 
     private final int maxNanos;
@@ -41,7 +49,7 @@ public final class Spinner extends CacheLinePadding {
     private int skipsLeft;
     private int streak;
 
-    /** Creates a spinner that retries rarely, for places where it could keep a CPU from other threads with work to do. */
+    /** Creates a spinner that rarely retries after failed spins, for use where spinning could take CPU time from runnable threads. */
     public Spinner() {
         this(DEFAULT_NANOS, 64);
     }
@@ -99,7 +107,7 @@ public final class Spinner extends CacheLinePadding {
     /**
      * Pauses between two checks, or returns false if the deadline has passed. Each check takes a cache line away from the other thread, so
      * a longer interval lets that thread hand off several elements at once. Also returns false if the clock does not advance: a coarse
-     * clock would prolong the spin, and one that a model checker has frozen would never end it.
+     * clock would prolong the spin, and a clock frozen by a model checker would make it spin forever.
      */
     public static boolean pause(long deadline, int intervalNanos) {
         long start = System.nanoTime();
@@ -113,21 +121,24 @@ public final class Spinner extends CacheLinePadding {
     }
 
     /**
-     * Takes one step of a spin that lasts {@code nanos} regardless of earlier outcomes. The {@code state} is 0 at first, and then the
-     * previous result, so a loop that succeeds at once never reads the clock.
+     * Performs one iteration of a spin that lasts {@code nanos} regardless of earlier outcomes. Pass 0 as {@code state} on the first call,
+     * and the previous result on later calls. A loop that succeeds immediately thus never reads the clock.
      */
     public static long spin(long state, int nanos) {
         return state == 0 ? deadline(nanos) : pause(state, 0) ? state : EXPIRED;
     }
 
-    /** Like {@link #spin}, but then keeps parking briefly. For waiting on a thread that is between two writes. Preserves interrupts. */
+    /**
+     * Like {@link #spin}, but parks briefly on each call once the spin has expired. Use it to wait for a thread that is between two writes.
+     * Preserves the interrupt status.
+     */
     public static long backOff(long state) {
         if (state != EXPIRED) {
             return spin(state, PLATFORM_FACTOR * PARK_NANOS);
         }
-        boolean interrupted = Thread.interrupted(); // or parking would return at once
+        boolean interrupted = Thread.interrupted(); // clear the status, because parking would otherwise return immediately
         if (interrupted) {
-            TimedPark.park(1); // consumes the permit that each interrupt leaves, or this thread would never free its carrier
+            TimedPark.park(1); // consume the interrupt's unpark permit; otherwise this thread would never release its carrier
         }
         TimedPark.park(BACKOFF_NANOS); // the other thread may need this carrier, and yielding would starve timers: see CarrierTurns
         if (interrupted) {

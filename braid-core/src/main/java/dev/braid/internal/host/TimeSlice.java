@@ -47,7 +47,7 @@ public final class TimeSlice {
         return now - start >= NANOS;
     }
 
-    /** Returns whether a whole slice has passed since the last reading. A thread whose steps are short must then have been waiting. */
+    /** Returns whether a whole slice has passed since the last clock reading. If the steps are short, that means the thread was blocked. */
     public boolean hasGapUntil(long now) {
         return now - lastReading > NANOS;
     }
@@ -59,23 +59,23 @@ public final class TimeSlice {
         }
     }
 
-    /** Starts a new slice, because the thread has yielded and got its carrier back at {@code now}. */
+    /** Starts a new slice, because the thread has yielded and resumed at {@code now}. */
     public void restartAt(long now) {
         start = now;
         lastReading = now;
     }
 
-    /** Starts a new slice with the next reading, because the thread has waited. */
+    /** Starts a new slice at the next clock reading, because the thread was blocked. */
     public void restart() {
         start = NOT_STARTED;
     }
 
-    /** Returns how many steps fit into a small part of a slice, judging by the last ones. */
+    /** Returns how many steps fit into a small part of a slice, based on the duration of recent steps. */
     public int batchSize() {
         return batchSize;
     }
 
-    /** Returns the average duration of the last steps, or a whole slice if none has been measured. */
+    /** Returns the average duration of recent steps, or the length of a slice if no step has been measured. */
     public long stepNanos() {
         return stepNanos;
     }

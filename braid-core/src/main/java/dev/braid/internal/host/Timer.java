@@ -4,6 +4,6 @@ package dev.braid.internal.host;
 @FunctionalInterface
 public interface Timer {
 
-    /** Cancels the action unless it has begun. Idempotent, does not block. */
+    /** Cancels the action unless it has started. Idempotent and non-blocking. */
     void cancel();
 }

@@ -2,22 +2,22 @@ package dev.braid.internal.host;
 
 import org.jspecify.annotations.Nullable;
 
-/** A sequence of timers, each set after the one before it has fired, until the chain is closed. Thread-safe. */
+/** A sequence of timers, each scheduled after its predecessor has fired, until the chain is closed. Thread-safe. */
 public final class TimerChain {
 
-    // Every method takes the lock, because a timer may fire, and set the next one, before the thread that set it has stored it here. The
-    // fields are not annotated, since braid-test compiles against this class without the annotation.
+    // Every method is synchronized, because a timer may fire and schedule its successor before it has itself been stored here. The fields
+    // have no @GuardedBy, because that annotation is unavailable when braid-test compiles against this class.
     private @Nullable Timer last;
     private boolean closed;
 
-    /** Sets the next timer, unless the chain is closed. The one before it must have fired. */
+    /** Schedules the next timer, unless the chain is closed. The previous timer must have fired. */
     public synchronized void schedule(Host host, long delayNanos, Runnable action) {
         if (!closed) {
             last = host.schedule(delayNanos, action);
         }
     }
 
-    /** As {@link #schedule}, but returns false if there is no memory for the timer. */
+    /** Like {@link #schedule}, but returns false if there is no memory for the timer. */
     public synchronized boolean trySchedule(Host host, long delayNanos, Runnable action) {
         if (closed) {
             return true;

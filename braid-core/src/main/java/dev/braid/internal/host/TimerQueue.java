@@ -49,7 +49,7 @@ final class TimerQueue {
     /** The top of the stack; pushed by any thread, and emptied by the scheduler's threads. */
     private final AtomicReference<@Nullable ScheduledAction> added = new AtomicReference<>();
 
-    /** Entries that were taken from the stack and are not in the heap yet, the oldest first. They stay here if the heap cannot grow. */
+    /** Entries that were taken from the stack and are not in the heap yet, oldest first. They stay here if the heap cannot grow. */
     @GuardedBy("this")
     private @Nullable ScheduledAction unsorted;
 
@@ -59,7 +59,7 @@ final class TimerQueue {
     @GuardedBy("this")
     private int sequence;
 
-    /** The heap size at which cancelled entries are purged. It is twice the number of live ones, so purging takes amortized O(1). */
+    /** The heap size at which cancelled entries are purged. It is twice the number of live entries, so purging takes amortized O(1). */
     @GuardedBy("this")
     private int purgeAt = BATCH;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a periodic check on a single timer, for as long as there is anything to check.
  *
  * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and a thread that
- * stops the timer clears {@link #watching} before checking once more. So at least one of the two sees the other.
+ * stops the timer clears {@link #watching} before checking once more. At least one of the two threads therefore sees the other's write.
  */
 public abstract class Watchdog {
 
@@ -52,7 +52,7 @@ public abstract class Watchdog {
             return false;
         }
         setTimer(delayNanos);
-        watching = pending; // only now, or other tasks would start and rely on a timer that is not running yet
+        watching = pending; // set last, so that other tasks cannot start and rely on a timer that is not scheduled yet
         return true;
     }
 
@@ -81,7 +81,10 @@ public abstract class Watchdog {
         }
     }
 
-    /** Returns false if the timer's own check is running; that check stops the timer if it finds nothing. */
+    /**
+     * Cancels the pending timer. Returns false if the timer is running its check, which stops the timer itself if there is nothing to
+     * check.
+     */
     private synchronized boolean cancelTimer() {
         if (!pending || timer == null) {
             return false;

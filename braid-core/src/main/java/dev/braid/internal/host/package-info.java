@@ -1,12 +1,12 @@
 /**
- * The machine that runs use: clocks, timers and threads ({@link dev.braid.internal.host.Host}). Tests replace it with their own.
+ * The clocks, timers and threads that runs use, behind the {@link dev.braid.internal.host.Host} interface. Tests substitute their own host.
  *
- * <p>On the real machine, timers and callbacks each have a {@code Scheduler}. A timer's action must not block or call user code, which
- * includes {@code toString}, {@code getMessage} and the logging back end. It passes such work to
+ * <p>In production, timers and callbacks each have a {@code Scheduler}. A timer's action must not block or call user code, which
+ * includes {@code toString}, {@code getMessage} and the logging backend. It passes such work to
  * {@link dev.braid.internal.host.Host#execute}; code that is only sometimes reached from a timer uses
  * {@link dev.braid.internal.host.SystemHost#runOffTimer}. The caller of user code sets the context class loader itself.
  *
- * <p>{@code SystemHost} is the real machine. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
+ * <p>{@code SystemHost} is the production host. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
  * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
  * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort waits; {@code ContextClassLoader} sets the class loader

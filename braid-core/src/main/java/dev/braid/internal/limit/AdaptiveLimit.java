@@ -1,60 +1,62 @@
 package dev.braid.internal.limit;
 
 /**
- * Finds how many permits a service can use at once, from the latencies of the attempts that hold them. Guarded by its pool.
+ * Estimates how much concurrency a service can handle, based on the latencies of the attempts that hold permits. Guarded by its pool.
  *
- * <p>While a service has room, its latency does not depend on the number of attempts; beyond that they queue, and it grows with them. So
- * the latency without a queue, divided by the current one, estimates the share of the attempts that the service works on. TCP Vegas sizes
- * its window by this (Brakmo and Peterson, 1995), and Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits
- * </a> and Envoy's <a
+ * <p>While a service has spare capacity, its latency does not depend on the number of concurrent attempts. Beyond that point, attempts
+ * queue and latency grows. The ratio of the <em>baseline</em> latency, without queueing, to the current latency therefore estimates the
+ * fraction of attempts that the service is actually processing. TCP Vegas uses this ratio to size its window (Brakmo and Peterson, 1995),
+ * and Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a> and Envoy's <a
  * href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">gradient controller</a>
- * their limits. The rule is Envoy's:
+ * use it to set their limits. The formula is Envoy's:
  *
  * <pre>
- *   limit = gradient × limit + √limit        gradient = latency without a queue / latency, from ½ to 1
+ *   limit = gradient × limit + √limit        gradient = baseline latency / latency, from ½ to 1
  * </pre>
  *
- * <p><b>Rounds.</b> The limit changes after each round of about as many attempts as it allows, of at least {@value #MIN_SAMPLES}. Those
- * that ran when the round began do not count, because they met another limit.
+ * <p><b>Rounds.</b> The limit is updated after each round. A round has about as many attempts as the limit allows at once, but at least
+ * {@value #MIN_SAMPLES}. Attempts that were already running when the round started are ignored, because they ran under the previous limit.
  *
- * <p><b>Noise.</b> A latency is the mean of logarithms, so that a few slow attempts do not hide the others. Two latencies differ only by
- * what exceeds their standard errors. A fixed tolerance is not enough: for tasks of similar length it allows a needless queue, and where
- * lengths vary, the lowest of many noisy latencies would be taken for the one without a queue, and the limit would fall forever.
+ * <p><b>Noise.</b> Latencies are averaged on a logarithmic scale, so that a few slow attempts do not dominate. The difference between two
+ * averages counts only to the extent that it exceeds their standard errors. A fixed tolerance is not enough. If tasks have similar
+ * durations, it would allow needless queueing. If durations vary, the lowest of many noisy averages would be mistaken for the baseline, and
+ * the limit would fall forever.
  *
- * <p><b>The latency without a queue</b> changes when the service does. So it is measured again in a round under half of the limit, which
- * drains the queue: after {@value #ROUNDS_TO_PROBE} rounds, and when the limit has halved. The latter tells a service whose attempts take
- * longer, but which still works on as many, from one that works on fewer.
+ * <p><b>Probing.</b> The baseline changes with the service, so it is remeasured in a round at half the limit, which drains the queue. That
+ * happens every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. The latter probe distinguishes a service that has
+ * merely become slower from a service that can handle less concurrency.
  *
- * <p>A <b>{@linkplain CollapseDetector collapse}</b> halves the permits in use. If the next successes are as fast as ever, it was an
- * outage rather than overload, and the earlier limit is restored.
+ * <p>A <b>{@linkplain CollapseDetector collapse}</b> halves the permits in use. If the next successes are as fast as before, the cause was
+ * an outage rather than overload, and the earlier limit is restored.
  */
 final class AdaptiveLimit {
 
-    /** In place of a latency: the attempt was cancelled, and says nothing about the service. */
+    /** A sentinel latency for a cancelled attempt, which provides no information about the service. */
     static final long CANCELLED = -1;
 
-    /** In place of a latency: the attempt failed. */
+    /** A sentinel latency for a failed attempt. */
     static final long FAILED = -2;
 
-    /** In place of a latency: the attempt failed after an unusually long time, as with a task timeout. */
+    /** A sentinel latency for an attempt that failed after an unusually long time, as with a task timeout. */
     static final long FAILED_SLOWLY = -3;
 
-    /** In place of a latency: the attempt ran into its deadline. Only the {@link CollapseDetector} counts it. */
+    /** A sentinel latency for an attempt that missed its deadline. Only the {@link CollapseDetector} counts it. */
     static final long MISSED_DEADLINE = -4;
 
     private static final int MIN_SAMPLES = 16;
     private static final int ROUNDS_TO_PROBE = 50;
     private static final int ROUNDS_TO_RELAPSE = 3;
 
-    /** Latencies that differ by less are the same. */
+    /** Latencies within this tolerance are considered equal. */
     private static final double TOLERANCE = Math.log(1.05);
 
-    /** An attempt is slow if it takes this much longer than without a queue. */
+    /** An attempt is slow if it exceeds the baseline latency by this factor, stored as a logarithm. */
     private static final double SLOW = Math.log(1.5);
 
     /**
-     * By how many standard errors latencies must differ in addition. With one, the limit of a service with exponential latencies sometimes
-     * stays at half of what it could be; with two, it is twice as high as needed.
+     * The number of standard errors by which latencies must differ, in addition to {@link #TOLERANCE}. For a service with exponentially
+     * distributed latencies, a value of 1 sometimes leaves the limit at half its optimum, and a value of 2 makes it twice as high as
+     * needed.
      */
     private static final double STANDARD_ERRORS = 1.3;
 
@@ -64,20 +66,20 @@ final class AdaptiveLimit {
 
     private double limit;
 
-    /** The limit before a collapse, until a round has had successes; otherwise 0. */
+    /** The limit before the last collapse. Reset to 0 after the first round that includes a success. */
     private double limitBeforeCollapse;
 
-    /** Counts only rounds with successes. */
+    /** The number of rounds since the last collapse, counting only rounds that included a success. */
     private long roundsSinceCollapse = ROUNDS_TO_RELAPSE;
 
-    /** Whether no queue was seen yet: until then the limit doubles in each round. */
+    /** Whether the limit is in slow start, during which it doubles each round until queueing or a failure is observed. */
     private boolean starting = true;
 
-    // The latency without a queue, as a logarithm, with the square of its standard error; unknown before the first round has ended.
+    // The logarithm of the baseline latency, and the square of its standard error. Unknown until the first round is complete.
     private double unqueued = Double.POSITIVE_INFINITY;
     private double unqueuedVariance;
 
-    /** Whether this round measures the latency without a queue, under half of the limit. */
+    /** Whether this round runs at half the limit in order to measure the baseline latency. */
     private boolean probing;
 
     private int roundsSinceProbe;
@@ -103,7 +105,7 @@ final class AdaptiveLimit {
         return maxLimit;
     }
 
-    /** Returns how many permits there are now. */
+    /** Returns the current pool size. */
     int permits() {
         return (int) Math.max(minLimit, probing ? limit / 2 : limit);
     }
@@ -113,11 +115,11 @@ final class AdaptiveLimit {
     }
 
     /**
-     * Records the end of an attempt.
+     * Records a finished attempt.
      *
-     * @param latency in nanoseconds, or a value in place of that
-     * @param held the permits that were held until then, those of this attempt included
-     * @param waiting the number of requests that wait
+     * @param latency the latency in nanoseconds, or a sentinel such as {@link #FAILED}
+     * @param held the number of permits held, including this attempt's
+     * @param waiting the number of waiting requests
      */
     void record(long latency, int weight, int held, int waiting) {
         if (latency != FAILED && collapse.record(latency, weight, held)) {
@@ -151,7 +153,7 @@ final class AdaptiveLimit {
     }
 
     private void onCollapse(int held) {
-        if (roundsSinceCollapse > 0) { // a quick relapse shows that the earlier limit was too high
+        if (roundsSinceCollapse > 0) { // A second collapse soon after the first shows that the earlier limit was too high to be restored.
             limitBeforeCollapse = roundsSinceCollapse > ROUNDS_TO_RELAPSE ? limit : 0;
         }
         roundsSinceCollapse = 0;
@@ -186,7 +188,7 @@ final class AdaptiveLimit {
             roundsSinceProbe = 0;
             limitAtProbe = limit;
         } else {
-            if (exhausted) { // otherwise the latency says nothing about a higher limit
+            if (exhausted) { // adapt only if the pool was saturated; otherwise the latency does not show the effect of the limit
                 adapt(successes == 0 ? 1 : Math.exp(Math.min(0, unqueued + noise - latency)));
             }
             roundsSinceProbe++;
@@ -204,7 +206,10 @@ final class AdaptiveLimit {
         exhausted = false;
     }
 
-    /** Sets the limit by the share of the attempts that are not in a queue. Failures reduce it, by half if all attempts failed. */
+    /**
+     * Updates the limit, given the fraction of attempts that are not queued at the service. Failures reduce the gradient, by half if all
+     * attempts failed.
+     */
     private void adapt(double share) {
         double gradient = Math.max(0.5, share * (1 - 0.5 * failures / (successes + failures)));
         starting &= gradient == 1;

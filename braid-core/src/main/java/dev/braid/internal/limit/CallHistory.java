@@ -4,29 +4,35 @@ import dev.braid.internal.limit.DurationEstimate.Pricing;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** The recent calls of one policy, or of a whole limit, and how much time a new one needs to be worth starting. Not thread-safe. */
+/**
+ * Tracks the recent calls of one policy, or of a whole pool or rate limit, and estimates how much time a new call must have left to be
+ * worth starting. Not thread-safe.
+ */
 final class CallHistory {
 
     private static final int SIZE = 256;
 
-    /** How well a call must use the limit under full pressure. */
+    /** The goodput per unit of cost that a call must be expected to achieve under full pressure, relative to the optimum. */
     private static final double EFFICIENCY = 0.95;
 
     private final Pricing pricing;
 
-    /** The calls that finished last, each with the value of {@link #arrivals} at that time. */
+    /** The most recently finished calls, each mapped to the value of {@link #arrivals} when it finished. */
     private final SequencedMap<CallState, Long> calls = new LinkedHashMap<>();
 
     private long arrivals;
 
-    /** The longest time that was not enough for a call. It outlasts the samples, so that hanging calls do not get more time again. */
+    /**
+     * The longest time that any call has run without fully succeeding. It is kept after the sample is evicted, so that hanging calls are
+     * not granted extra time again.
+     */
     private long longestInVain;
 
-    // Calls that miss their deadline in the work that follows their attempts, which the durations do not include.
+    // These fields track calls that miss their deadline after their last attempt, during work that the sampled durations do not include.
     private MovingShare failingLate = new MovingShare();
     private long nanosWithLaterWork;
 
-    /** Whether a call has timed out in the queue since the last one started, and when the first did. */
+    /** Whether any call has timed out in the queue since a call last started. The next field is the time of the first such timeout. */
     private boolean starving;
 
     private long starvingSince;
@@ -63,7 +69,7 @@ final class CallHistory {
         changes++;
     }
 
-    /** Removes a call that has turned out not to be finished. */
+    /** Removes a call that was considered finished, but has made another attempt. */
     void remove(CallState call) {
         calls.remove(call);
     }
@@ -79,14 +85,15 @@ final class CallHistory {
 
     /** Returns how much time a call needs, or 0 if that is unknown. The {@code pressure} ranges from 0 to 1. */
     long nanosNeeded(long now, long budget, double pressure) {
-        if (starving && now - starvingSince > budget) { // without new samples, a wrong estimate would never be corrected
+        // Calls keep timing out without starting. Discard the estimate, because without new samples it could never be corrected.
+        if (starving && now - starvingSince > budget) {
             calls.clear();
             nanosWithLaterWork = 0;
         }
         if (calls.isEmpty()) {
             return 0;
         }
-        if (changes >= Math.sqrt(calls.size())) { // an estimate takes a sort
+        if (changes >= Math.sqrt(calls.size())) { // update only occasionally, because each estimate sorts the samples
             updateEstimate(budget, pressure);
         }
         return Math.max(needed, (long) (nanosWithLaterWork * pressure));

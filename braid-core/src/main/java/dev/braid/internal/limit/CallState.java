@@ -1,12 +1,18 @@
 package dev.braid.internal.limit;
 
-/** What an overloaded limit knows about the attempts that share a deadline. Used under the lock of its {@link OverloadControl}. */
+/**
+ * The state that an overloaded pool or rate limit keeps for one call, that is, for the attempts that share a deadline. Guarded by its
+ * {@link OverloadControl}.
+ */
 final class CallState {
 
-    /** A call with more attempts is a batch. Its further attempts get no preference, so that it cannot monopolize the limit. */
+    /**
+     * A call with more than this many attempts counts as a batch. Its later attempts get no priority, so that it cannot monopolize the
+     * limit.
+     */
     private static final int MAX_ATTEMPTS = 128;
 
-    /** The history of the policy whose attempt was seen first. */
+    /** The history for the policy of this call's first observed attempt. */
     final CallHistory history;
 
     private long attempts;
@@ -17,7 +23,10 @@ final class CallState {
     private long firstDeadline;
     private long lastFinishAt;
 
-    /** The waits between successive attempts. They are not part of the duration, because promotion removes them when it matters. */
+    /**
+     * The time spent queued between successive attempts. It is excluded from the call's duration, because under heavy overload, the
+     * attempts of a started call move to the front of the queue.
+     */
     private long nanosQueued;
 
     private boolean missed;
@@ -96,7 +105,7 @@ final class CallState {
         return nanosToLastResult;
     }
 
-    /** Returns the time that the call needed if it has its full result, and otherwise the time that was not enough. */
+    /** Returns the call's duration if it fully succeeded, and otherwise how long it ran without doing so. */
     long nanos() {
         return hasFullResult() ? nanosToLastResult : Math.max(nanosToLastResult, nanosToLastFailure);
     }
@@ -105,7 +114,10 @@ final class CallState {
         return firstDeadline - startedAt;
     }
 
-    /** Admission looks at the first attempt's deadline, so any extra time that a later attempt gets from its own timeout is deducted. */
+    /**
+     * Returns the time that the call has used, excluding queueing. Admission considers only the first attempt's deadline, so any extra time
+     * that a later attempt gets from its own timeout is deducted too.
+     */
     private long nanosUsed(long now, long deadline) {
         return Math.max(0, now - startedAt - nanosQueued - Math.max(0, deadline - firstDeadline));
     }

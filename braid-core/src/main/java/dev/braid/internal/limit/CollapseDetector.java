@@ -2,10 +2,11 @@ package dev.braid.internal.limit;
 
 /**
  * Tells an {@link AdaptiveLimit} that its service has collapsed: most attempts time out, and the rest, if any, are much slower than
- * usual. The gradient misses this, because timeouts hide the latencies, and may keep the pool from filling up. Guarded by its pool.
+ * usual. The latency gradient cannot detect this, because timeouts hide the latencies, and may keep the pool from filling up. Guarded by
+ * its pool.
  *
- * <p>Timeouts alone are not enough. If one shard hangs while the others answer as fast as ever, the hanging calls occupy most permits, and
- * a smaller pool would only hurt the healthy ones.
+ * <p>Timeouts alone are not enough. If one shard hangs while the others answer at normal speed, the hanging calls occupy most permits, and
+ * a smaller pool would only hurt the healthy shards.
  */
 final class CollapseDetector {
 

@@ -6,24 +6,25 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Estimates how many calls are answered within a given time, and at what cost to the limit.
+ * Estimates the fraction of calls that succeed within a given time, and how much of the limit's capacity they use.
  *
- * <p>A call that was cut off only shows that it would have taken longer. Both ignoring such calls and taking them at face value would hide
- * the long durations, so they count as censored samples in a Kaplan-Meier estimate. By default, calls that outlast all samples are
- * assumed to hang.
+ * <p>A call that was cut short provides only a lower bound on its duration. Ignoring such calls, or taking them at face value, would hide
+ * the long durations, so they count as censored samples in a Kaplan-Meier estimate. By default, calls that outlast all samples are assumed
+ * to hang.
  *
- * <p>A fixed percentile would be simpler, but none suits all workloads. A low one wastes tokens, and loses the slow calls of a mixed
- * workload. A high one gains nothing in a pool with exponential durations, and lets hanging calls hold their permits for longer.
+ * <p>A fixed percentile would be simpler, but none suits all workloads. A low percentile wastes tokens, and loses the slow calls of a mixed
+ * workload. A high percentile gains nothing in a pool with exponentially distributed durations, and lets hanging calls hold their permits
+ * for longer.
  */
 final class DurationEstimate {
 
-    /** What a call costs its limit. */
+    /** How a call's use of the limit is measured. */
     enum Pricing {
 
-        /** A rate: the token is spent even if the call is cut off immediately. */
+        /** For a rate limit, where the token is spent even if the call is cancelled immediately. */
         PER_CALL,
 
-        /** A pool: a call that is cut off early holds its permits only briefly. */
+        /** For a permit pool, where a call that is cancelled early holds its permits only briefly. */
         BY_TIME;
 
         private double costOf(double nanos) {
@@ -33,7 +34,7 @@ final class DurationEstimate {
 
     private record Sample(long nanos, boolean answered) {}
 
-    /** If each call has {@code nanos} left when it starts, it is answered with this chance, at this average cost. */
+    /** The probability of success and the average cost for a call that starts with {@code nanos} left. */
     private record Point(long nanos, double chance, double cost) {}
 
     private final List<Point> curve = new ArrayList<>();
@@ -64,7 +65,10 @@ final class DurationEstimate {
         beyondSamples = new Point(2 * longest, 1, pricing.costOf(meanNanos + unanswered * longest));
     }
 
-    /** Assumes that the calls that outlast all samples need twice as long, so that they get more time in each round until they finish. */
+    /**
+     * Assumes that calls that outlast all samples need twice as long as the longest sample. Each successive estimate then allows them more
+     * time, until they finish.
+     */
     void assumeNoneHangs() {
         if (curve.getLast().chance < 1) {
             curve.add(beyondSamples);
@@ -77,16 +81,17 @@ final class DurationEstimate {
     }
 
     /**
-     * Returns the time that a call needs to make good use of the limit. The yardstick is the time per call that would answer the most
-     * calls with the capacity that they get now.
+     * Returns how much time a call must have left to use the limit efficiently. The reference point is the time per call that would
+     * maximize the number of successful calls at the current capacity.
      *
-     * @param efficiency the required goodput per cost, relative to that yardstick
-     * @param served the share of the calls that get to start now
+     * @param efficiency the required goodput per unit of cost, relative to that reference point
+     * @param served the fraction of arriving calls that currently get to start
      */
     long nanosFor(double efficiency, double served) {
         int index = indexOfMaxGoodput(served * averageCost);
         double required = efficiency * curve.get(index).chance / curve.get(index).cost;
-        // A call that falls just short of a point has that point's cost, but only the previous point's chance.
+        // A call with slightly less time than a point on the curve incurs that point's cost, but has only the previous point's chance of
+        // success.
         while (index > 0 && curve.get(index - 1).chance / curve.get(index).cost >= required) {
             index--;
         }
@@ -107,7 +112,10 @@ final class DurationEstimate {
         return best;
     }
 
-    /** If no call was answered in full, as when each has one task that hangs, a partial result counts as a success. */
+    /**
+     * Returns one sample per call, sorted by duration. If no call fully succeeded, for example because each has one hanging task, partial
+     * results count as successes.
+     */
     private static List<Sample> sortedSamples(Collection<CallState> calls) {
         boolean partial = calls.stream().noneMatch(CallState::hasFullResult);
         return calls.stream()

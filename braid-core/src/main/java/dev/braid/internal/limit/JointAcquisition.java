@@ -9,23 +9,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what one attempt needs from several pools, or from pools and rates. Used by the attempt's thread.
+ * Acquires an attempt's permits from several pools, or both its permits and its rate limit tokens. Used by the attempt's thread.
  *
- * <p>The attempt takes the pools in order, and is charged its tokens last, when it starts. If a limit makes it wait, it
- * {@linkplain PoolLanes yields} the permits that it has, so that it blocks nobody and cannot deadlock. Afterward it takes them back. If
- * they are gone, it <em>returns</em> to the front of the pool's queue, because it has had its turn there.
+ * <p>The attempt acquires from the pools in order, and is charged its tokens last, when it starts. Whenever it has to wait for a limit, it
+ * {@linkplain PoolLanes yields} the permits that it holds, so that it neither blocks other attempts nor deadlocks. After the wait, it takes
+ * them back. If other attempts have taken them, it <em>returns</em> to the front of that pool's queue, because it has already been admitted
+ * there once.
  *
- * <p>Yielded permits may be <em>reserved</em>, so that nobody else takes them:
+ * <p>Yielded permits are <em>reserved</em>, so that no other attempt can take them, in two cases:
  * <ul>
- * <li>From the moment the awaited pool grants its permits until the attempt wakes up. An attempt that finishes thus hands both pools to
- *     the next one.
+ * <li>From the moment the awaited pool grants its permits until the attempt wakes up. A finishing attempt thus hands its permits in both
+ *     pools to the same successor.
  * <li>Under a <em>lease</em>, when the attempt returns to the front of a queue. It could otherwise starve between two busy limits. The
- *     lease lasts twice as long as the attempt has spent returning, and covers only pools that are older than the awaited one, so that
- *     leases block neither each other nor nested calls.
+ *     lease lasts twice as long as the attempt has waited in earlier returns. It covers only pools that were created before the awaited
+ *     pool, so that leases block neither each other nor nested calls.
  * </ul>
  *
- * <p>A batch that waits briefly for each token could still lose its permits to a long task every time. So the batch's waiting attempts
- * inherit the lease, and each may use what is left of it when it is next in line for a token.
+ * <p>A batch that waits briefly for each token could still lose its permits to a long task every time. The batch's waiting attempts
+ * therefore inherit the lease, and each may use the remaining lease time when it is next in line for a token.
  */
 public final class JointAcquisition {
 
@@ -33,13 +34,13 @@ public final class JointAcquisition {
     private final PermitContext[] pools;
     private final @Nullable RateAcquisition rates;
 
-    /** The index of the limit that the attempt has to wait for. The rates count as the last limit, even if there are none. */
+    /** The index of the limit that the attempt must wait for. The index after the last pool represents the rate limits, if any. */
     private int blocked;
 
     private long nanosReturning;
     private @Nullable Timer lease;
 
-    /** Computes the costs of an attempt that runs in {@code context}. The set must include a pool. */
+    /** Computes the costs of an attempt that runs in {@code context}. {@code limits} must include at least one pool. */
     public JointAcquisition(LimitSet limits, Object element, ContextNode context, PermitDemand.@Nullable ExpectedTask task) {
         this.context = context;
         List<PermitRequest> requests = limits.inQueueOrder();
@@ -61,14 +62,15 @@ public final class JointAcquisition {
         return rates;
     }
 
-    /** Returns the context that releases all permits. */
+    /** Returns the context through which all of the attempt's permits are released. */
     public PermitContext holder() {
         return pools[pools.length - 1];
     }
 
     /**
-     * Waits until the attempt may start. Throws as {@link Waiter#await()} does, or if a queue is full; then it has used no tokens. Either
-     * way, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then release the {@link #holder()}.
+     * Waits until the attempt may start. If a queue is full or {@link Waiter#await()} throws, this method throws without consuming any
+     * tokens. Whether or not it throws, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then release the
+     * {@link #holder()}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         while (!tryTakeAll()) {
@@ -109,7 +111,8 @@ public final class JointAcquisition {
         while (blocked < pools.length && tryTake(pools[blocked])) {
             blocked++;
         }
-        Waiter.throwIfCancelled(context); // checked after taking: what made the permits free may have cancelled this thread
+        // Check after acquiring, because the event that freed the permits may also have cancelled this attempt.
+        Waiter.throwIfCancelled(context);
         return blocked == pools.length && (rates == null || rates.tryCharge());
     }
 
@@ -121,7 +124,8 @@ public final class JointAcquisition {
         List<Object> limits = limits();
         List<Object> keys = PoolLanes.keysAt(awaited.pool(), limits);
         boolean returning = awaited.hasYielded();
-        // An attempt that a lane may hold back must not count as waiting for this pool. It would block others while the pool is free.
+        // If a lane may hold this attempt back, do not record it as waiting for this pool. Otherwise its yielded permits would block other
+        // attempts even while this pool has free permits.
         boolean usesLanes = !returning && (awaited.pool() == limits.getFirst() || awaited.pool().hasLane(keys));
         yieldAll(usesLanes ? List.of(limits) : List.of(awaited.pool(), limits), returning ? 2 * nanosReturning : 0);
         claims().forEach(RateClaim::startShortLease);

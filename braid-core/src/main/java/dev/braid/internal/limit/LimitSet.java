@@ -7,9 +7,10 @@ import java.util.List;
 public record LimitSet(List<PermitRequest> permits, List<RateRequest> rates) {
 
     /**
-     * Returns the pools in the order in which the next attempt queues for them. A backlog builds up at the first one, so pools that are
-     * used in several combinations move to the end: a tenant's batch then waits at its own pool, not in front of other tenants at the
-     * shared one. If a queue is bounded, the order also decides who is rejected, so it is kept.
+     * Returns the pools in the order in which the next attempt queues for them. A backlog builds up at the first pool, so pools that are
+     * used in several combinations are moved to the end. A tenant's batch then waits at the tenant's own pool, rather than ahead of other
+     * tenants at the shared pool. If any queue is bounded, the order is left unchanged, because it also determines which attempts are
+     * rejected.
      */
     List<PermitRequest> inQueueOrder() {
         if (permits.size() < 2) {

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The root context of the tasks that a cluster member runs for a caller, whose rates they cannot reach. */
+/** The root context of the tasks that a cluster member runs for a remote caller. Those tasks cannot access the caller's rate limits. */
 public final class MemberContext extends ContextNode {
 
-    /** Completes a message about pausing or settling a rate on a member. */
+    /** The advice at the end of messages about pausing or settling a rate limit on a member. */
     public static final String REMEDY =
             "run a local task under the rate, and let that task make the remote call and then pause or settle the rate";
 
@@ -41,7 +41,10 @@ public final class MemberContext extends ContextNode {
         }
     }
 
-    /** Called when a task finishes, and not earlier, because a task may pause a rate first and then use it. */
+    /**
+     * Logs a warning about pauses that have no effect. Called only when a task finishes, because a task may pause a rate limit before it
+     * first uses it.
+     */
     public void warnOfIgnoredPauses() {
         if (paused.isEmpty()) {
             return;

@@ -1,6 +1,6 @@
 package dev.braid.internal.limit;
 
-/** The share of recent calls to which something happened, as an exponential moving average. Not thread-safe. */
+/** An exponential moving average of the fraction of calls that experience some event, such as a missed deadline. Not thread-safe. */
 final class MovingShare {
 
     private static final double WEIGHT = 1 / 64.0;
@@ -11,7 +11,7 @@ final class MovingShare {
         value *= 1 - WEIGHT;
     }
 
-    /** Records that it happened to a call that was counted earlier. */
+    /** Records the event for a call that was already counted with {@link #countCall}. */
     void countHit() {
         value = Math.min(1, value + WEIGHT);
     }

@@ -15,31 +15,38 @@ import org.jspecify.annotations.Nullable;
  * <p>Under sustained overload, a FIFO queue grows until every attempt reaches its head just before the deadline. The attempt then uses the
  * resource and is cancelled, so goodput falls to zero. Skipping those attempts leaves the resource to others that can finish.
  *
- * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline or is rejected, and ends when none has for a
- * while. Outside an episode, nothing is estimated, stored or skipped.
+ * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline or is rejected, and ends when that has not
+ * happened for a while. Outside an episode, nothing is estimated, stored or skipped.
  *
- * <p><b>Pressure.</b> Skipping pays only if the capacity goes to a call that would otherwise fail. In a long but stable queue, such as that
- * of a batch, it just turns a likely success into a certain failure. So the demands on a waiter grow with the share of all calls that miss
- * their deadlines.
+ * <p><b>Pressure.</b> Skipping pays off only if the capacity goes to a call that would otherwise fail. In a long but stable queue, such as
+ * that of a batch, it just turns a likely success into a certain failure. The time that a waiter must have left therefore grows with the
+ * fraction of calls that miss their deadlines.
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive
- * queries of a request, with or without timeouts of their own. So they are admitted together: once one has been selected, no others
- * are skipped, and under full pressure they move to the front of the queue. For the same reason, durations cover whole calls.
+ * queries of a request, with or without timeouts of their own. They are therefore admitted together: once one attempt has been selected,
+ * the others are never skipped, and under full pressure they move to the front of the queue. For the same reason, durations cover whole
+ * calls.
  */
 final class OverloadControl {
 
-    /** How long an episode outlasts the last missed deadline, at least. A queue that turns over more slowly needs longer. */
+    /** The minimum time for which an overload episode continues after the last missed deadline. Long queueing times extend it. */
     private static final long LINGER_NANOS = 5_000_000_000L;
 
-    /** A client that derives its own timeout from the deadline gives up a little earlier: within this fraction of its budget. */
+    /**
+     * A failure this close to the deadline, as a fraction of the time budget, counts as a missed deadline. A client that derives its own
+     * timeout from the deadline times out slightly early.
+     */
     private static final double DEADLINE_TOLERANCE = 0.02;
 
-    /** The share of calls that miss their deadlines at which the pressure reaches its maximum of 1. */
+    /** The fraction of calls that must miss their deadlines for the pressure to reach its maximum of 1. */
     static final double FULL_PRESSURE = 0.2;
 
     private final Pricing pricing;
 
-    /** The clock of the current episode; null if there is no episode. Written under the lock, and read without it as a quick check. */
+    /**
+     * The host whose clock times the current overload episode; null outside an episode. Written under the lock, and read without it as a
+     * quick check.
+     */
     private volatile @Nullable Host episodeHost;
 
     @GuardedBy("this")
@@ -62,7 +69,7 @@ final class OverloadControl {
         this.pricing = pricing;
     }
 
-    /** Returns whether an episode is in progress on this clock. */
+    /** Returns whether an overload episode is in progress on the given host. */
     boolean isActive(Host host) {
         return episodeHost == host && !endEpisodeIfOver(host, host.nanoTime());
     }
@@ -77,13 +84,19 @@ final class OverloadControl {
         return pressure() == 1 && continuesCall(entry, Integer.MAX_VALUE);
     }
 
-    /** Returns whether a call depends on {@code entry}, has started, and has at most this many attempts waiting or running. */
+    /**
+     * Returns whether {@code entry} continues a started call that has at most {@code maxUnfinished} attempts waiting or running. Always
+     * false for hedges and batches.
+     */
     synchronized boolean continuesCall(QueueEntry entry, int maxUnfinished) {
         CallState call = entry.call != null || !entry.hasDeadline() ? entry.call : calls.get(ownerOf(entry).deadlineKey());
         return call != null && call.hasStarted() && !call.isBatch() && call.unfinishedAttempts() <= maxUnfinished && !entry.isHedge;
     }
 
-    /** Returns whether the call of a queued entry with a deadline has started. A hedge does not count as part of it. */
+    /**
+     * Returns whether the call that {@code entry} belongs to has started; always false for a hedge. The entry must be queued and have a
+     * deadline.
+     */
     synchronized boolean hasStarted(QueueEntry entry) {
         return callOf(entry).hasStarted() && !entry.isHedge;
     }
@@ -93,7 +106,7 @@ final class OverloadControl {
         return !entry.selected && entry.hasDeadline() && !callOf(entry).hasStarted() && isTooLate(entry, callOf(entry).history);
     }
 
-    /** Starts the call of a selected entry, unless it has started. */
+    /** Marks the call of a selected entry as started, if it is not already. */
     synchronized void startCall(QueueEntry entry) {
         CallState call = entry.hasDeadline() ? callOf(entry) : null;
         if (call != null && !call.hasStarted()) {
@@ -103,7 +116,7 @@ final class OverloadControl {
         }
     }
 
-    /** Starts an episode, so that started calls can be told from new ones the next time that the queue is full. */
+    /** Starts an overload episode, so that started calls can be distinguished from new calls the next time the queue is full. */
     synchronized void onQueueFull(QueueEntry entry) {
         if (entry.hasDeadline()) {
             extendEpisode(entry.host(), entry.arrivedAt, entry.budget());
@@ -120,7 +133,8 @@ final class OverloadControl {
 
     /** Records that the attempt of {@code entry} has thrown, in the queue or later. */
     void onThrew(QueueEntry entry) {
-        if (entry.hasDeadline() && entry.ticket != 0) { // rejected calls never queued, and would dilute the share that times out
+        // Ignore rejected attempts. They never queued, and would dilute the fraction of calls that time out.
+        if (entry.hasDeadline() && entry.ticket != 0) {
             onFinished(entry, (long) (DEADLINE_TOLERANCE * entry.budget()));
         }
     }
@@ -138,7 +152,7 @@ final class OverloadControl {
                 return;
             }
             if (entry.selected) {
-                startCall(entry); // it may have been selected before the episode
+                startCall(entry); // the entry may have been selected before the episode started
             }
             CallState call = callOf(entry);
             call.finishAttempt(entry, now);
@@ -162,7 +176,7 @@ final class OverloadControl {
         }
     }
 
-    /** Notices a call that misses its deadline outside its attempts, where nothing else would report it. */
+    /** Records a call that misses its deadline while none of its attempts is active, which would otherwise go unnoticed. */
     private synchronized void onExpired(CallState call) {
         if (call.isIdle() && call.hasFullResult()) {
             missing.countHit();
@@ -174,11 +188,12 @@ final class OverloadControl {
     private boolean isTooLate(QueueEntry entry, CallHistory history) {
         long now = entry.host().nanoTime();
         long own = history.nanosNeeded(now, entry.budget(), pressure());
-        // The policy with the lowest threshold starves the others. So the margin is large only for what all policies need, which gives
-        // those with similar durations the same threshold.
+        // The policy with the lowest threshold would starve the others. The large safety margin is therefore applied only to the time that
+        // all policies need, which gives policies with similar durations the same threshold.
         long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
         double threshold = Math.max(own * (1 + missing.value() / 8), common * Math.min(2, 1 + 2 * missing.value()));
-        // Any call may spend a third of its slack in the queue. One with a tight deadline would otherwise be skipped in any queue.
+        // Any call may spend a third of its slack in the queue. Otherwise a call with a tight deadline would be skipped however short the
+        // queue is.
         return entry.deadline() - now < threshold && now - entry.arrivedAt > (entry.budget() - history.median()) / 3;
     }
 
@@ -194,7 +209,7 @@ final class OverloadControl {
         episodeHost = host;
     }
 
-    /** Returns true if no episode is in progress afterward. */
+    /** Ends the overload episode if it has expired, and returns true if no episode is in progress afterward. */
     private synchronized boolean endEpisodeIfOver(Host host, long now) {
         if (episodeHost != null && (episodeHost != host || now - episodeEnd >= 0)) {
             episodeHost = null;
@@ -223,7 +238,10 @@ final class OverloadControl {
         return call;
     }
 
-    /** Returns the context of the entry's call: the outermost one, unless its parts have turned out to be independent. */
+    /**
+     * Returns the context that identifies the entry's call. That is the outermost enclosing call, but the search stops below a call that is
+     * a batch or has missed a deadline, because the parts of such a call are independent.
+     */
     @GuardedBy("this")
     private ContextNode ownerOf(QueueEntry entry) {
         ContextNode owner = entry.context.deadlineOwner();
@@ -243,7 +261,10 @@ final class OverloadControl {
         update.accept(historyOf(PolicyGroup.ALL_POLICIES));
     }
 
-    /** A policy with an ID in its name never gets a second call, so the first calls under all new names share one history. */
+    /**
+     * Returns the history for a new call. A policy whose name contains a unique ID is never used twice, so the first calls of all new
+     * policies share one history.
+     */
     @GuardedBy("this")
     private CallHistory historyFor(Requester requester) {
         boolean isFirst = requester.isNewPolicy() && !histories.containsKey(requester.policy());

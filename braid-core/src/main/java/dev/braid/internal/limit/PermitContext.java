@@ -17,10 +17,10 @@ public final class PermitContext extends HoldingContext {
     private final PermitSource source;
     private final int weight;
 
-    /** The same attempt's permits in the previous pool, which end and are released together with these; null if there are none. */
+    /** The same attempt's context for the previous pool, which is completed and released together with this context; null if none. */
     private final @Nullable PermitContext previous;
 
-    /** Null unless the code is a part, which may borrow and lend its permits. */
+    /** The account for borrowing and lending permits; null unless the code is one of a call's parts. See {@link PermitLoans}. */
     private final PermitLoans.@Nullable Account account;
 
     /** Null if the code did not have to wait. */
@@ -28,7 +28,7 @@ public final class PermitContext extends HoldingContext {
 
     private Holding holding = Holding.NOTHING;
 
-    /** The lanes in which the permits count while they are yielded. */
+    /** The keys of the {@linkplain PoolLanes lanes} that track these permits while they are yielded. */
     private List<Object> yieldedIn = List.of();
 
     /** The weight while the permits are reserved, and otherwise 0. Written by any thread, under this object's lock. */
@@ -38,7 +38,7 @@ public final class PermitContext extends HoldingContext {
     private long begunAt;
     private boolean succeeded;
 
-    /** What the pool learns from this code: how long it took, or a value that {@link AdaptiveLimit} has in place of that. */
+    /** The sample for an adaptive pool: the code's duration in nanoseconds, or one of the sentinel values in {@link AdaptiveLimit}. */
     private long latency = AdaptiveLimit.CANCELLED;
 
     PermitContext(ContextNode parent, PermitRequest request, PermitSource source, Object element, @Nullable PermitContext previous) {
@@ -68,14 +68,15 @@ public final class PermitContext extends HoldingContext {
 
     // Acquiring
 
-    /** Waits for the permits and takes them. Throws as {@link Waiter#await()} does, or if the queue is full; then it has taken none. */
+    /** Acquires the permits, waiting if necessary. If the queue is full or {@link Waiter#await()} throws, throws without holding any. */
     void acquire(ContextNode outer, Requester requester) throws InterruptedException {
         try {
             if (!tryTake(List.of())) {
                 Waiter.throwIfCancelled(outer); // a cancelled attempt must not be reported as rejected
                 await(new QueueEntry(outer, requester, weight));
             }
-            Waiter.throwIfCancelled(outer); // checked last: what made the permits free may have cancelled this thread
+            // Check after acquiring, because the event that freed the permits may also have cancelled this attempt.
+            Waiter.throwIfCancelled(outer);
         } catch (Throwable thrown) {
             close();
             throw thrown;
@@ -89,13 +90,13 @@ public final class PermitContext extends HoldingContext {
         return tryTake(List.of());
     }
 
-    /** Takes the permits, or takes them back, if that needs no wait. Returns whether the attempt has them. */
+    /** Acquires the permits, or reacquires yielded permits, if that is possible without waiting. Returns whether the attempt holds them. */
     boolean tryTake(List<Object> laneKeys) {
         if (weight == 0 || holding == Holding.OWN || holding == Holding.BORROWED) {
             return true;
         }
         if (hasYielded()) {
-            synchronized (pool()) { // or others would count the permits as both held and yielded
+            synchronized (pool()) { // one atomic step, so that other threads never count the permits as both held and yielded
                 if (pool().tryTakeBack(weight, reserved)) {
                     leaveLanes();
                     holding = Holding.OWN;
@@ -107,7 +108,7 @@ public final class PermitContext extends HoldingContext {
         return holding == Holding.OWN;
     }
 
-    /** Waits for the pool or for a loan, whichever comes first. This context must be released even if the wait throws. */
+    /** Waits for permits from the pool or from a lender, whichever comes first. This context must be released even if the wait throws. */
     void await(QueueEntry queued) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> request.describeWait(queued));
@@ -147,7 +148,10 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    /** Lets others use the attempt's own permits, if it has them, while it waits for another limit. They count in these lanes. */
+    /**
+     * Lets other attempts use this attempt's permits while it waits for another limit, and records them as yielded in {@code lanes}. Does
+     * nothing if the attempt has no permits of its own.
+     */
     void yieldIn(List<Object> lanes) {
         if (holding == Holding.OWN || hasYielded()) {
             pool().yieldPermits(weight, yieldedIn, lanes, hasYielded() ? 0 : weight);
@@ -156,7 +160,7 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    /** Stops holding back any other attempts with yielded permits. */
+    /** Removes this attempt's yielded permits from their lanes and cancels its reservation, so that it no longer blocks other attempts. */
     void leaveLanes() {
         if (hasYielded()) {
             setReserved(0);
@@ -190,7 +194,10 @@ public final class PermitContext extends HoldingContext {
         return holding == Holding.YIELDED;
     }
 
-    /** Gives back borrowed permits before a wait for an earlier pool. Otherwise an attempt and its hedge could each keep one loan. */
+    /**
+     * Repays borrowed permits before waiting for an earlier pool. Otherwise an attempt and its hedge could each hold a loan that the other
+     * needs.
+     */
     void repayLoan() {
         if (holding == Holding.BORROWED) {
             Objects.requireNonNull(account).repay();
@@ -198,7 +205,7 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    /** Called when the code starts. */
+    /** Called when the code that holds the permits starts running. */
     void begin() {
         if (pool().isAdaptive()) {
             isTimed = true;
@@ -208,12 +215,12 @@ public final class PermitContext extends HoldingContext {
 
     // Releasing
 
-    /** Records that the code has returned a result; otherwise {@link #end} takes it for a failure. */
+    /** Records that the code has returned a result; otherwise {@link #end} records a failure. */
     public void setSucceeded() {
         succeeded = true;
     }
 
-    /** The code has ended. Contexts that are still below this one are linked to the context around it. */
+    /** Records that the code has finished, and completes this context. Any remaining child contexts are relinked to its parent. */
     public void end() {
         if (isTimed && !isCancelled()) {
             long nanos = Math.max(0, host().nanoTime() - begunAt);
@@ -233,7 +240,10 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    /** An attempt that had little time, or spent most of it in the pool's queue, says nothing about the service. */
+    /**
+     * Returns whether the attempt missed its deadline because the service was slow. An attempt that had little time, or spent most of it in
+     * the pool's queue, is no evidence of that.
+     */
     private boolean hasTimedOutAtService() {
         long now = host().nanoTime();
         return deadlineNanos() != NO_DEADLINE
@@ -258,7 +268,9 @@ public final class PermitContext extends HoldingContext {
             account.close();
         }
         if (previous != null) {
-            previous.release(); // last, so that whoever has been granted these permits can take back those too
+            // Release the earlier pool last, so that the waiter that was just granted this pool's permits can also take back the permits
+            // that it yielded there.
+            previous.release();
         }
     }
 
@@ -270,7 +282,7 @@ public final class PermitContext extends HoldingContext {
         holding = Holding.NOTHING;
     }
 
-    /** Ends the code and releases its permits. */
+    /** Records that the code has finished, and releases its permits. */
     public void close() {
         try {
             end();

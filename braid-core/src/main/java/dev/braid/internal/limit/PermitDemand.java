@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A task is <em>pending</em> from its submission until its thread arrives at the pool, and <em>present</em> while it waits for permits
  * or holds them. The executor's other limits let only some of these tasks be <em>active</em>; the rest wait in the executor, and arrive
- * only when another task has left. The active tasks that are not yet present count toward the bound: all of them for this executor, and
- * those that nothing else can delay for other executors ({@link Outlook}).
+ * only when another task has left. The active tasks that are not yet present count toward the queue bound. This executor counts all of
+ * them, whereas other executors count only the tasks that nothing else can delay ({@link Outlook}).
  *
- * <p>The counts change under the pool's lock, in one step with the pool's own state. Otherwise a task would briefly count twice, and a
- * command that fits would be rejected, or not at all, and a whole burst would be accepted.
+ * <p>The counts change under the pool's lock, atomically with the pool's own state. Otherwise a task could briefly be counted twice,
+ * causing a command that fits to be rejected. Or it could briefly go uncounted, allowing a whole burst to be accepted.
  *
  * <p>Nothing is reserved, so another user of the pool may still take a predicted place. Taking the permits at submission would prevent
  * that, but could deadlock: the task that holds them might be queued behind one that needs them.
@@ -30,14 +30,14 @@ public final class PermitDemand {
     @GuardedBy("pool")
     private int maxActive;
 
-    /** The pending and present tasks that are within the limits of their groups. */
+    /** The number of pending and present tasks that are within their groups' concurrency limits. */
     @GuardedBy("pool")
     private int eligible;
 
     @GuardedBy("pool")
     private int present;
 
-    /** The tasks that have arrived and not finished. They may be present, backing off, or about to finish. */
+    /** The number of unfinished tasks that have reached the pool. They may be present, backing off, or about to finish. */
     @GuardedBy("pool")
     private int started;
 
@@ -54,18 +54,21 @@ public final class PermitDemand {
     @GuardedBy("pool")
     private long expectedWeight;
 
-    /** A task that pools may be expecting. */
+    /** A task that may have been announced to its permit pools at submission. */
     public interface ExpectedTask {
 
         /** Returns the task's forecast for {@code pool}; null if it has none. */
         @Nullable Forecast forecastFor(PermitPool pool);
     }
 
-    /** What may delay active tasks for long. Such tasks must not make an idle pool look full to other executors. */
+    /**
+     * Describes what may delay active tasks on their way to the pool. Delayed tasks must not make an idle pool look full to other
+     * executors.
+     */
     public enum Outlook {
         IMMINENT,
 
-        /** A task that has left the pool may keep its slot during backoff. */
+        /** The tasks may be delayed by retries, because a task that has left the pool keeps its concurrency slot during backoff. */
         BEHIND_RETRIES,
 
         BEHIND_ANOTHER_POOL
@@ -89,7 +92,7 @@ public final class PermitDemand {
         return Math.max(0, Math.min(maxActive, eligible) - present);
     }
 
-    /** It is not known which of the pending tasks arrive next, so they count with their average weight. */
+    /** Estimates the total weight of this many pending tasks. Uses the average weight, because it is unknown which tasks arrive next. */
     @GuardedBy("pool")
     private long weightOf(int tasks) {
         return tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);
@@ -160,7 +163,7 @@ public final class PermitDemand {
         }
     }
 
-    /** One task's part in the demand. It must be closed when the task has finished or will never run. */
+    /** One task's contribution to the demand. It must be closed when the task has finished or will never run. */
     public final class Forecast {
 
         private final DemandGroup group;
@@ -172,7 +175,9 @@ public final class PermitDemand {
         @GuardedBy("pool")
         private boolean isStarted;
 
-        /** Whether the submitter was told that the task fits, so that it must get its yielded permits back. */
+        /**
+         * Whether the task passed the queue bound check at submission. If so, it must not be rejected when it reacquires yielded permits.
+         */
         private boolean isAccepted;
 
         private Forecast(DemandGroup group, int weight) {

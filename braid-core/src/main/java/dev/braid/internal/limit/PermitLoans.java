@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * pool, and deadlock. Thread-safe: this object's lock guards all of its borrowers and accounts.
  *
  * <p>A part that waits makes an offer for each pool in which it holds permits. An attempt that finds no free permits requests a loan, and
- * also joins the pool's queue. An offer serves one attempt at a time, and stays open for the next retry. Borrowed permits can be lent on.
- * The pool knows nothing of this: the permits return to it when the last attempt in such a chain has finished.
+ * also joins the pool's queue. An offer serves one attempt at a time, and stays open for the next retry. A borrower can in turn lend the
+ * permits. The pool is unaware of loans: the permits return to it when the last attempt in such a chain has finished.
  *
- * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again, and the pool would be exceeded
- * by every part that waits with the resource in hand, even if the other part has permits of its own.
+ * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again, and every part that still holds
+ * the resource while it waits would push usage above the pool size, even if the awaited part has permits of its own.
  */
 public final class PermitLoans {
 
@@ -54,7 +54,7 @@ public final class PermitLoans {
         }
     }
 
-    /** One part. It stands in for the element of the part's task, so all parts of a call cost the same. */
+    /** One part of a call. It also serves as the input element of the part's task, so all parts of a call have the same cost. */
     public final class Borrower {
 
         private final IntrusiveList<Account> requests = new IntrusiveList<>();
@@ -65,12 +65,17 @@ public final class PermitLoans {
             return new Account(this, holder);
         }
 
-        /** Runs {@code wait}, which waits for this part, and meanwhile offers this part the permits that the calling part holds. */
+        /**
+         * Runs {@code wait}, which blocks on this part. During the wait, the calling part's permits are available for this part to borrow.
+         */
         public void lendDuring(TaskRunnable<RuntimeException> wait) throws InterruptedException {
             lendDuring(wait, CurrentContext.node().holder());
         }
 
-        /** The recursion reclaims the outermost pool first. Pools are taken in that order too, so reclaiming cannot deadlock. */
+        /**
+         * Offers the permits of {@code holder} and all enclosing holders. The recursion reclaims the outermost pool's permits first. That
+         * matches the acquisition order, so reclaiming cannot deadlock.
+         */
         private void lendDuring(TaskRunnable<RuntimeException> wait, @Nullable HoldingContext holder) throws InterruptedException {
             if (holder == null) {
                 wait.run();
@@ -97,7 +102,7 @@ public final class PermitLoans {
         }
     }
 
-    /** What one attempt of a part has borrowed and lent in one pool. */
+    /** Tracks the permits of one pool that one attempt of a part has borrowed or lent. */
     final class Account extends IntrusiveList.Node<Account> {
 
         private final Borrower part;
@@ -166,7 +171,7 @@ public final class PermitLoans {
             }
         }
 
-        /** Waits until the permits are back, because the lender may use the resource next. A cancelled lender does not wait. */
+        /** Waits until the loan is repaid, because the lender may use the resource next. A cancelled lender does not wait. */
         private void reclaim() throws InterruptedException {
             TaskWorker worker = TaskWorker.current();
             ContextNode attempt = worker == null ? holder : worker.context(); // not the current context, which may have timed out

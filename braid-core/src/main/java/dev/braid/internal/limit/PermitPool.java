@@ -6,14 +6,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A weighted semaphore. Requests are served in {@link WaitQueue} order: one that needs more permits than are free blocks all later ones,
- * so that it is not starved. As in Go's <a href="https://pkg.go.dev/golang.org/x/sync/semaphore">semaphore</a>.
+ * A weighted semaphore. Requests are served in {@link WaitQueue} order. As in Go's <a
+ * href="https://pkg.go.dev/golang.org/x/sync/semaphore">semaphore</a>, a request for more permits than are free blocks all later requests,
+ * so that it is not starved.
  *
- * <p>As long as nobody waits, permits are taken and released by a CAS. A thread that has to wait closes this way ({@link #QUEUED}) until the
- * queue is empty again; all others then use the lock, which keeps the order.
+ * <p>While no thread is waiting, permits are acquired and released with a CAS. A thread that has to wait disables this fast path
+ * ({@link #QUEUED}) until the queue is empty again. All threads then use the lock, which preserves the order.
  *
- * <p>Its size may change. One that has become smaller takes no permits away, so more may be held than there are. A request that is larger
- * than the whole pool has become is served when nothing else is held; otherwise it would wait forever, and all later ones with it.
+ * <p>The pool can be resized. Shrinking it revokes no permits, so the number of held permits may exceed the size. A request that exceeds
+ * the current size is served once no permits are held; otherwise it would block itself and all later requests forever.
  */
 public final class PermitPool extends PermitSource {
 
@@ -30,19 +31,25 @@ public final class PermitPool extends PermitSource {
     /** See {@link #recordCombination}; 0 at first. Written by any thread, because a lost update only affects a heuristic. */
     private volatile long combination;
 
-    /** The yielded permits that only their attempts may take. Changed by any thread, also under another pool's lock. */
+    /**
+     * The number of yielded permits that are reserved for the attempts that yielded them. Updated by any thread, possibly while it holds
+     * another pool's lock.
+     */
     private final AtomicLong reserved = new AtomicLong();
 
-    /** Finds the size; null if users set it. Guarded by this. */
+    /** Determines the pool size; null if the user sets the size. Guarded by this. */
     private final @Nullable AdaptiveLimit adaptive;
 
     /**
-     * How many permits are held, and whether requests wait. Changed by any thread, by CAS; while requests wait, only under the lock. Not
-     * a VarHandle, whose call sites allocate on first use: a release on a full heap would fail and leak the permits.
+     * The number of held permits, plus the {@link #QUEUED} bit. Any thread updates it with a CAS, but only under the lock while requests
+     * are waiting. This is not a VarHandle, because VarHandle call sites allocate on first use, so a release on a full heap could fail and
+     * leak the permits.
      */
     private final AtomicLong state = new AtomicLong();
 
-    /** The size; written under the lock. A thread that has read an earlier one takes permits as if it had come before the change. */
+    /**
+     * The pool size; written under the lock. A thread that has read the old size acquires permits as if it had arrived before the resize.
+     */
     private volatile int total;
 
     @GuardedBy("this")
@@ -51,7 +58,7 @@ public final class PermitPool extends PermitSource {
     @GuardedBy("this")
     private final PoolLanes lanes = new PoolLanes(waiting.main());
 
-    /** The attempts that wait to take back yielded permits. They go before the rest of the queue. */
+    /** The attempts that are waiting to take back yielded permits. They are served before the rest of the queue. */
     @GuardedBy("this")
     private final WaitLine returning = new WaitLine();
 
@@ -83,17 +90,19 @@ public final class PermitPool extends PermitSource {
         this.adaptive = adaptive;
     }
 
-    /** Creates a pool that finds its own size, within {@code minPermits} and {@code maxPermits}. */
+    /** Creates a pool that adapts its size between {@code minPermits} and {@code maxPermits}. */
     public static PermitPool adaptive(int minPermits, int maxPermits) {
         return new PermitPool(new AdaptiveLimit(minPermits, maxPermits));
     }
 
-    /** Returns the position in creation order. */
+    /** Returns the pool's ID. IDs increase in creation order. */
     public long id() {
         return id;
     }
 
-    /** Records that the pool is used in a combination of pools with this hash, and returns whether it has been used in no other. */
+    /**
+     * Records that this pool is used in the combination of pools with the given hash. Returns whether that is its only combination so far.
+     */
     boolean recordCombination(long hash) {
         if (combination != hash && combination != SEVERAL_COMBINATIONS) {
             combination = combination == 0 ? hash : SEVERAL_COMBINATIONS;
@@ -114,7 +123,7 @@ public final class PermitPool extends PermitSource {
         return adaptive != null && adaptive.isSlow(nanos);
     }
 
-    /** Returns the largest size that the pool has had, or that an adaptive one may find. */
+    /** Returns the largest size that the pool has had or, for an adaptive pool, its maximum size. */
     public synchronized int largest() {
         return largest;
     }
@@ -159,7 +168,7 @@ public final class PermitPool extends PermitSource {
         return rejected;
     }
 
-    /** Changes the size of the pool, and serves the requests for which there is room then. Does not block. */
+    /** Resizes the pool, and serves any waiting requests that now fit. Does not block. */
     public synchronized void resize(int permits) {
         total = permits;
         largest = Math.max(largest, permits);
@@ -180,7 +189,10 @@ public final class PermitPool extends PermitSource {
         expectedWeight += weight;
     }
 
-    /** Returns the length of the queue once the expected attempts and these further ones have arrived; 0 if none of them has to wait. */
+    /**
+     * Predicts the queue length after the expected attempts, plus {@code attempts} more, have arrived. Returns 0 if none of them would
+     * wait.
+     */
     synchronized long predictWaiting(int attempts, long weight, List<Object> laneKeys) {
         long arriving = expected + (long) attempts;
         if (next() != null) {
@@ -205,17 +217,21 @@ public final class PermitPool extends PermitSource {
         return false;
     }
 
-    /** Takes permits that none of the waiting attempts can use. */
+    /** Tries to bypass the queue by taking permits that no waiting attempt can use. */
     private synchronized boolean tryPass(int weight, List<Object> laneKeys) {
         return next() == null && hasRoomFor(unavailableTo(laneKeys), weight) && tryAdd(weight, Long.MAX_VALUE);
     }
 
     @GuardedBy("this")
     private long unavailableTo(List<Object> laneKeys) {
-        return held() + Math.max(reserved.get(), lanes.unavailableTo(laneKeys)); // reserved permits may count in these lanes too
+        // Use the maximum rather than the sum, because reserved permits may also be counted in these lanes.
+        return held() + Math.max(reserved.get(), lanes.unavailableTo(laneKeys));
     }
 
-    /** Takes back yielded permits, of which {@code own} are reserved. They still count as yielded and reserved afterward. */
+    /**
+     * Tries to take back yielded permits, of which {@code own} are reserved for the caller. Does not update the yielded and reserved
+     * counts.
+     */
     synchronized boolean tryTakeBack(int weight, int own) {
         return (own > 0 || returning.first() == null) && hasRoomFor(taken() - own, weight) && tryAdd(weight, Long.MAX_VALUE);
     }
@@ -242,8 +258,8 @@ public final class PermitPool extends PermitSource {
     }
 
     /**
-     * Returns a waiter to reject instead of {@code entry}, because that wastes no work; null if there is none. A call that fills much of
-     * the queue by itself displaces nobody, because it would probably be rejected anyway.
+     * Returns a waiter that can be rejected instead of {@code entry} without wasting completed work, or null if there is none. A call that
+     * fills much of the queue by itself never displaces a waiter, because it would probably be rejected anyway.
      */
     @GuardedBy("this")
     private @Nullable QueueEntry victimFor(QueueEntry entry, int maxWaiting) {
@@ -270,7 +286,10 @@ public final class PermitPool extends PermitSource {
         return lanes.unavailableTo(laneKeys) > 0;
     }
 
-    /** Moves the {@code weight} of an attempt that waits for another limit between lanes, and releases the permits that it still holds. */
+    /**
+     * Moves an attempt's {@code weight} yielded permits from one set of lanes to another, and releases the {@code held} permits that it
+     * still holds. Used while the attempt waits for another limit.
+     */
     synchronized void yieldPermits(int weight, List<Object> from, List<Object> to, int held) {
         lanes.moveYielded(weight, from, to);
         setQueued(QUEUED);
@@ -278,7 +297,7 @@ public final class PermitPool extends PermitSource {
         serve();
     }
 
-    /** After a decrease, the caller must {@link #serve} the queue. */
+    /** Adjusts the number of reserved permits. After a decrease, the caller must {@link #serve} the queue. */
     void addReserved(int change) {
         reserved.addAndGet(change);
     }
@@ -312,7 +331,7 @@ public final class PermitPool extends PermitSource {
         if (entry.granted) {
             state.getAndAdd(-entry.cost);
         }
-        serve(); // it may have blocked later waiters
+        serve(); // the entry may have been blocking later waiters
     }
 
     synchronized void serve() {

@@ -8,7 +8,7 @@ import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a {@link Permits}.
+ * The pool and settings behind a {@link Permits} instance.
  *
  * @param name empty if none was given
  * @param maxWaiting the queue length at which a request is rejected
@@ -52,7 +52,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     /** Like {@link #acquire(ContextNode, Object, Requester)}, for a task that the pool may be expecting. */
     public PermitContext acquire(ContextNode outer, Object element, Requester requester, PermitDemand.@Nullable ExpectedTask task)
             throws InterruptedException {
-        // Created first: if this failed afterward, nothing would release the permits.
+        // Allocate the context before acquiring, because a failed allocation afterward would leak the permits.
         var holder = new PermitContext(outer, this, sourceFor(task), element, null);
         holder.acquire(outer, requester);
         return holder;

@@ -2,7 +2,9 @@ package dev.braid.internal.limit;
 
 import java.util.List;
 
-/** Where an attempt gets its permits: from the {@link PermitPool} itself, or through a {@link PermitDemand} that counts the attempt. */
+/**
+ * The source of an attempt's permits: either the {@link PermitPool} itself, or a wrapper that counts the attempt in a {@link PermitDemand}.
+ */
 abstract class PermitSource {
 
     /** Takes {@code weight} permits if they are free and nobody is waiting for them. */
@@ -17,7 +19,7 @@ abstract class PermitSource {
     /**
      * Returns permits to the pool. Does not block.
      *
-     * @param latency how long the attempt that held them took, in nanoseconds, or a value that {@link AdaptiveLimit} has in place of that
+     * @param latency how long the attempt that held them took, in nanoseconds, or one of the sentinel values in {@link AdaptiveLimit}
      */
     abstract void release(int weight, long latency);
 }

@@ -10,15 +10,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the attempts that are delayed by another limit out of the way of a pool's other users. Guarded by its pool.
+ * Prevents attempts that are delayed by another limit from blocking a pool's other users. Guarded by its pool.
  *
- * <p>An attempt <em>yields</em> its permits while it waits for another limit. They are then free for everyone except the attempts that
- * would only follow it there. Those wait in a <em>lane</em>, where they queue and are rejected as if the permits were still held, and other
- * attempts pass them. Without lanes, a whole backlog would move to the other limit's queue, and would escape a bound on the pool's.
+ * <p>An attempt <em>yields</em> its permits while it waits for another limit. The permits are then available to all attempts except those
+ * that would end up waiting for the same limit. Such attempts wait in a side queue called a <em>lane</em>, where they are queued and
+ * rejected as if the permits were still held, while other attempts overtake them. Without lanes, a whole backlog would move to the other
+ * limit's queue, and would escape the pool's queue bound.
  *
- * <p>Yielded permits count in two lanes: one for all attempts that need the awaited limit, and one for those with exactly the same limits.
- * So a lane holds back only attempts that could not start anyway, and cannot cause a deadlock. A waiter goes through its lanes in order
- * and never back, so it cannot starve between two of them.
+ * <p>Yielded permits are counted in two lanes: one for all attempts that need the awaited limit, and one for attempts with exactly the same
+ * set of limits. A lane therefore holds back only attempts that could not start anyway, and cannot cause a deadlock. A waiter passes
+ * through its lanes in order and never moves back, so it cannot starve between two lanes.
  */
 final class PoolLanes {
 
@@ -36,7 +37,7 @@ final class PoolLanes {
         private long lastPosition;
         private @Nullable Long leaseEnd;
 
-        /** Whether the first waiter was found not to fit, and the lane has not changed since. */
+        /** Whether too few permits were available for the first waiter at the last check, and the lane has not changed since. */
         private boolean full;
 
         boolean precedes(PoolLane other) {
@@ -56,7 +57,10 @@ final class PoolLanes {
         this.main = main;
     }
 
-    /** Returns the lanes that an attempt with these limits goes through: one per later limit and, at its first pool, one for them all. */
+    /**
+     * Returns the keys of the lanes that an attempt with these limits passes through at {@code pool}. There is one lane for each later
+     * limit. The attempt's first pool also has a lane for the whole set of limits.
+     */
     static List<Object> keysAt(PermitPool pool, List<Object> limits) {
         List<Object> keys = new ArrayList<>(limits.subList(limits.indexOf(pool) + 1, limits.size()));
         if (limits.getFirst() == pool) {
@@ -69,7 +73,10 @@ final class PoolLanes {
         return lanes.isEmpty();
     }
 
-    /** Returns how many free permits a new attempt with these lanes must leave alone: all of them, if one of its lanes has waiters. */
+    /**
+     * Returns how many free permits are unavailable to a new attempt with these lanes. If any of the lanes has waiters, all permits are
+     * unavailable.
+     */
     long unavailableTo(List<Object> keys) {
         long maxYielded = 0;
         for (Object key : keys) {
@@ -81,7 +88,7 @@ final class PoolLanes {
 
     /** Moves yielded permits between lanes. Allocates nothing if {@code to} is empty. */
     void moveYielded(long weight, List<Object> from, List<Object> to) {
-        for (int i = 0; i < to.size(); i++) { // first, so that nothing has been counted if memory runs out
+        for (int i = 0; i < to.size(); i++) { // allocate first, so that the counts are unchanged if memory runs out
             withWaiters.reserve(lanes.size() + 1);
             lanes.computeIfAbsent(to.get(i), _ -> new PoolLane());
         }
@@ -93,7 +100,7 @@ final class PoolLanes {
         }
     }
 
-    /** Passes a lease on to the waiting attempts with these limits. */
+    /** Extends the lease on yielded permits that waiting attempts with these limits inherit; see {@link JointAcquisition}. */
     void extendLease(List<Object> limits, long now, long nanos) {
         PoolLane lane = lanes.get(limits);
         if (lane != null) {
@@ -112,7 +119,7 @@ final class PoolLanes {
         }
     }
 
-    /** Returns the entry to serve next; null if all that wait are held back by yielded permits. Allocates nothing. */
+    /** Returns the entry to serve next; null if all waiters are held back by yielded permits. Allocates nothing. */
     @Nullable QueueEntry first(int total, int held, long reserved) {
         QueueEntry inMain = main.first();
         while (inMain != null && tryMoveToNextLane(inMain, 0)) {
@@ -121,14 +128,16 @@ final class PoolLanes {
         while (isOpen(0)) {
             PoolLane lane = withWaiters.get(0);
             QueueEntry head = lane.head();
-            // Behind an attempt with a lease, a second one would get none, and its batch would lose the permits to a competitor after all.
+            // While an attempt holds a lease and competitors are waiting, count only the free, unreserved permits. A second attempt that
+            // queued behind the leaseholder would get no lease, so its batch would still lose the permits to a competitor.
             if (!lane.fits(head, inMain != null && reserved > 0 ? total - held - reserved : total)) {
                 withWaiters.remove(lane);
                 lane.full = true;
                 withWaiters.add(lane);
             } else if (!tryMoveToNextLane(head, total)) {
                 head.leaseEnd = lane.leaseEnd;
-                // Competitors take every free permit. If their permits counted too, the lane would lose its share of the other limit.
+                // Count held permits against the lane only if it has no competitors. Competitors take every free permit, so counting their
+                // permits would cost the lane its share of the other limit.
                 return inMain != null || isOpen(1) || isOpen(2) || lane.fits(head, total - held) ? WaitLine.firstOf(head, inMain) : null;
             }
         }
@@ -149,8 +158,9 @@ final class PoolLanes {
     }
 
     /**
-     * Moves {@code entry} to its next lane that has waiters, or in which it does not fit within {@code permits}. It skips a lane that is no
-     * fuller than its last one, so that the backlog of a single batch stays together.
+     * Moves {@code entry} to the next of its lanes that has waiters, or whose yielded permits leave too few of {@code permits} for it. A
+     * lane without waiters is skipped if it has no more yielded permits than the entry's final lane, so that the backlog of a single batch
+     * stays together.
      */
     private boolean tryMoveToNextLane(QueueEntry entry, int permits) {
         for (int i = entry.lane + 1; i < entry.laneKeys.size(); i++) {
@@ -160,7 +170,8 @@ final class PoolLanes {
             if (next != null && (next.line.first() != null || (matters && !next.fits(entry, permits)))) {
                 withWaiters.remove(next);
                 next.lastPosition = Math.max(next.lastPosition, entry.position);
-                entry.position = entry.lane < 0 ? entry.position : next.lastPosition; // its place by age would take a linear search
+                // An entry from another lane goes to the back, because inserting it in arrival order would require a linear search.
+                entry.position = entry.lane < 0 ? entry.position : next.lastPosition;
                 next.line.place(entry);
                 onMoved(entry);
                 entry.lane = i;

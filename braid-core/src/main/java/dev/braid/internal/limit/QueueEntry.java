@@ -7,7 +7,7 @@ import dev.braid.internal.host.IntrusiveList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One wait of the calling thread for permits or tokens. Its mutable fields are written under the lock of the limit that it waits for. */
+/** A thread's entry in a queue for permits or tokens. Its mutable fields are written under the lock of that pool or rate limiter. */
 final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
 
     final Waiter waiter;
@@ -27,7 +27,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** The sort key in the queue: the ticket, or less if the entry was promoted. */
     long position;
 
-    /** Whether the entry has been chosen to be served next, and when. From then on it is never skipped. */
+    /** Whether the entry has been chosen to be served next, at time {@link #selectedAt}. A selected entry is never skipped. */
     boolean selected;
 
     long selectedAt;
@@ -35,28 +35,28 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Null unless the entry is in a {@link WaitQueue}. */
     @Nullable WaitLine line;
 
-    // Whether the entry is considered hopeless now, and whether it ever was.
+    // Whether the entry is currently considered unable to meet its deadline, and whether it ever was.
     boolean hopeless;
     boolean skipped;
 
-    /** Whether the limit has set aside the entry's cost for it. */
+    /** Whether the entry has been granted its permits, or a reservation for its tokens. */
     boolean granted;
 
-    /** Whether the attempt has further rates to check once this one has served it. */
+    /** Whether the attempt must still check other rate limits after this rate limit has served it. */
     boolean needsOtherRates;
 
-    /** Runs under the limit's lock when a pool grants the permits, or when a rate finds that it cannot meet the deadline. */
+    /** Runs under the limit's lock when a pool grants the permits, or when a rate limiter cannot supply the tokens before the deadline. */
     Runnable listener = () -> {};
 
     /** Whether the attempt waits to take back permits that it has yielded. */
     boolean returning;
 
-    // The keys from PoolLanes.keysAt, the index of the lane that the entry has reached, and that lane's lease.
+    // The keys from PoolLanes.keysAt, the index of the lane that the entry has reached, and the time at which that lane's lease expires.
     List<Object> laneKeys = List.of();
     int lane = -1;
     @Nullable Long leaseEnd;
 
-    // Whether a full queue may reject the entry in favor of a later one, and whether it has.
+    // Whether a full queue may reject this entry in favor of a later entry, and whether that has happened.
     boolean displaceable;
     boolean displaced;
 

@@ -12,24 +12,27 @@ import org.jspecify.annotations.Nullable;
  * Takes the tokens for one attempt from all of its rates. Used by the attempt's thread.
  *
  * <p>All rates are checked and charged in one step, under all their locks, when the attempt starts. If they were charged one after another,
- * attempts would pile up behind the second rate, and then exceed the first by starting together.
+ * attempts would pile up behind the second rate, and then exceed the first rate by starting together.
  *
  * <p>An attempt that cannot start queues at the rate with the longest expected wait, gets a reservation there, and tries again. It may
  * then have to queue at another rate. Three rules make that safe:
  * <ul>
  * <li>The attempt keeps its ticket, so it queues ahead of later arrivals.
  * <li>The oldest attempt ignores all other reservations, so attempts that reserve in opposite orders cannot deadlock.
- * <li>A reservation is a lease, at first for the time in which its rate refills, and is given up at once if the other wait will be longer.
- *     So a wait for tomorrow's quota does not block the other users of a per-second rate. Each further lease is twice as long, so that the
- *     attempt cannot starve between two busy rates.
+ * <li>A reservation is a lease that initially lasts for its rate's refill time. It is released immediately if the wait for the other rate
+ *     will be longer. Waiting for tomorrow's quota therefore does not block the other users of a per-second rate. Each further lease is
+ *     twice as long, so that the attempt cannot starve between two busy rates.
  * </ul>
  */
 public final class RateAcquisition implements AttemptTokens {
 
-    /** A thread that takes longer than this between being charged and returning was descheduled, and its attempt starts only then. */
+    /**
+     * If more than this time passes between charging an attempt and starting it, its thread is assumed to have been descheduled, and the
+     * charge is moved to the actual start time.
+     */
     private static final long DESCHEDULED_NANOS = 10_000;
 
-    /** The ticket of an attempt that has not had to wait: later than all others. */
+    /** The ticket of an attempt that has not had to wait. It sorts after all other tickets. */
     private static final long NO_TICKET = Long.MAX_VALUE;
 
     /** Numbers waiting attempts in arrival order, across all rates. */
@@ -62,7 +65,7 @@ public final class RateAcquisition implements AttemptTokens {
         this.settlement = weighted ? new RateContext(context, claims) : null;
     }
 
-    /** Creates an acquisition that ranks ahead of all others, for an attempt that has already had its turn. */
+    /** Creates an acquisition that ranks ahead of all others, for an attempt that was already granted its tokens once. */
     RateAcquisition(RateClaim[] claims, ContextNode context) {
         this.context = context;
         this.claims = claims;
@@ -85,14 +88,14 @@ public final class RateAcquisition implements AttemptTokens {
     }
 
     /**
-     * Waits until the attempt may start, and charges it. Throws as {@link Waiter#await()} does; then it has used no tokens. Either way,
-     * the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
+     * Waits until the attempt may start, and charges it. If {@link Waiter#await()} throws, this method throws without consuming any tokens.
+     * Whether or not it throws, the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         Waiter.throwIfCancelled(context);
         while (!tryCharge()) {
             awaitBottleneck(requester, () -> {});
-            Waiter.throwIfCancelled(context); // it may have been cancelled at the moment of the signal
+            Waiter.throwIfCancelled(context); // the attempt may have been cancelled just as it was signaled
         }
     }
 

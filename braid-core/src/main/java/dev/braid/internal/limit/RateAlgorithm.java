@@ -1,8 +1,8 @@
 package dev.braid.internal.limit;
 
 /**
- * Counts the tokens of a {@link dev.braid.Rate}. An attempt is charged tokens when it starts, and they come back later. A charge may exceed
- * the available tokens; the debt then delays later attempts. Not thread-safe.
+ * Counts the tokens of a {@link dev.braid.Rate}. An attempt is charged tokens when it starts, and they are replenished over time. A charge
+ * may exceed the available tokens; the debt then delays later attempts. Not thread-safe.
  */
 public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
 
@@ -10,11 +10,11 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     @FunctionalInterface
     interface Charge {
 
-        /** Returns some of the tokens early. */
+        /** Refunds some of the tokens before they would be replenished. */
         void refund(long now, long tokens);
     }
 
-    /** Returns a new algorithm like this one, with another capacity. */
+    /** Returns a new instance with the same rate and the given capacity. */
     RateAlgorithm withBurst(int tokens);
 
     /** Returns a new bucket with the same average rate and capacity. */
@@ -29,23 +29,25 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Returns the time until {@code tokens}, at most the capacity, are available; 0 if they are available now. */
     long nanosUntil(long now, long tokens);
 
-    /** Charges at least one token. */
+    /** Charges {@code tokens}, which must be at least 1. */
     Charge charge(long now, long tokens);
 
     /** Identifies the charge that has just been made, for {@link #outstanding}. */
     long mark(long now);
 
-    /** Returns how many of a charge's {@code tokens} have certainly not come back yet. */
+    /** Returns a lower bound on how many of a charge's {@code tokens} have not been replenished yet. */
     long outstanding(long now, long mark, long tokens);
 
-    /** Returns whether a charge's tokens have not even started to come back, so that its time makes no difference yet. */
+    /**
+     * Returns whether a charge is still queued behind earlier charges for replenishment, so that changing its time would have no effect.
+     */
     default boolean isQueued(long now, long mark, long tokens) {
         return false;
     }
 
-    /** Records that an attempt that was charged {@code tokens} at {@code supposed} starts only now. */
+    /** Records that an attempt was charged {@code tokens} at time {@code supposed}, but did not start until {@code now}. */
     void postpone(long supposed, long now, long tokens);
 
-    /** Makes all tokens available, because another clock is used from now on. */
+    /** Makes all tokens available, because the limiter has switched to a different clock. */
     void reset(long now);
 }

@@ -8,14 +8,17 @@ import dev.braid.internal.text.Durations;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What one attempt needs from one rate. Used by the attempt's thread, until it has started; then by any thread. */
+/**
+ * One attempt's claim on the tokens of one rate limit. Confined to the attempt's thread until the attempt starts, and then used by any
+ * thread.
+ */
 final class RateClaim {
 
     final RateLimiter limiter;
 
     private final Host host;
 
-    // Once the attempt has started, these three are used only under the limiter's lock. The charge is null if the attempt was free.
+    // Once the attempt has started, these three fields are guarded by the limiter's lock. The charge is null if the cost was zero.
     private long cost;
     private @Nullable Charge charge;
     private long mark;
@@ -23,13 +26,13 @@ final class RateClaim {
     /** The tokens that the attempt may still refund; 0 once it has settled or finished. */
     private long unsettled;
 
-    /** The pause that has counted the charge; null if none has. */
+    /** The pause that was in effect, or being recovered from, when the charge was made; null if none. */
     private @Nullable RatePause countedBy;
 
-    /** Whether the attempt has paused the rate, which means that the service has rejected it. */
+    /** Whether the attempt has paused the rate limit, which indicates that the service rejected the attempt. */
     private boolean rejected;
 
-    /** The last wait; null if there was none. */
+    /** The most recent queue entry; null if the attempt has not had to wait. */
     private @Nullable QueueEntry entry;
 
     // The time and the result of the last check.
@@ -55,7 +58,10 @@ final class RateClaim {
         return expectedWait;
     }
 
-    /** Identifies what the attempt may have to wait for. A free attempt waits only for a pause, and not behind those that need tokens. */
+    /**
+     * Returns a key that identifies what the attempt may have to wait for. A zero-cost attempt has a separate key, because it waits only
+     * for a pause and never queues behind attempts that need tokens.
+     */
     Object laneKey() {
         return cost > 0 ? limiter : limiter.algorithm();
     }
@@ -81,7 +87,7 @@ final class RateClaim {
         }
     }
 
-    /** Called after {@link #charge}, under the same lock, if the function is able to settle. */
+    /** Marks the cost as refundable. Called after {@link #charge}, under the same lock, if the function can settle its actual cost. */
     void expectSettlement() {
         unsettled = cost;
         limiter.addUnsettled(cost);
@@ -105,12 +111,12 @@ final class RateClaim {
         try {
             TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));
             if (cost == 0) {
-                next.waiter.awaitNanos(expectedWait); // only a pause delays a free attempt
+                next.waiter.awaitNanos(expectedWait); // only a pause delays a zero-cost attempt
                 return;
             }
             next.call = entry == null ? null : entry.call; // an attempt counts once, however often it queues
             limiter.enqueue(next, ticket);
-            withdraw(); // only now, or a later attempt could take the place of this one
+            withdraw(); // withdraw the old entry only after queueing the new entry, so that a later attempt cannot overtake
             entry = next;
             next.waiter.await();
         } finally {
@@ -132,7 +138,9 @@ final class RateClaim {
         }
     }
 
-    /** Like {@link #startLease}, for a wait for permits. This lease costs the other users one token at most. */
+    /**
+     * Like {@link #startLease}, but used while the attempt waits for permits. This lease costs the rate's other users at most one token.
+     */
     void startShortLease() {
         if (entry != null && lease == null) {
             reserveFor(limiter.nanosFor(1), entry);
@@ -144,7 +152,7 @@ final class RateClaim {
         limiter.onBlockedElsewhere(reservation);
     }
 
-    /** Gives up the place in the queue or the reservation, if any. */
+    /** Leaves the queue or releases the reservation, if any. */
     void withdraw() {
         if (lease != null) {
             lease.cancel();
@@ -173,7 +181,7 @@ final class RateClaim {
         }
     }
 
-    /** Records that no refund is to be expected anymore. */
+    /** Records that the attempt is no longer expected to refund any tokens. */
     void markSettled() {
         synchronized (limiter) {
             limiter.removeUnsettled(unsettled);
@@ -193,20 +201,20 @@ final class RateClaim {
         }
     }
 
-    // For RemoteTokens
+    // Methods called by RemoteTokens
 
     long nanosSinceCharge() {
         return host.nanoTime() - checkedAt;
     }
 
-    /** Returns whether none of the attempt's tokens has come back yet. */
+    /** Returns whether all of the attempt's tokens are still waiting to be replenished. */
     boolean isOutstanding() {
         synchronized (limiter) {
             return isOutstandingAt(limiter.now(host));
         }
     }
 
-    /** Returns the tokens that have not come back yet, because the attempt has not started after all. */
+    /** Refunds the tokens that have not been replenished yet, because the attempt did not start after all. */
     void release() {
         synchronized (limiter) {
             cancelCharge(limiter.now(host));
@@ -214,14 +222,14 @@ final class RateClaim {
         }
     }
 
-    /** Moves the charge to the current time. Tokens that have already come back are charged again, as a debt if necessary. */
+    /** Moves the charge to the current time. Tokens that have already been replenished are charged again, as a debt if necessary. */
     void moveToNow() {
         synchronized (limiter) {
             moveTo(limiter.now(host));
         }
     }
 
-    /** Moves the charge to the current time, unless any of its tokens has come back. */
+    /** Moves the charge to the current time, unless any of its tokens has been replenished. */
     void postponeIfOutstanding() {
         synchronized (limiter) {
             long now = limiter.now(host);
@@ -238,7 +246,7 @@ final class RateClaim {
         }
     }
 
-    /** Takes over the charge of {@code renewal}, so that settling corrects that one. */
+    /** Takes over the charge of {@code renewal}, so that a later settlement adjusts the new charge. */
     void adopt(RateClaim renewal) {
         synchronized (limiter) {
             charge = renewal.charge;

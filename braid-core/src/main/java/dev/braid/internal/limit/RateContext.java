@@ -4,7 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import org.jspecify.annotations.Nullable;
 
-/** The context of a function that has been charged an estimated cost, through which it finds that charge to settle it. */
+/** The context of a function that was charged an estimated cost. It lets the function find the charge and settle its actual cost. */
 public final class RateContext extends ContextNode {
 
     private final RateClaim[] claims;
@@ -14,7 +14,7 @@ public final class RateContext extends ContextNode {
         this.claims = claims;
     }
 
-    /** Settles the innermost attempt around the calling code that {@code limiter} has charged. Returns false if there is none. */
+    /** Settles the cost of the innermost enclosing attempt that {@code limiter} has charged. Returns false if there is no such attempt. */
     public static boolean trySettle(RateLimiter limiter, long cost) {
         RateClaim claim = currentClaim(limiter);
         if (claim != null) {
@@ -23,7 +23,7 @@ public final class RateContext extends ContextNode {
         return claim != null;
     }
 
-    /** Records that the service has rejected that attempt, if there is one. */
+    /** Records that the service has rejected the innermost enclosing attempt that {@code limiter} has charged, if any. */
     public static void markRejected(RateLimiter limiter) {
         RateClaim claim = currentClaim(limiter);
         if (claim != null) {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hands out the tokens of one {@link dev.braid.Rate}, in {@link WaitQueue} order. Thread-safe.
  *
- * <p>A single timer serves the first waiting thread. If each thread computed its own wait when it arrived, one that gives up would leave a
- * gap in the rate. A served thread is granted a reservation, and is charged only when it runs and starts its attempt; see
+ * <p>A single timer serves the first waiting thread. If each thread computed its own wait when it arrived, a cancelled thread would leave
+ * its tokens unused. A served thread is granted a reservation, and is charged only when it runs and starts its attempt; see
  * {@link RateAcquisition}.
  */
 public final class RateLimiter {
 
-    /** The time until tokens are available, if an attempt that has a reservation must start first. */
+    /** A sentinel for a wait time that cannot be computed until an attempt with a reservation has started. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final AtomicLong IDS = new AtomicLong();
@@ -27,17 +27,22 @@ public final class RateLimiter {
     private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.PER_CALL);
     private final RateUsage usage = new RateUsage();
 
-    /** Its state is used only under this object's lock. */
+    /** The algorithm's mutable state is guarded by this object's lock. */
     private final RateAlgorithm algorithm;
 
     @GuardedBy("this")
     private final WaitQueue waiting = new WaitQueue(overload);
 
-    /** The waiting entries whose tokens cannot be available before their deadlines. Saving up for them would only block the others. */
+    /**
+     * The waiting entries whose tokens cannot be available before their deadlines. Accumulating tokens for them would only block other
+     * entries.
+     */
     @GuardedBy("this")
     private final WaitLine unreachable = new WaitLine();
 
-    /** The tokens that running attempts may still refund. They are counted on only if some attempt has made a refund before. */
+    /**
+     * The number of tokens that running attempts may still refund. The limiter anticipates refunds only after it has received at least one.
+     */
     @GuardedBy("this")
     private long unsettled;
 
@@ -51,7 +56,10 @@ public final class RateLimiter {
     @GuardedBy("this")
     private long reservedTokens;
 
-    /** A granted entry that has yet to check its other rates. Later attempts wait for that, or they could overtake it there. */
+    /**
+     * A granted entry that has yet to check its other rate limits. Later attempts wait for that check, so that they cannot overtake the
+     * entry at those limits.
+     */
     @GuardedBy("this")
     private @Nullable QueueEntry checking;
 
@@ -68,12 +76,12 @@ public final class RateLimiter {
         this.algorithm = algorithm;
     }
 
-    /** Returns a new limiter with the same rate and another burst. */
+    /** Returns a new limiter with the same rate and the given burst size. */
     public RateLimiter withBurst(int tokens) {
         return new RateLimiter(algorithm.withBurst(tokens));
     }
 
-    /** Returns the position in creation order. Several limiters are locked in this order. */
+    /** Returns the limiter's ID. IDs increase in creation order, and define the lock order for multiple limiters. */
     public long id() {
         return id;
     }
@@ -83,7 +91,7 @@ public final class RateLimiter {
         return waiting.size();
     }
 
-    /** Lets no attempt start for {@code nanos}. Never shortens a pause that is in progress. */
+    /** Prevents attempts from starting for {@code nanos}. Never shortens a pause that is in progress. */
     public synchronized void pause(Host clock, long nanos) {
         long now = now(clock);
         if (nanos > pauseNanosLeft(now)) {
@@ -105,12 +113,12 @@ public final class RateLimiter {
         return overload;
     }
 
-    /** Returns how long it takes for all tokens to come back. */
+    /** Returns how long it takes to replenish all tokens. */
     long refillNanos() {
         return nanosFor(algorithm.capacity());
     }
 
-    /** Returns the current time. All tokens are available on a host with another clock than the last one. */
+    /** Returns the current time on {@code clock}. If the host has changed since the last call, first makes all tokens available. */
     synchronized long now(Host clock) {
         long now = clock.nanoTime();
         if (host != clock) {
@@ -123,7 +131,10 @@ public final class RateLimiter {
 
     // Starting an attempt
 
-    /** Returns 0 if an attempt may start now, and otherwise an estimate of its wait. {@code last} is its last wait here, if any. */
+    /**
+     * Returns 0 if an attempt may start now, and otherwise an estimate of its wait. {@code last} is its previous entry in this limiter's
+     * queue, if any.
+     */
     synchronized long expectedWait(long now, long cost, long ticket, @Nullable QueueEntry last) {
         if (cost == 0) {
             return pauseNanosLeft(now);
@@ -132,7 +143,7 @@ public final class RateLimiter {
         long rank = last == null ? ticket : last.position;
         boolean outranked = isCheckingBefore(rank) || (first != null && first.rank() < rank);
         if (last != null && last.granted && !(outranked && last.needsOtherRates)) {
-            return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
+            return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have intervened since the grant
         }
         long wait = nanosUntil(now, cost, reservedBefore(rank));
         long backlog = first == null || first.position > rank ? 0 : nanosFor((double) cost * waiting.size());
@@ -144,10 +155,10 @@ public final class RateLimiter {
         return pause == null ? charge : pause.charge(now, tokens, charge);
     }
 
-    /** Returns tokens early; {@code announced} is what the attempt has {@linkplain #addUnsettled announced} as refundable. */
+    /** Refunds tokens. {@code announced} is the amount that the attempt had {@linkplain #addUnsettled announced} as refundable. */
     synchronized void refund(Host clock, Charge charge, long tokens, long announced) {
         charge.refund(now(clock), tokens);
-        if (!getsRefunds || tokens > announced) { // otherwise isUnreachable has allowed for it
+        if (!getsRefunds || tokens > announced) { // reconsider the unreachable entries, unless isUnreachable anticipated this refund
             for (QueueEntry entry = unreachable.first(); entry != null; entry = unreachable.first()) {
                 waiting.main().place(entry);
             }
@@ -163,7 +174,7 @@ public final class RateLimiter {
     synchronized void removeUnsettled(long tokens) {
         unsettled -= tokens;
         if (tokens > 0 && getsRefunds) {
-            serve(); // the first waiter may have counted on them
+            serve(); // the first waiter may have depended on a refund of these tokens
         }
     }
 
@@ -173,7 +184,8 @@ public final class RateLimiter {
     }
 
     synchronized void postpone(Host clock, long supposed, long tokens) {
-        algorithm.postpone(supposed, now(clock), tokens); // a timer that goes off too early serves nobody and is set again
+        // The timer needs no update: if it fires too early, it serves no waiter and is rescheduled.
+        algorithm.postpone(supposed, now(clock), tokens);
     }
 
     // Waiting
@@ -208,7 +220,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Returns whether no other attempt is ahead of one with this ticket. */
+    /** Returns whether an attempt with this ticket would be first in the queue. */
     synchronized boolean wouldServeNext(long ticket) {
         QueueEntry first = waiting.main().first();
         return first == null || first.rank() > ticket;
@@ -219,7 +231,7 @@ public final class RateLimiter {
         return "waiting for " + this + " (" + paused + entry.countedIn(waiting.size()) + " waiting)";
     }
 
-    /** Grants a reservation to each waiting thread whose time has come, and sets the timer for the next one. */
+    /** Grants a reservation to each waiting thread whose tokens are available, and sets the timer for the next waiter. */
     synchronized void serve() {
         if (timer != null) {
             timer.cancel();
@@ -243,11 +255,11 @@ public final class RateLimiter {
                 if (wait == 0) {
                     grant(next);
                 } else if (wait == UNKNOWN) {
-                    return; // the thread that starts sets the timer
+                    return; // the timer is set when the attempt with the reservation starts
                 } else {
                     timer = next.host().schedule(wait, this::serve);
                 }
-            } catch (Throwable thrown) { // without a timer nothing would wake it
+            } catch (Throwable thrown) { // fail the waiter, because without a timer nothing would wake it
                 waiting.remove(next);
                 next.waiter.fail(thrown);
             }
@@ -270,7 +282,7 @@ public final class RateLimiter {
         entry.waiter.signal();
     }
 
-    /** Returns the reserved tokens that an attempt has to respect: none if it is older than all reservations. */
+    /** Returns how many reserved tokens are unavailable to an attempt with this rank; 0 if it is older than all reservations. */
     @GuardedBy("this")
     private long reservedBefore(long rank) {
         if (isCheckingBefore(rank)) {
@@ -285,7 +297,10 @@ public final class RateLimiter {
         return checking != null && checking.rank() < rank;
     }
 
-    /** Returns the time until {@code cost} tokens, or all if there are fewer, are available beyond those reserved; or {@link #UNKNOWN}. */
+    /**
+     * Returns the time until {@code cost} tokens are available in addition to the reserved tokens, or {@link #UNKNOWN}. The cost is capped
+     * at the capacity.
+     */
     @GuardedBy("this")
     private long nanosUntil(long now, long cost, long reserved) {
         long tokens = reserved + Math.min(cost, algorithm.capacity());

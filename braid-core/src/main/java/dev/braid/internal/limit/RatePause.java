@@ -3,8 +3,9 @@ package dev.braid.internal.limit;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 
 /**
- * A pause of a rate, and the recovery from it. Tokens accumulate during the pause, and would all be spent at its end. So attempts must
- * also pass a second bucket, which starts out with a single token, until that bucket has filled up. Not thread-safe.
+ * A pause of a rate limit, and the recovery period after it. Tokens accumulate during the pause, and would all be spent in one burst when
+ * it ends. To prevent that, attempts must also take tokens from a second bucket, which starts with a single token. Recovery is complete
+ * once that bucket is full. Not thread-safe.
  */
 final class RatePause {
 
@@ -30,8 +31,9 @@ final class RatePause {
     }
 
     /**
-     * Counts the refund of an attempt that started before the pause and was answered, because the service has released those tokens too.
-     * A rejected attempt's refund must not count: the service never had those tokens, so the next attempt would be rejected as well.
+     * Credits a refund from an attempt that started before the pause and was accepted, because the service has released those tokens too. A
+     * rejected attempt's refund must not be credited: the service never charged those tokens, so the next attempt would be rejected as
+     * well.
      */
     void credit(long now, long tokens) {
         pace.refund(now + nanosLeft(now), tokens);
@@ -41,7 +43,7 @@ final class RatePause {
         return nanosUntil(now, pace.capacity()) == 0;
     }
 
-    /** Charges the tokens of {@code ofRate} here too, and returns both charges as one. */
+    /** During recovery, also charges the tokens to the second bucket, and returns that charge combined with {@code ofRate}. */
     Charge charge(long now, long tokens, Charge ofRate) {
         if (nanosLeft(now) > 0) {
             return ofRate;

@@ -1,4 +1,4 @@
 package dev.braid.internal.limit;
 
-/** The data of a {@link dev.braid.Rate}. */
+/** The limiter and cost behind a {@link dev.braid.Rate}. */
 public record RateRequest(RateLimiter limiter, Cost cost) {}

@@ -7,15 +7,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 
 /**
- * Records what a rate is used for in this JVM, in order to tell whether a task on a cluster member pauses it in vain. That is the case if
- * nothing uses it here, or if it limits calls to the cluster and no task on the member uses it: other callers have their own copies.
+ * Records how a rate limit is used in this JVM, in order to detect a task on a cluster member that pauses it to no effect. A pause is
+ * ineffective if the rate limit is unused in this JVM. It is also ineffective if the rate limit only applies to calls to the cluster and no
+ * task on the member uses it, because other callers have their own copies.
  */
 public final class RateUsage {
 
-    /** Each use overrides those before it. */
+    /** The kinds of use, in increasing order of precedence. */
     private enum Use { NONE, LOCAL, CLUSTER_CALLS, MEMBER_TASKS }
 
-    /** Raised by the threads that start attempts and remote calls. */
+    /** The highest-precedence use so far; updated by the threads that start attempts and remote calls. */
     private final AtomicReference<Use> use = new AtomicReference<>(Use.NONE);
 
     /** Set by the thread that logs the warning. */
@@ -33,7 +34,7 @@ public final class RateUsage {
         record(Use.CLUSTER_CALLS, context);
     }
 
-    /** Returns true at most once, if pausing the rate on a member is a mistake. */
+    /** Returns whether to warn that pausing this rate limit on a member is ineffective. Returns true at most once. */
     boolean shouldWarnOfPause() {
         Use known = use.get();
         return (known == Use.NONE || known == Use.CLUSTER_CALLS) && warned.compareAndSet(false, true);

@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The tokens of an attempt that starts on another machine, possibly long after it was charged. A late attempt <em>renews</em> them: it
- * returns what has not come back yet and takes new ones, ahead of the queue, because it has queued once. Used by one thread at a time.
+ * The tokens of an attempt that starts on another machine, possibly long after it was charged. A late attempt <em>renews</em> its tokens:
+ * it refunds any that have not been replenished yet, and acquires new tokens ahead of the queue, because it has already queued once. Used
+ * by one thread at a time.
  *
- * <p>A <em>quota</em> is a rate that takes {@link #QUOTA_NANOS} or longer to refill. Its tokens are kept as long as they count, and only
- * their time is corrected. If they were returned, another call could take them, and the attempt might wait for an hour.
+ * <p>A <em>quota</em> is a rate limit that takes {@link #QUOTA_NANOS} or longer to refill. An attempt keeps a quota's tokens while they are
+ * still outstanding, and only corrects the time of the charge. If it refunded them, another call could take them, and the attempt might
+ * wait for an hour.
  */
 public final class RemoteTokens {
 
@@ -19,7 +21,7 @@ public final class RemoteTokens {
 
     private static final long MAX_ENCLOSING_REFILL_NANOS = 60_000_000_000L;
 
-    /** About the time that it takes to send a task. At this pace, a member's longest queue amounts to 20 ms of the rate. */
+    /** The approximate time to send a task. At one token per such interval, a member's longest queue holds only 20 ms worth of tokens. */
     private static final long SEND_NANOS = 10_000;
 
     private final RateClaim[] claims;
@@ -33,7 +35,9 @@ public final class RemoteTokens {
         this.takenAt = context.host().nanoTime();
     }
 
-    /** Returns false if all rates are too high for a delay to matter, so that their bookkeeping would only slow the call down. */
+    /**
+     * Returns whether the tokens need tracking. If all rates are too high for a delay to matter, tracking would only slow the call down.
+     */
     public static boolean needTracking(AttemptTokens tokens) {
         for (RateClaim claim : claimsOf(tokens)) {
             if (claim.cost() * claim.limiter.algorithm().nanosPerToken() > SEND_NANOS) {
@@ -49,8 +53,8 @@ public final class RemoteTokens {
     }
 
     /**
-     * Takes over the tokens of a local task that makes a remote call. They may have been meant for other work, so this leaves out rates
-     * that a burst can exhaust for more than a minute. Returns an empty result if none is left.
+     * Takes over the tokens of a local task that makes a remote call. They may have been meant for other work, so this excludes rate limits
+     * that a burst can exhaust for more than a minute. Returns an empty result if no rate limit remains.
      */
     public static Optional<RemoteTokens> ofEnclosingTask(AttemptTokens tokens, ContextNode context) {
         RateClaim[] claims = Stream.of(claimsOf(tokens))
@@ -64,7 +68,7 @@ public final class RemoteTokens {
         return context.host().nanoTime() - takenAt;
     }
 
-    /** Returns whether no token has been released or spent since then. */
+    /** Returns whether no token has been released or spent since the tokens were taken or last renewed. */
     public boolean isComplete() {
         return isComplete;
     }
@@ -80,7 +84,7 @@ public final class RemoteTokens {
         return attempts;
     }
 
-    /** Leaves the tokens to others, because the attempt is about to wait for longer than they count. */
+    /** Refunds the tokens, except for quotas, because the attempt is about to wait for longer than they remain valid. */
     public void release() {
         for (RateClaim claim : claims) {
             if (!isQuota(claim)) {
@@ -99,8 +103,8 @@ public final class RemoteTokens {
     }
 
     /**
-     * Counts a delayed attempt in its quotas and sliding windows from now on. Even a short delay lets a whole burst overlap with the next
-     * one.
+     * Moves a delayed attempt's charges in quotas and sliding windows to the current time. Otherwise, even a short delay would let a whole
+     * burst overlap with the next burst.
      */
     public void postpone() {
         for (RateClaim claim : claims) {
@@ -132,7 +136,7 @@ public final class RemoteTokens {
         adopt(renewal);
     }
 
-    /** A claim whose tokens are kept costs nothing, so it waits only for a pause. */
+    /** Prepares to reacquire the tokens. A claim that keeps its tokens is renewed at zero cost, so only a pause can delay it. */
     private RateAcquisition startRenewal() {
         isComplete = false;
         var renewals = new RateClaim[claims.length];
@@ -160,7 +164,7 @@ public final class RemoteTokens {
     }
 
     private static RateClaim[] claimsOf(AttemptTokens tokens) {
-        return ((RateAcquisition) tokens).claims(); // its only implementation
+        return ((RateAcquisition) tokens).claims(); // RateAcquisition is the only implementation of AttemptTokens
     }
 
     private static boolean isKept(RateClaim claim) {

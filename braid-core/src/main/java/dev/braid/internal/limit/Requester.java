@@ -1,10 +1,10 @@
 package dev.braid.internal.limit;
 
-/** Describes an attempt to a limit for which it has to wait. */
+/** Provides information about a waiting attempt to a pool or rate limiter. */
 @FunctionalInterface
 public interface Requester {
 
-    /** Returns a key that is shared by the attempts that are expected to take about as long as this one. */
+    /** Returns a key that groups attempts with similar expected durations. */
     Object policy();
 
     /** Returns whether the policy has not been used before, so that it may have been built for this call alone. */
@@ -12,7 +12,9 @@ public interface Requester {
         return false;
     }
 
-    /** Returns whether the attempt duplicates one that is running, so that its call can succeed without it. Called on its thread. */
+    /**
+     * Returns whether the attempt duplicates a running attempt, so that the call can succeed without it. Called on the attempt's thread.
+     */
     default boolean isHedge() {
         return false;
     }

@@ -5,12 +5,13 @@ import dev.braid.internal.text.Durations;
 import java.util.Objects;
 
 /**
- * A used token comes back one period after it was charged, so no period, wherever it starts, has more tokens than the capacity.
+ * A sliding window log. Each token is replenished one period after it was charged, so no window of that length contains more tokens than
+ * the capacity.
  *
- * <p>To bound the log, successive small charges share an entry, which has the time of the last one. Their tokens come back too late rather
- * than too early, and never more than {@code permits / MAX_ENTRIES} of them at a time.
+ * <p>To bound the log's size, successive small charges share an entry, which has the timestamp of the latest charge. Their tokens are thus
+ * replenished late rather than early, and at most {@code permits / MAX_ENTRIES} tokens are late at a time.
  *
- * <p>Tokens that do not fit into the window are a debt. It takes the place of entries as they expire, and so counts in the next period.
+ * <p>Tokens that do not fit into the window become a debt. The debt replaces entries as they expire, and so counts toward the next period.
  */
 public final class SlidingWindowLog implements RateAlgorithm {
 
@@ -52,7 +53,7 @@ public final class SlidingWindowLog implements RateAlgorithm {
         @Override
         public void refund(long now, long amount) {
             expire(now);
-            if (entry.tokens > 0) { // otherwise they have come back already
+            if (entry.tokens > 0) { // otherwise the tokens have already been replenished
                 long ofExcess = Math.min(amount, excess);
                 long ofEntry = Math.min(amount - ofExcess, inEntry);
                 excess -= ofExcess;
@@ -135,7 +136,7 @@ public final class SlidingWindowLog implements RateAlgorithm {
         if (now - supposed < period) {
             moveEntries(supposed, now);
         } else {
-            charge(now, Math.min(tokens, permits)); // they have come back too early
+            charge(now, Math.min(tokens, permits)); // the tokens were replenished before the attempt started, so charge again
         }
     }
 
@@ -148,7 +149,7 @@ public final class SlidingWindowLog implements RateAlgorithm {
     }
 
     private void expire(long now) {
-        moveEntries(now + 1, now); // if the clock has gone back
+        moveEntries(now + 1, now); // in case the clock was set back
         skipPeriodsOfDebt(now);
         for (Entry oldest = log.first(); oldest != null && now - oldest.chargedAt >= period; oldest = log.first()) {
             subtract(oldest, oldest.tokens);
@@ -192,7 +193,10 @@ public final class SlidingWindowLog implements RateAlgorithm {
         }
     }
 
-    /** Sets all times from {@code first} on to {@code now}, so that they stay in order and none is earlier than it really was. */
+    /**
+     * Changes all timestamps at or after {@code first} to {@code now}. This keeps the entries in order, and never makes a charge appear
+     * older than it is.
+     */
     private void moveEntries(long first, long now) {
         for (Entry entry = log.last(); entry != null && entry.chargedAt - first >= 0; entry = log.previous(entry)) {
             entry.chargedAt = now;

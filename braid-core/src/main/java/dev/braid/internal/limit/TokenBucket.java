@@ -3,29 +3,35 @@ package dev.braid.internal.limit;
 import dev.braid.internal.text.Durations;
 import java.math.BigInteger;
 
-/** Used tokens come back one by one, at even intervals. This is the generic cell rate algorithm (ITU-T I.371). */
+/** A token bucket that replenishes tokens one at a time, at even intervals. This is the generic cell rate algorithm (ITU-T I.371). */
 public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
 
     private final int permits;
     private final long period;
     private final int burst;
 
-    /** How many tokens have not come back; more than the burst if there is a debt. The time until all are back can exceed a long. */
+    /**
+     * The number of tokens that have not been replenished, which exceeds the burst size if there is a debt. Stored as a count, because the
+     * time to replenish them all could overflow a long.
+     */
     private long used;
 
     /** How many tokens were ever charged. May overflow. */
     private long charged;
 
-    /** When the next token comes back; if none is used, when the last one did. */
+    /** The time at which the next token is replenished or, if the bucket is full, at which the last token was. */
     private long returnAt;
 
-    /** The fraction of {@link #returnAt}, in nanoseconds / permits: three intervals of a third of a second make a whole one. */
+    /**
+     * The fractional part of {@link #returnAt}, in units of 1/{@code permits} ns. It ensures that three intervals of a third of a second
+     * add up to exactly one second.
+     */
     private long remainder;
 
     /**
      * Creates a full bucket.
      *
-     * @param permits how many tokens come back in each period
+     * @param permits how many tokens are replenished in each period
      * @param period in nanoseconds
      * @param burst the capacity
      */
@@ -81,7 +87,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         return charged;
     }
 
-    /** Tokens come back in the order in which they were charged. */
+    /** Tokens are replenished in the order in which they were charged. */
     @Override
     public long outstanding(long now, long mark, long tokens) {
         refill(now);
@@ -106,7 +112,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     public void postpone(long supposed, long now, long tokens) {
         refill(now);
         if (used < tokens) {
-            charge(now, tokens - used); // they have come back too early
+            charge(now, tokens - used); // the tokens were replenished before the attempt started, so charge again
         } else {
             setReturn(returnAt + (now - supposed));
         }
@@ -121,7 +127,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     private void refill(long now) {
         long interval = Math.ceilDiv(period, permits);
         if (returnAt - now > interval) {
-            setReturn(now + interval); // the clock has gone back, or several attempts were late at the same time
+            setReturn(now + interval); // the clock was set back, or several attempts were late at the same time
         }
         if (used > 0 && now - returnAt >= 0) {
             long returned = Math.min(used, 1 + multiplyAddDivide(now - returnAt, permits, permits - 1 - remainder, period));
@@ -146,7 +152,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         return multiplyAddDivide(intervals, period, remainder, permits);
     }
 
-    /** Returns {@code (a * b + c) / d} for arguments that are not negative, but at most {@link Durations#MAX_NANOS}. */
+    /** Returns {@code (a * b + c) / d}, capped at {@link Durations#MAX_NANOS}. The arguments must not be negative. */
     private static long multiplyAddDivide(long a, long b, long c, long d) {
         long product = a * b;
         if (Math.multiplyHigh(a, b) == 0 && product >= 0 && product + c >= 0) {

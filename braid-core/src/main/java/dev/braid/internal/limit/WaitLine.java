@@ -6,8 +6,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiting attempts in the order in which they are served: by position, followed by the hopeless ones, of which the one with the most time
- * comes first. Hopeless ones have their own list, so that each is examined only once. Allocates nothing. Not thread-safe.
+ * A line of waiting attempts, which are served in order of position. <em>Hopeless</em> attempts, which are not expected to meet their
+ * deadlines, are served after all others, latest deadline first. They are kept in a separate list, so that each is examined only once. Does
+ * not allocate. Not thread-safe.
  */
 final class WaitLine {
 
@@ -33,7 +34,7 @@ final class WaitLine {
         return inOrder.isEmpty() ? hopeless.last() : inOrder.first();
     }
 
-    /** Moves {@code entry} to its place in this line, from wherever it is. */
+    /** Inserts {@code entry} at its sorted position in this line, first removing it from its current line, if any. */
     void place(QueueEntry entry) {
         if (entry.line != null) {
             entry.line.remove(entry);
@@ -52,7 +53,7 @@ final class WaitLine {
         entry.line = null;
     }
 
-    /** Gives all hopeless entries their places back. */
+    /** Moves all entries that were skipped as hopeless back to their original positions. */
     void restoreAll() {
         for (QueueEntry entry = hopeless.last(); entry != null; entry = hopeless.last()) {
             restore(entry);

@@ -30,12 +30,12 @@ final class WaitQueue {
         return size;
     }
 
-    /** Returns how many attempts have left the queue unserved after a later one overtook them. */
+    /** Returns how many attempts have left the queue unserved after a later attempt overtook them. */
     long skipped() {
         return skipped;
     }
 
-    /** Adds an entry. If it is promoted, it still stays behind the selected entry and behind all that have no deadline. */
+    /** Adds an entry. Even a promoted entry stays behind the selected entry, and behind all entries without a deadline. */
     void add(QueueEntry entry, long ticket) {
         entry.ticket = ticket;
         entry.position = ticket;
@@ -59,8 +59,8 @@ final class WaitQueue {
     }
 
     /**
-     * Chooses the first entry of a line to be served next, and leaves it in the queue. Called as soon as any capacity is free. The choice
-     * stands while the entry waits for the rest of its cost, because otherwise small attempts would starve a large one.
+     * Chooses the first entry of a line to be served next, and leaves it in the queue. Called as soon as any capacity is free. The entry
+     * stays selected while it waits for enough permits or tokens, because otherwise small attempts would starve a large one.
      *
      * @return false if the order has changed instead, so that the caller has to look for the first entry again
      */
@@ -71,7 +71,7 @@ final class WaitQueue {
                 return trySelectViable(first, line);
             }
         } catch (OutOfMemoryError _) {
-            // Capacity must be passed on however full the heap is, and arrival order needs no memory.
+            // Free capacity must be handed out even if the heap is full, so fall back to arrival order, which does not allocate.
         }
         line.restoreAll();
         if (line.first() != first) {

@@ -11,21 +11,21 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results on their way from many tasks to one reading thread, in the order of the tasks or as completed.
+ * Buffers the results of many tasks for a single reader thread, in input or completion order.
  *
- * <p>How a reader without a result waits depends on how fast results came so far, since parking and waking a thread take as long as many
- * short tasks. If they come very fast, it spins for several. Next, it parks until a {@linkplain ResultBatcher batch} is
- * ready, if it is a platform thread or competes with those of a CPU-bound run. Finally, it parks until the next result arrives.
+ * <p>Parking and waking a thread costs as much as many short tasks, so the reader adapts its waiting strategy to the rate at which results
+ * arrive. If they arrive very quickly, it first spins until several are available. Next, if it is a platform thread or competes with the
+ * threads of a CPU-bound run, it parks until a {@linkplain ResultBatcher batch} is ready. Finally, it parks until the next result arrives.
  */
 abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn<V, @Nullable Object> {
 
-    /** If tasks end faster than this, another processor does not speed them up, so the reader may keep one busy by spinning. */
+    /** Tasks shorter than this gain nothing from an extra CPU, so the reader may as well use that CPU to spin. */
     private static final long TRIVIAL_NANOS = 400;
 
-    /** If several results take longer, spinning for them may take as long as parking and being woken. */
+    /** The longest expected wait for which the reader spins. Beyond this, spinning may cost as much as parking and being woken. */
     private static final int SPIN_NANOS = 6_000;
 
-    /** The reader spins for half of the window, but for no more results than this. */
+    /** The maximum number of results that the reader spins for. Below this cap, it spins until half the window is available. */
     private static final int MAX_SPIN_RESULTS = 1 << 8;
 
     private static final int MAX_SPIN_NANOS = 30_000;
@@ -34,19 +34,25 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     private final ResultRing ring;
 
-    /** The number of results so far, if they are read as completed; null if they are read in order. */
+    /** The number of results so far, if they are read in completion order; null for input order. */
     private final @Nullable AtomicLong tail;
 
-    /** Whether no more results will come; written after the last was put. */
+    /** Whether no more results will arrive; set after the last result is stored. */
     private volatile boolean closed;
 
-    /** The reader while it waits; written by the reader before it checks again. */
+    /** The reader thread while it is waiting; set by the reader before it rechecks for a result. */
     private volatile @Nullable Thread waitingReader;
 
-    /** The number of the last result of the batch that the reader waits for, or 0; written by the reader before it leaves its mark. */
+    /**
+     * The sequence number of the last result in the batch that the reader is waiting for, or 0. The reader writes it before marking that
+     * position in the ring to request a wakeup.
+     */
     private volatile long batchEnd;
 
-    /** When the reader last found nothing, how many results it had read by then, and when it continued; used by the reader only. */
+    /**
+     * When the reader last found the buffer empty. The next two fields record how many results it had read by then, and when it resumed.
+     * Used only by the reader.
+     */
     private long emptyAt;
 
     private long emptyCount;
@@ -64,11 +70,11 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         this.tail = ordered ? null : new AtomicLong();
     }
 
-    /** Puts the result of the task with this index. */
+    /** Stores the result of the task with the given index. */
     void put(long index, Object result) {
         window().countCompleted();
         long number = tail == null ? index : tail.getAndIncrement();
-        if (ring.put(number, result) && number >= batchEnd) { // an earlier mark is left over from a wait that was cut short
+        if (ring.put(number, result) && number >= batchEnd) { // a wakeup mark before batchEnd is left over from an aborted wait
             wake();
         }
     }
@@ -96,7 +102,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         wake();
     }
 
-    /** Wakes the reader if it waits for a batch, which may not be complete soon. */
+    /** Wakes the reader if it is waiting for a batch, because without new tasks the batch may not fill up soon. */
     @Override
     public void onNoTask() {
         if (batchEnd > 0) {
@@ -108,23 +114,23 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         LockSupport.unpark(waitingReader); // does nothing if null
     }
 
-    /** Returns about how many results were not taken yet. */
+    /** Returns the approximate number of unread results. */
     int waiting() {
         return ring.count();
     }
 
-    /** Returns whether there is a result to read, or none will come. */
+    /** Returns whether a result is available or no more will arrive. */
     boolean isReady() {
         return ring.has(window().delivered()) || closed;
     }
 
-    // For the reader
+    // Methods called by the reader
 
     /**
      * Waits for the next result and returns it, or {@link ResultSource#END} if there will be none.
      *
-     * @param beforeWaiting called before each wait that may take long
-     * @param afterWaiting called after each of these
+     * @param beforeWaiting called before each potentially long wait
+     * @param afterWaiting called after each such wait
      */
     Object take(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
         while (true) {
@@ -151,8 +157,10 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     private void waitForMore(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
         long first = window().delivered();
         long now = crew().host().workNanos();
-        boolean keepsUp = 2 * (now - wokenAt) < window().taskNanos() * (first - emptyCount); // delaying a slow reader would delay the run
-        long interval = first == emptyCount ? Long.MAX_VALUE : (now - emptyAt) / (first - emptyCount); // between recent results
+        // Whether the reader is fast enough to benefit from batching. Delaying a slow reader would delay the run.
+        boolean keepsUp = 2 * (now - wokenAt) < window().taskNanos() * (first - emptyCount);
+        // The average interval between recent results.
+        long interval = first == emptyCount ? Long.MAX_VALUE : (now - emptyAt) / (first - emptyCount);
         emptyAt = now;
         emptyCount = first;
         boolean virtual = Thread.currentThread().isVirtual();
@@ -178,7 +186,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         wokenAt = virtual ? now : crew().host().workNanos();
     }
 
-    /** Spins for several results, if they are expected within {@code nanos}. */
+    /** Spins until several results are available, if they are expected within {@code nanos}. */
     private void spin(long first, long interval, long nanos) {
         int several = Math.clamp(window().size() / 2, 1, MAX_SPIN_RESULTS);
         int budget = interval > Math.max(TRIVIAL_NANOS, nanos / several) ? 0 : spinner.budgetNanos();

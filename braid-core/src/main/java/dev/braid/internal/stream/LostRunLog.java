@@ -9,8 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Logs streams and other readers that were neither read to the end nor closed: the first of a name at once, further ones in the next minute
- * by their number. So a mistake in a loop does not fill the log, and none is hidden.
+ * Logs leaked streams and other readers, which were neither read to the end nor closed. The first leak for each run name is logged
+ * immediately, and further leaks are logged as a count once a minute. A leak in a loop therefore does not flood the log, yet no leak goes
+ * unreported.
  */
 public final class LostRunLog {
 
@@ -23,14 +24,14 @@ public final class LostRunLog {
 
     private final Host host;
 
-    /** How many readers were lost in this minute after the first one, by name. */
+    /** The number of leaks in the current minute that have not been logged yet, by name. */
     private final ConcurrentMap<String, Long> counts = new ConcurrentHashMap<>();
 
     LostRunLog(Host host) {
         this.host = host;
     }
 
-    /** Records that a run was lost, and its tasks cancelled. */
+    /** Records that a run's reader was leaked and its tasks were cancelled. */
     void add(ReaderForm form, String run) {
         String readers = form.name() + "s of " + run;
         String key = counts.containsKey(readers) || counts.size() < MAX_NAMES ? readers : form.name() + "s of other runs";

@@ -70,7 +70,8 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
             pipeline.onFinished(this);
             return List.of();
         }
-        started.context().applyOverdueCancellation(); // the pipeline's deadline, if that is the cause, may not have reached this run yet
+        // The pipeline's deadline may have passed without reaching this run yet. If so, it must become the cancellation cause.
+        started.context().applyOverdueCancellation();
         started.abort(Exceptions.cancelled(name, ": no more results are needed"));
         pipeline.onFinished(this);
         return started.termination().failures();

@@ -33,7 +33,7 @@ final class PipelineDeadlineReport implements DeferredMessage {
 
     private record BusyStage(String name, DeadlineReport report) {}
 
-    /** Records the state now; {@code own} is the pipeline's run, whose task pulls the last stages. */
+    /** Captures the current state. {@code own} is the pipeline's own run, whose task pulls from the final stages. */
     PipelineDeadlineReport(PipelineMonitor pipeline, RunProgress own, List<NestedRun> nested, Supplier<String> deadline, Host host) {
         this.run = own.plan().label();
         this.deadline = deadline;

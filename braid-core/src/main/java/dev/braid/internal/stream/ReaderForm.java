@@ -1,10 +1,10 @@
 package dev.braid.internal.stream;
 
 /**
- * Describes how the results of a run are read, for the log message if the reader is lost.
+ * Describes the kind of reader that consumes a run's results, for the warning that is logged if the reader is leaked.
  *
- * @param name the kind of reader, such as a stream
- * @param advice how to avoid the loss
+ * @param name the kind of reader, such as "stream"
+ * @param advice how to avoid the leak
  */
 public record ReaderForm(String name, String advice) {
 

@@ -5,8 +5,9 @@ import dev.braid.internal.fanin.Window;
 import dev.braid.internal.host.Watchdog;
 
 /**
- * Decides how many results a parked reader waits for, since waking it takes as long as several short tasks. In case a task or the source
- * blocks, a periodic timer wakes it anyway. A timed park would reprogram a hardware timer for each batch, which costs most of the gain.
+ * Decides how many results a parked reader waits for, because waking the reader costs as much as several short tasks. A periodic timer also
+ * wakes the reader, in case a task or the source blocks. A timed park would instead reprogram a hardware timer for each batch, which would
+ * cancel out most of the gain.
  */
 final class ResultBatcher extends Watchdog {
 
@@ -22,7 +23,10 @@ final class ResultBatcher extends Watchdog {
     private final CrewControl crew;
     private final Runnable wakeReader;
 
-    /** Positive if tasks were ready to start during most recent waits. Otherwise batching would add latency, but no throughput. */
+    /**
+     * A score that is positive if tasks were ready to start during most of the reader's recent waits. If they were not, batching would add
+     * latency without improving throughput.
+     */
     private int backlog = -MAX_BACKLOG / 4;
 
     /** Whether the reader has asked for a batch since the last check; set by the reader, cleared by the timer. */
@@ -35,13 +39,17 @@ final class ResultBatcher extends Watchdog {
         this.wakeReader = wakeReader;
     }
 
-    /** Returns the size of the next batch, given the recent time between results. Above 1, the timer will wake the reader. */
+    /**
+     * Returns the size of the next batch, given the recent interval between results. If the size exceeds 1, also starts the timer that
+     * wakes the reader.
+     */
     long nextBatch(long interval) {
         boolean hasTask = crew.hasTask();
         backlog = Math.clamp(backlog + (hasTask ? 1 : -4), -MAX_BACKLOG, MAX_BACKLOG);
         boolean fast = window.hasGrown() && interval < SHORT_INTERVAL_NANOS;
         long delay = hasTask && backlog > 0 ? MAX_DELAY_NANOS / 2 : fast ? SHORT_DELAY_NANOS : 0;
-        // Each other CPU needs room for two tasks while the reader wakes. So a small window is not batched if the reader has an idle CPU.
+        // While the reader wakes up, the window must have space for two tasks on each of the other CPUs. Results in a small window are
+        // therefore not batched if there is an idle CPU for the reader.
         long spare = window.hasGrown() ? window.size() : window.size() - 2L * (crew.host().carriers() - 1) + 1;
         long batch = Math.min(delay / Math.max(1, interval), Math.min(spare, window.size() / 2 + 1));
         if (batch > 1) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResultSpliterator<R extends @Nullable Object> implements Spliterator<R> {
 
     /**
-     * The cleaner's thread belongs to the JDK: it inherits nothing from the thread that opens the first stream, and ends when Braid's
+     * The cleaner's thread belongs to the JDK: it inherits nothing from the thread that opens the first stream, and exits when Braid's
      * classes are unloaded.
      */
     private static final Cleaner CLEANER = Cleaner.create();
@@ -26,7 +26,7 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
         this.leak = guard(this, run);
     }
 
-    /** Abandons a run when {@code reader} becomes unreachable, unless the returned object is cleaned before. */
+    /** Arranges for {@code run} to be abandoned when {@code reader} becomes unreachable, unless the returned object is cleaned first. */
     public static Cleaner.Cleanable guard(Object reader, StreamRun run) {
         return CLEANER.register(reader, run::abandon);
     }
@@ -38,8 +38,8 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
     }
 
     /**
-     * The stream refers to the reader through this method. Otherwise the reader could become unreachable between the last read and the
-     * close.
+     * Closes the run. As the stream's close handler, this instance method also keeps the reader reachable between the last read and the
+     * call to {@code close()}.
      */
     private void close() {
         run.close();

@@ -22,10 +22,10 @@ public final class StageMonitor {
     /** Incremented by the stage's threads, read by observers. */
     private final AtomicLong exhausted = new AtomicLong();
 
-    /** The failures of a sequential stage, which has no tasks to count them; used like {@link #exhausted}. */
+    /** The number of failures in a sequential stage, which has no task counts. Incremented by the stage's threads, read by observers. */
     private final AtomicLong failed = new AtomicLong();
 
-    /** The sum of the stage's finished runs; it has many if it belongs to inner pipelines. */
+    /** The total counts of the stage's finished runs. A stage in an inner pipeline can have many runs. */
     @GuardedBy("this")
     private final TaskCounts finished = new TaskCounts();
 
@@ -40,7 +40,10 @@ public final class StageMonitor {
         report(List.of(), listener -> listener.elementFailed(name, failure));
     }
 
-    /** Returns the listener for a run of this stage, whose own observers see its failures as tasks. */
+    /**
+     * Returns the listener for a run of this stage. It skips the stage's {@code own} observers, which already see each failure as a failed
+     * task.
+     */
     StageListener listenerBesides(List<GuardedObserver> own) {
         return new StageListener() {
             @Override

@@ -62,14 +62,14 @@ final class StageTimer implements StageWaits {
         waitingSince = host.nanoTime();
     }
 
-    /** Called after the reader has blocked, before it takes a result. */
+    /** Called when the reader wakes up, before it takes a result. */
     synchronized void onReaderWoken() {
         windowNanos += currentWindowNanos();
         waitingSince = NOT_WAITING;
     }
 
     /**
-     * Returns how long the window has been full during the reader's current wait. Only the reader makes room, so a window that is full now
+     * Returns how long the window has been full during the reader's current wait. Only the reader frees space, so a window that is full now
      * has been full since the last element was pulled, and no task has to read the clock for this.
      */
     @GuardedBy("this")
@@ -106,7 +106,7 @@ final class StageTimer implements StageWaits {
         @GuardedBy("this")
         private long nanos;
 
-        /** When it was last started or stopped. */
+        /** When the stopwatch was last started or stopped. */
         @GuardedBy("this")
         private long since;
 
@@ -124,7 +124,7 @@ final class StageTimer implements StageWaits {
             isRunning = false;
         }
 
-        /** Returns how long ago it was stopped; 0 if it is running. */
+        /** Returns the time since the stopwatch was stopped, or 0 if it is running. */
         synchronized long idleNanos(long now) {
             return isRunning ? 0 : Math.max(0, now - since);
         }

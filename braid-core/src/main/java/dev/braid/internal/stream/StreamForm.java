@@ -48,7 +48,8 @@ public final class StreamForm {
             var layered = AttemptLayers.<T, V>wrapAll(function, plan, snapshot, parent, results);
             RunObservation observation = plan.observation(tasks.source().size(), isReadAsInput() ? ofCaller : ObserverSnapshot.NONE);
             var created = LocalRun.<T, V, @Nullable Object>observedAs(plan, "stream", parent, tasks.source(), layered, fanIn, observation);
-            return created.whenTasksEnd(() -> {}); // so that the run does not count as running while its results wait for the reader
+            // Register an empty callback, so that the run does not count as running while its results wait for the reader.
+            return created.whenTasksEnd(() -> {});
         };
         ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
         var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));

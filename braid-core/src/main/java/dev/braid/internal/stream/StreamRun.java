@@ -38,7 +38,7 @@ public final class StreamRun {
      *
      * @param form the kind of reader
      * @param factory creates the run when the first result is requested
-     * @param tasks the tasks' origin, to be closed at the end
+     * @param tasks the run's input, which is closed when the run finishes
      */
     StreamRun(String name, ReaderForm form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
         this.name = name;
@@ -89,7 +89,7 @@ public final class StreamRun {
     public void abandon() {
         LocalRun<?> lost = run;
         if (lost != null && !lost.isConcluded()) {
-            // The cleaner thread must not wait for tasks, observers, closing actions or the logging back end.
+            // The cleaner thread must not wait for tasks, observers, closing actions or the logging backend.
             SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was leaked")));
             SystemHost.INSTANCE.execute(() -> LostRunLog.INSTANCE.add(form, name));
         }
@@ -97,7 +97,7 @@ public final class StreamRun {
 
     private synchronized @Nullable LocalRun<?> start() {
         if (run == null && !closedUnstarted) {
-            ContextClassLoader.run(loader, () -> { // the tasks get the loader of the call, not of the reader
+            ContextClassLoader.run(loader, () -> { // tasks use the class loader of the stream's creator, not its reader
                 LocalRun<?> created = factory.get().reportingEndLater();
                 created.start();
                 run = created; // results can be read from here on

@@ -7,14 +7,14 @@ import dev.braid.internal.text.Durations;
 import java.util.function.LongSupplier;
 
 /**
- * What an observer needs in order to block on purpose. Simply blocking in a callback would not do: the watchdog would disable the observer,
- * and a run without a concurrency limit would replace each blocked thread until the heap is full.
+ * Lets an observer block deliberately in order to apply backpressure. Simply blocking in a callback would not work: the watchdog would
+ * disable the observer, and a run without a concurrency limit would keep replacing blocked threads until the heap was full.
  */
 public final class ObserverThrottle {
 
     private ObserverThrottle() {}
 
-    /** Returns the grace period of the run that the calling thread works for, or the default one. */
+    /** Returns the grace period of the calling thread's run, or the default grace period outside a run. */
     public static long graceNanos() {
         TaskWorker worker = TaskWorker.current();
         return Durations.nanos((worker == null ? Interruption.DEFAULTS : worker.run().plan().threads().interruption()).grace());

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The delay of a hedge that follows observed latencies. */
+/** Tests a hedge delay that adapts to observed latencies. */
 class HedgeDelayTest {
 
     private final SkewedHost host = new SkewedHost();
@@ -53,7 +53,7 @@ class HedgeDelayTest {
         assertThat(delay.nanos()).as("latencies measured by a clock that went back").isZero();
     }
 
-    /** A task that seems to end before it began counts as 0 ns. */
+    /** If the clock is set back, a task's negative latency is recorded as 0 ns. */
     @Test
     void the_95th_percentile_is_never_negative_and_recovers() throws Exception {
         Hedge hedge = Hedge.afterP95(ofSeconds(30));

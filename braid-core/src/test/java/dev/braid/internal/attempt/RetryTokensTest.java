@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class RetryTokensTest {
 
     @Test
-    void successful_tasks_refill_a_budget_up_to_its_size() {
+    void task_deposits_refill_the_retry_budget_up_to_its_capacity() {
         var budget = new RetryTokens(0.5, 2);
 
         assertThat(List.of(budget.withdraw(), budget.withdraw(), budget.withdraw())).containsExactly(true, true, false);

@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A run that completed is never cancelled afterwards. Contexts derived from its context can still be cancelled from above. */
+/** A completed run is never cancelled afterward. Contexts derived from its context can still be cancelled by an ancestor. */
 class ContextEndTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ class ContextEndTest {
     }
 
     @Test
-    void a_completed_run_is_not_cancelled_with_the_context_around_it() throws InterruptedException {
+    void cancelling_the_enclosing_context_does_not_cancel_a_completed_run() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         outer.run(() -> FanOut.limit(1).map(List.of(1), this::keep));
         outer.cancel();
@@ -81,7 +81,7 @@ class ContextEndTest {
     }
 
     @Test
-    void an_action_of_a_completed_run_can_be_removed_once() throws InterruptedException {
+    void an_onCancel_action_can_be_removed_exactly_once_after_its_run_completes() throws InterruptedException {
         List<Context.Registration> registrations = FanOut.limit(1)
                 .map(List.of(1), task -> Context.current().onCancel(heard::add));
 
@@ -90,7 +90,7 @@ class ContextEndTest {
     }
 
     @Test
-    void a_cancelled_run_stays_cancelled_after_its_end() {
+    void a_cancelled_run_stays_cancelled_after_it_finishes() {
         var failure = new IOException("disk on fire");
 
         Throwable thrown = catchThrowable(() -> FanOut.limit(1).map(List.of(1), task -> {
@@ -105,7 +105,7 @@ class ContextEndTest {
     }
 
     @Test
-    void a_task_that_is_not_needed_any_more_gets_a_CancelledException_without_a_cause() throws InterruptedException {
+    void a_task_that_is_no_longer_needed_gets_a_CancelledException_without_a_cause() throws InterruptedException {
         var there = new CountDownLatch(1);
 
         FanOut.limit(2).firstSuccess(List.of(1, 2), task -> {
@@ -126,7 +126,7 @@ class ContextEndTest {
     }
 
     @Test
-    void contexts_derived_from_a_completed_run_have_ended_too() throws InterruptedException {
+    void isEnded_is_true_for_contexts_derived_from_a_completed_run() throws InterruptedException {
         List<Context> children = FanOut.limit(1).map(List.of(1), task -> {
             Context child = Context.current().withTimeout(SECOND).withCancel();
             assertThat(child.isEnded()).isFalse();
@@ -139,7 +139,7 @@ class ContextEndTest {
     }
 
     @Test
-    void contexts_derived_from_a_completed_run_are_cancelled_with_the_context_around_the_run() throws InterruptedException {
+    void cancelling_the_enclosing_context_cancels_contexts_derived_from_a_completed_run() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         List<CancellableContext> children = new ArrayList<>();
         outer.run(() -> FanOut.limit(1).forEach(List.of(1, 2), task -> {
@@ -160,7 +160,7 @@ class ContextEndTest {
     }
 
     @Test
-    void contexts_derived_from_a_completed_run_leave_no_listener_in_the_context_around_it() throws InterruptedException {
+    void contexts_derived_from_a_completed_run_leak_no_listener_in_the_enclosing_context() throws InterruptedException {
         CancellableContextNode outer = (CancellableContextNode) Context.current().withCancel();
         List<Context.Registration> registrations = outer.call(() -> FanOut.limit(1)
                 .map(List.of(1), task -> Context.current().withCancel().onCancel(heard::add)));
@@ -192,11 +192,11 @@ class ContextEndTest {
     }
 
     @Test
-    void P4_a_stream_opened_in_a_task_is_cancelled_with_the_context_around_the_task() throws InterruptedException {
+    void P4_cancelling_the_enclosing_context_cancels_a_stream_opened_by_a_finished_task() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var begun = new CountDownLatch(1);
         Iterator<Integer> results = outer.call(() -> FanOut.limit(1).map(List.of(1), task -> {
-            @SuppressWarnings("resource") // read to its end
+            @SuppressWarnings("resource") // the test reads the stream until it terminates
             Iterator<Integer> opened = FanOut.limit(1).stream(List.of(1, 2), number -> {
                         if (number == 2) {
                             begun.countDown();
@@ -216,7 +216,7 @@ class ContextEndTest {
     }
 
     @Test
-    void of_a_simultaneous_end_and_cancel_exactly_one_takes_effect() throws InterruptedException {
+    void a_race_between_completion_and_cancellation_has_exactly_one_winner() throws InterruptedException {
         for (int round = 0; round < 1000; round++) {
             CancellableContext outer = Context.current().withCancel();
             var ending = new CountDownLatch(1);

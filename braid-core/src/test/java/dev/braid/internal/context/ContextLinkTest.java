@@ -17,7 +17,10 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A context is linked to its parent and to a timer only while it has listeners: a server's root context outlives millions of children. */
+/**
+ * A context is linked to its parent and to a timer only while it has listeners, because a server's root context outlives millions of
+ * children.
+ */
 class ContextLinkTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -27,12 +30,12 @@ class ContextLinkTest {
     private CancellableContextNode parent = (CancellableContextNode) Context.current().withCancel();
 
     @BeforeEach
-    void make_a_parent_on_the_host() throws InterruptedException {
+    void create_the_parent_context_on_the_manual_host() throws InterruptedException {
         parent = host.call(() -> (CancellableContextNode) Context.current().withCancel());
     }
 
     @Test
-    void a_child_whose_last_listener_was_removed_leaves_no_link_and_no_timer() {
+    void removing_the_last_listener_unlinks_a_child_and_cancels_its_timer() {
         Context child = parent.withTimeout(HOUR);
         Context.Registration first = child.onCancel(heard::add);
         Context.Registration second = child.onCancel(heard::add);
@@ -76,7 +79,7 @@ class ContextLinkTest {
     }
 
     @Test
-    void runs_that_succeed_fail_or_pass_a_deadline_leave_nothing() throws InterruptedException {
+    void runs_that_succeed_fail_or_time_out_leak_no_listeners_or_timers() throws InterruptedException {
         FanOut policy = FanOut.limit(2).withTimeout(HOUR).withTaskTimeout(HOUR);
 
         parent.run(() -> {
@@ -135,7 +138,7 @@ class ContextLinkTest {
     }
 
     @Test
-    void a_child_cancelled_around_a_run_leaves_no_listener_in_its_parent() {
+    void a_child_cancelled_during_a_run_leaves_no_listener_in_its_parent() {
         CancellableContext child = parent.withCancel();
 
         Throwable thrown = catchThrowable(() -> child.run(() -> FanOut.limit(1).forEach(List.of(1), task -> {
@@ -148,7 +151,7 @@ class ContextLinkTest {
     }
 
     @Test
-    void onCancel_after_the_deadline_is_called_at_once() throws InterruptedException {
+    void an_onCancel_action_registered_after_the_deadline_runs_immediately() throws InterruptedException {
         host.call(() -> {
             Context.current().withDeadline(Instant.parse("2025-12-31T23:59:59Z")).onCancel(heard::add);
             return "";
@@ -158,7 +161,7 @@ class ContextLinkTest {
     }
 
     @Test
-    void P9_the_sooner_deadline_holds_at_the_ends_of_the_clock() {
+    void P9_the_earlier_deadline_wins_even_for_extreme_instants_and_durations() {
         Context past = parent.withDeadline(Instant.MIN);
         host.advance(Duration.ofNanos(10));
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ContextNodeTest {
 
     @Test
-    void the_context_around_a_child_is_its_parent_and_a_shield_knows_the_context_it_was_made_in() {
+    void a_child_or_shield_is_enclosed_by_the_context_it_was_derived_from() {
         ContextNode outer = (ContextNode) Context.current().withCancel();
 
         assertThat(((ContextNode) outer.withCancel()).around()).isSameAs(outer);
@@ -33,7 +33,7 @@ class ContextNodeTest {
     }
 
     @Test
-    void a_context_keeps_nothing_of_runs_that_have_ended() throws Exception {
+    void a_context_retains_no_listeners_from_finished_runs() throws Exception {
         var closed = new ArrayList<String>();
         CancellableContextNode parent = (CancellableContextNode) Context.current().withCancel();
         parent.run(() -> {

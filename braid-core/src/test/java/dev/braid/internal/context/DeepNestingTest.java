@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Contexts and runs can be nested deeper than the stack allows, and the cost of each does not depend on its depth. */
+/** Contexts and runs can be nested more deeply than recursion would allow, and their cost does not depend on the nesting depth. */
 class DeepNestingTest {
 
     private static final int DEEP = 100_000;
@@ -25,7 +25,7 @@ class DeepNestingTest {
     private final List<Throwable> causes = new ArrayList<>();
 
     @Test
-    void P3_a_cancel_reaches_a_context_100_000_levels_below() {
+    void P3_cancellation_reaches_a_context_nested_100_000_levels_deep() {
         CancellableContext top = Context.current().withCancel();
         Context inner = nest(top);
         assertThat(inner.isCancelled()).isFalse();
@@ -40,7 +40,7 @@ class DeepNestingTest {
     }
 
     @Test
-    void a_context_without_listeners_sees_a_cancel_from_any_depth() {
+    void a_deeply_nested_context_without_listeners_sees_that_an_ancestor_was_cancelled() {
         CancellableContext top = Context.current().withCancel();
         Context inner = nest(top);
 
@@ -50,7 +50,7 @@ class DeepNestingTest {
     }
 
     @Test
-    void P9_a_deadline_reaches_a_context_100_000_levels_below() throws InterruptedException {
+    void P9_a_deadline_reaches_a_context_nested_100_000_levels_deep() throws InterruptedException {
         var host = new ManualHost();
         Context inner = host.call(() -> nest(Context.current().withTimeout(Duration.ofSeconds(1)).withCancel()));
         inner.onCancel(causes::add);
@@ -70,7 +70,7 @@ class DeepNestingTest {
     }
 
     @Test
-    void inner_actions_run_before_outer_ones_and_after_all_contexts_are_cancelled() {
+    void onCancel_actions_run_innermost_first_after_all_contexts_are_cancelled() {
         CancellableContext top = Context.current().withCancel();
         CancellableContext first = top.withCancel();
         CancellableContext second = top.withCancel();
@@ -86,7 +86,7 @@ class DeepNestingTest {
                 "in the first, and the second is cancelled: " + top.cause().orElseThrow(), "first", "second", "top");
     }
 
-    /** Each level has its own deadline, so a run that checked all levels would read the clock once for each. */
+    /** Each level has its own deadline, so a run that checked all levels would read the clock once per level. */
     @Test
     void the_number_of_clock_reads_does_not_depend_on_the_depth() throws InterruptedException {
         var clockReads = new AtomicLong();
@@ -113,13 +113,13 @@ class DeepNestingTest {
         }
     }
 
-    /** The tasks run one after the other: after the first that sees the cancel of the top context, none must start. */
+    /** The tasks run sequentially. Once a task has seen that the top context is cancelled, no further task may start. */
     @Test
-    void P3_no_task_starts_after_the_top_context_has_a_cause() throws InterruptedException {
+    void P3_no_task_starts_once_the_top_context_has_a_cancellation_cause() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 10_000).boxed().toList();
         for (int round = 0; round < 200; round++) {
             CancellableContextNode top = (CancellableContextNode) Context.current().withCancel();
-            Context shared = top.withCancel().withCancel(); // linked to its parent by the first run while the other one starts
+            Context shared = top.withCancel().withCancel(); // one run links this context to its parent while the other run is starting
             var late = new AtomicInteger();
             var running = new AtomicBoolean();
             int spins = round * 20;
@@ -151,7 +151,7 @@ class DeepNestingTest {
     }
 
     @Test
-    void isEnded_needs_no_stack_for_the_contexts_above() throws Exception {
+    void isEnded_does_not_overflow_the_stack_in_a_deeply_nested_context() throws Exception {
         Context deepest = FanOut.limit(1).call(() -> {
             Context context = Context.current();
             for (int i = 0; i < 100_000; i++) {

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A wait within a task ends with its signal. */
+/** Tests that a signal wakes a task that is blocked on a {@link Waiter}. */
 class WaiterTest {
 
     private final AtomicReference<@Nullable Waiter> waiting = new AtomicReference<>();
@@ -26,9 +26,9 @@ class WaiterTest {
         }
     }
 
-    /** A thread that yields its carrier parks too, and the signal unparks it only once. */
+    /** Yielding the carrier also parks the thread, so it could consume the single unpark that the signal sends. */
     @Test
-    void P4_a_signal_is_not_lost_when_it_comes_while_the_task_yields() throws Exception {
+    void P4_a_signal_that_arrives_while_the_task_yields_is_not_lost() throws Exception {
         var host = new ManualHost() {
             private final AtomicLong worked = new AtomicLong();
 
@@ -52,7 +52,7 @@ class WaiterTest {
         });
 
         host.run(() -> FanOut.limit(1).forEach(List.of(1), _ -> {
-            Context.current().throwIfCancelled(); // from here on the time counts
+            Context.current().throwIfCancelled(); // starts the task's time slice
             Waiter waiter = new Waiter();
             task.set(Thread.currentThread());
             waiting.set(waiter);

@@ -5,14 +5,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Threads in line for their next time slice. Each test hangs if one of them is forgotten. */
+/** Tests threads that queue for their next time slice. Each test hangs if a thread is never woken. */
 class CarrierTurnsTest {
 
     private static final long HOUR_NANOS = 3_600_000_000_000L;
 
     private final CarrierTurns turns = new CarrierTurns(HOUR_NANOS);
 
-    /** Comes first in line, and stays there until the test has it leave. */
+    /** The head of the line, which stays there until the test removes it. */
     private final CarrierTurns.Turn first = new CarrierTurns.Turn();
 
     /** Starts threads that wait for their turn. */
@@ -36,7 +36,7 @@ class CarrierTurnsTest {
     }
 
     @Test
-    void P4_each_thread_that_continues_lets_the_next_one_follow() throws InterruptedException {
+    void P4_each_thread_that_resumes_wakes_the_next_in_line() throws InterruptedException {
         List<Thread> threads = startWaiting(4);
 
         turns.leave(first);
@@ -56,9 +56,9 @@ class CarrierTurnsTest {
         join(threads);
     }
 
-    /** The first may wait for a carrier that a waiting thread holds, because that is pinned. */
+    /** The first thread in line may need a carrier that is held by a pinned thread behind it. */
     @Test
-    void P4_threads_continue_if_the_first_in_line_does_not() throws InterruptedException {
+    void P4_a_thread_stops_waiting_if_the_first_in_line_is_stuck() throws InterruptedException {
         var impatient = new CarrierTurns(1);
         impatient.join(first);
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A platform thread stays between the calls of its owner, within a budget for the JVM. */
+/** Tests that a platform thread is kept alive between its owner's calls, subject to a JVM-wide limit on idle threads. */
 class PlatformDelegateTest {
 
     @Test
@@ -55,7 +55,8 @@ class PlatformDelegateTest {
                 Polling.pause();
             }
 
-            assertThat(threads).filteredOn(Thread::isAlive).hasSizeBetween(1, 256); // other tests' leaked streams share the budget
+            // Streams leaked by other tests count toward the same limit, so fewer than 256 threads may remain.
+            assertThat(threads).filteredOn(Thread::isAlive).hasSizeBetween(1, 256);
         } finally {
             delegates.forEach(PlatformDelegate::dismiss);
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The schedulers here have no monitor; the tests make its checks themselves. */
+/** These schedulers have no monitor, so the tests call {@code checkProgress} directly. */
 class SchedulerTest {
 
     private static final long HOUR = Duration.ofHours(1).toNanos();
@@ -90,7 +90,7 @@ class SchedulerTest {
     }
 
     @Test
-    void the_threads_double_with_each_check_while_all_actions_block() throws InterruptedException {
+    void the_thread_count_doubles_with_each_check_while_all_actions_block() throws InterruptedException {
         for (int i = 0; i < 17; i++) {
             scheduler.schedule(0, this::block);
         }
@@ -104,7 +104,7 @@ class SchedulerTest {
     }
 
     @Test
-    void an_action_that_throws_or_changes_its_thread_does_not_affect_the_next() {
+    void an_action_that_throws_or_renames_or_interrupts_its_thread_does_not_affect_the_next() {
         var seen = new CompletableFuture<String>();
 
         scheduler.schedule(0, () -> {

@@ -10,25 +10,25 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The length of a spin depends on the success of earlier ones. */
+/** Tests how the spin time adapts to the outcomes of earlier spins. */
 class SpinnerTest {
 
     private static final int MAX = 800;
 
     private final Spinner spinner = new Spinner(MAX, 64);
 
-    /** A spin of {@code nanos} after this many waits. */
+    /** A retry that spins for {@code nanos} after the given number of waits. */
     private record Retry(int waits, int nanos) {}
 
     @Test
-    void a_success_allows_the_longest_spin_and_each_failure_shortens_it_down_to_zero() throws Exception {
+    void a_success_restores_the_maximum_spin_time_and_each_failure_reduces_it() throws Exception {
         spinner.learn(true);
 
         assertThat(on(Thread.ofVirtual(), this::exhaust)).containsExactly(800, 700, 600, 500, 400, 300, 200, 100);
     }
 
     @Test
-    void retries_back_off_exponentially_and_only_the_rarest_are_long() throws Exception {
+    void retries_back_off_exponentially_and_use_the_full_spin_time_only_at_maximum_backoff() throws Exception {
         spinner.learn(false);
 
         assertThat(on(Thread.ofVirtual(), () -> Stream.generate(this::failNextRetry).limit(6).toList()))
@@ -70,7 +70,7 @@ class SpinnerTest {
     }
 
     @Test
-    void a_spin_expires_although_the_clock_of_its_context_stands_still() throws InterruptedException {
+    void a_spin_expires_even_if_the_host_clock_is_frozen() throws InterruptedException {
         boolean succeeded = new ManualHost().call(() -> spinner.spinUntil(() -> false, 100));
 
         assertThat(succeeded).isFalse();

@@ -15,7 +15,7 @@ class TimeSliceTest {
     private long now = START;
 
     @Test
-    void a_worker_pauses_after_two_milliseconds() {
+    void a_time_slice_is_used_up_after_two_milliseconds() {
         slice.recordReading(START);
 
         assertThat(slice.recordReading(START + 2 * MILLI - 1)).isFalse();
@@ -23,11 +23,11 @@ class TimeSliceTest {
     }
 
     /**
-     * Otherwise a worker that waited long for its carrier would pause again after its next task, and a run could get far less than its
-     * share.
+     * Otherwise a worker that waited a long time for a carrier would yield again after its next task, and its run could get far less than a
+     * fair share of CPU time.
      */
     @Test
-    void the_pause_does_not_count_as_working_time() {
+    void time_spent_yielding_does_not_count_toward_the_next_slice() {
         slice.recordReading(START);
         slice.recordReading(START + 2 * MILLI);
 
@@ -37,9 +37,9 @@ class TimeSliceTest {
         assertThat(slice.recordReading(START + 14 * MILLI)).isTrue();
     }
 
-    /** Otherwise a worker that returned late would take its short tasks for long ones. */
+    /** Otherwise a worker that resumed late would mistake its short tasks for long tasks. */
     @Test
-    void the_pause_does_not_count_as_the_duration_of_tasks() {
+    void time_spent_yielding_does_not_count_toward_task_duration() {
         slice.recordReading(START);
         for (int tenths = 1; tenths <= 20; tenths++) {
             slice.recordReading(START + tenths * MILLI / 10_000);
@@ -61,7 +61,7 @@ class TimeSliceTest {
     }
 
     @Test
-    void a_batch_is_at_most_twice_the_previous_one() {
+    void the_batch_size_at_most_doubles_with_each_clock_reading() {
         assertThat(batchSizeAfter(0, 1)).isEqualTo(1);
         assertThat(batchSizeAfter(1, 1)).isEqualTo(2);
         assertThat(batchSizeAfter(2, 0)).isEqualTo(4);
@@ -70,7 +70,7 @@ class TimeSliceTest {
 
     /** Reading the clock costs more than a trivial task. */
     @Test
-    void the_clock_is_read_ever_more_rarely_while_tasks_are_short() {
+    void the_clock_is_read_less_and_less_often_while_tasks_are_short() {
         assertThat(strideLengths(24_999, 9)).containsExactly(1, 1, 2, 4, 8, 16, 32, 64, 64);
     }
 
@@ -82,7 +82,7 @@ class TimeSliceTest {
     }
 
     @Test
-    void for_tasks_of_medium_length_the_clock_is_read_as_often_as_before() {
+    void the_clock_is_read_at_a_steady_rate_for_medium_length_tasks() {
         strideLengths(0, 3);
 
         assertThat(strideLengths(25_000, 2)).containsExactly(4, 4);

@@ -28,7 +28,7 @@ class TimerQueueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, Long.MAX_VALUE - 1})
-    void actions_are_due_by_time_and_then_by_arrival_even_if_the_clock_wraps(long now) {
+    void actions_fire_by_due_time_and_then_in_insertion_order_even_if_the_clock_wraps(long now) {
         add(now + 9, "later");
         add(now + 2, "b");
         add(now + 2, "c");
@@ -58,7 +58,7 @@ class TimerQueueTest {
     }
 
     @Test
-    void P8_each_full_batch_of_new_timers_asks_for_a_poll() {
+    void P8_add_requests_a_poll_after_each_full_batch_of_new_timers() {
         assertThat(IntStream.range(0, 3 * TimerQueue.BATCH).filter(_ -> queue.add(new TimerQueue.ScheduledAction(1, () -> {})))).hasSize(3);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.support.ManualHost;
 import org.junit.jupiter.api.Test;
 
-/** The shared timer of a watchdog. */
+/** Tests the timer that all of a watchdog's callers share. */
 class WatchdogTest {
 
     private final ManualHost host = new ManualHost();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How a limit follows the capacity of a service, for services whose attempts are alike, vary, or are mostly short. */
+/** Tests that an adaptive limit tracks a service's capacity, whether latencies are constant, variable or mostly short. */
 class AdaptiveLimitTest {
 
     private static final int MAX_LIMIT = 1_000;
@@ -44,7 +44,7 @@ class AdaptiveLimitTest {
 
     @ParameterizedTest(name = "{0}, {1} at once")
     @MethodSource("services")
-    void the_limit_goes_down_when_the_service_has_a_quarter_of_its_capacity_and_recovers_with_it(
+    void the_limit_falls_when_service_capacity_drops_to_a_quarter_and_recovers_afterward(
             String name, int capacity, ToDoubleFunction<Random> duration) {
         var service = new SimulatedService(limit, capacity, duration);
         service.run(100);
@@ -64,7 +64,7 @@ class AdaptiveLimitTest {
 
     @ParameterizedTest(name = "{0}, {1} at once")
     @MethodSource("services")
-    void a_service_whose_attempts_take_longer_for_good_is_still_used_to_its_capacity(
+    void a_service_that_becomes_permanently_slower_is_still_fully_utilized(
             String name, int capacity, ToDoubleFunction<Random> duration) {
         var service = new SimulatedService(limit, capacity, duration);
         service.run(500);
@@ -76,7 +76,7 @@ class AdaptiveLimitTest {
     }
 
     @Test
-    void a_limit_that_is_not_used_up_does_not_grow() {
+    void the_limit_does_not_grow_while_it_is_not_saturated() {
         var service = new SimulatedService(limit, 100, random -> 1);
         service.setClients(7);
 
@@ -86,7 +86,7 @@ class AdaptiveLimitTest {
     }
 
     @Test
-    void the_limit_falls_to_its_minimum_while_all_attempts_fail() {
+    void the_limit_falls_close_to_its_minimum_while_all_attempts_fail() {
         var service = new SimulatedService(limit, 100, random -> 1);
         service.run(200);
         assertThat(limit.permits()).isGreaterThan(40);
@@ -101,7 +101,7 @@ class AdaptiveLimitTest {
     }
 
     @Test
-    void a_few_attempts_change_nothing() {
+    void the_limit_does_not_change_until_16_attempts_are_recorded() {
         for (int i = 0; i < 15; i++) {
             limit.record(1_000, 1, 1, 5);
         }

@@ -34,7 +34,10 @@ import java.util.SequencedMap;
  */
 final class LimitChecker {
 
-    /** Batches last until all other users have finished, so a starved attempt waits longer than any threshold. */
+    /**
+     * The wait that counts as starvation. Batches run until all other users have finished, so a starved attempt eventually exceeds any
+     * threshold.
+     */
     private static final Duration STARVED = Duration.ofHours(2);
 
     enum LimitFault { HANG, STARVATION, NEEDLESS_WAIT, UNCOUNTED_WAITER, BOUND_EXCEEDED, LEAK }
@@ -81,7 +84,7 @@ final class LimitChecker {
                 throw new AssertionError("nobody interrupts", e);
             }
         });
-        host.run(caller, Long.MAX_VALUE); // bounded by the check for starvation, which stops the batches
+        host.run(caller, Long.MAX_VALUE); // no limit is needed, because the starvation check stops the batches
         if (!host.uncaught().isEmpty()) {
             throw new AssertionError(program.toString(), host.uncaught().getFirst());
         }
@@ -102,7 +105,7 @@ final class LimitChecker {
         }
     }
 
-    /** A losing task is cancelled without a deadline, which the limits could otherwise take into account. */
+    /** Runs a user's workers. They are cancelled by losing a race rather than by a deadline, which the limits could anticipate. */
     private void runUser(LimitUser user) throws InterruptedException {
         Context.sleep(ofMillis(user.startAt()));
         FanOut.unlimited().firstSuccess(user.cancelAfter() == NONE ? List.of(NONE) : List.of(NONE, user.cancelAfter()), millis -> {
@@ -181,7 +184,10 @@ final class LimitChecker {
         }
     }
 
-    /** Permits that a heavier waiter may be saving up are not free. */
+    /**
+     * Returns whether the call's pools have enough free permits. Permits that may be accumulating for a heavier waiter do not count as
+     * free.
+     */
     private boolean hasFreePools(LimitedCall call, int[] heaviest) {
         return call.weights().entrySet().stream().allMatch(need -> {
             Permits pool = pools.get(need.getKey());
@@ -194,7 +200,7 @@ final class LimitChecker {
         return call.costs().entrySet().stream().allMatch(need -> isFree(need.getKey(), need.getValue()));
     }
 
-    /** Such an attempt waits for the end of the pause without queueing. */
+    /** Returns whether the call has a cost of zero at a paused rate limit. Such a call waits for the pause to end without queueing. */
     private boolean isFreeOfChargeButPaused(LimitedCall call) {
         return call.costs().entrySet().stream().anyMatch(need -> need.getValue() == 0 && !isFree(need.getKey(), 0));
     }

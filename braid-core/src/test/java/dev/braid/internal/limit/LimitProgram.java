@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A random program whose users share pools and rates. All times are in milliseconds. */
 record LimitProgram(List<PoolSpec> pools, List<RateSpec> rates, List<LimitUser> users, List<LimitChange> changes) {
 
-    /** The value of a bound, a timeout, a cancellation time or a number of attempts that has no limit. */
+    /** Means "unlimited" for a queue bound, a timeout, a cancellation time or a number of attempts. */
     static final int NONE = Integer.MAX_VALUE;
 
     record PoolSpec(int size, int maxWaiting) {}
@@ -91,7 +91,7 @@ record LimitProgram(List<PoolSpec> pools, List<RateSpec> rates, List<LimitUser> 
         return new LimitedCall(weights, costs, timeout, random.nextInt(300, 3_000), nested);
     }
 
-    /** Usually 1, and otherwise anything from free to more than the limit has. */
+    /** Returns a random cost, which is usually 1, and otherwise ranges from 0 to just above the capacity. */
     private static int drawCost(Random random, int capacity) {
         return random.nextInt(3) > 0 ? 1 : random.nextInt(capacity + 2);
     }

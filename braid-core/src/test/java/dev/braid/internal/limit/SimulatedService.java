@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A service that works on a number of attempts at once and queues the others, and clients that always use up an {@link AdaptiveLimit}. Time
- * is simulated: a unit is how long an attempt takes on average at first.
+ * Simulates a service that processes a fixed number of attempts concurrently and queues the rest, along with clients that saturate an
+ * {@link AdaptiveLimit}. One unit of simulated time is the initial mean duration of an attempt.
  */
 final class SimulatedService {
 
@@ -18,15 +18,16 @@ final class SimulatedService {
     private final ToDoubleFunction<Random> duration;
     private final Random random = new Random(42);
 
-    private final Queue<Double> queue = new ArrayDeque<>(); // the times at which its attempts began
-    private final PriorityQueue<double[]> working = new PriorityQueue<>((one, other) -> Double.compare(one[0], other[0])); // end, begin
+    private final Queue<Double> queue = new ArrayDeque<>(); // the arrival times of the queued attempts
+    // Each element is {finish time, arrival time}.
+    private final PriorityQueue<double[]> working = new PriorityQueue<>((one, other) -> Double.compare(one[0], other[0]));
     private int capacity;
     private double slowness = 1;
     private double failing;
     private double now;
     private int clients = Integer.MAX_VALUE;
 
-    /** @param duration returns how long an attempt takes, 1 on average */
+    /** Creates a service. {@code duration} returns the duration of an attempt, with a mean of 1. */
     SimulatedService(AdaptiveLimit limit, int capacity, ToDoubleFunction<Random> duration) {
         this.limit = limit;
         this.capacity = capacity;
@@ -37,30 +38,30 @@ final class SimulatedService {
         capacity = attempts;
     }
 
-    /** Makes each attempt take {@code factor} times as long as at first. */
+    /** Multiplies the initial duration of each attempt by {@code factor}. */
     void setSlowness(double factor) {
         slowness = factor;
     }
 
-    /** Makes this share of the attempts fail. */
+    /** Sets the fraction of attempts that fail. */
     void setFailing(double share) {
         failing = share;
     }
 
-    /** Limits how many attempts the clients make at once, whatever the limit allows. */
+    /** Caps the clients' concurrent attempts, even if the adaptive limit allows more. */
     void setClients(int number) {
         clients = number;
     }
 
     /**
-     * The state of the service during some time.
+     * Measurements of the service over an interval.
      *
-     * @param use the share of its capacity that was used
-     * @param meanLimit the mean limit at the end of an attempt
+     * @param use the fraction of its capacity that was used
+     * @param meanLimit the mean limit, sampled whenever an attempt finishes
      */
     record Measured(double use, double meanLimit) {}
 
-    /** Lets {@code units} of time pass. */
+    /** Runs the simulation for {@code units} of time. */
     Measured run(double units) {
         double end = now + units;
         double worked = 0;

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The log with random arrivals, for numbers of attempts for which it keeps each start, and for larger ones. */
+/**
+ * Tests the log with random arrivals, both at capacities where each attempt has its own entry and at larger capacities where entries are
+ * shared.
+ */
 class SlidingWindowLogTest {
 
     private static final long PERIOD = 1_000_000;
@@ -18,9 +21,9 @@ class SlidingWindowLogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 17, 9_999, 10_000, 10_001, 25_000, 123_457})
-    void no_window_has_too_many_attempts_and_hardly_any_turn_comes_back_late(int permits) {
+    void no_window_exceeds_the_limit_and_few_tokens_are_replenished_late(int permits) {
         var log = new SlidingWindowLog(permits, PERIOD);
-        int late = (permits - 1) / SlidingWindowLog.MAX_ENTRIES; // how many turns may be late at a time
+        int late = (permits - 1) / SlidingWindowLog.MAX_ENTRIES; // how many tokens may be replenished late at a time
         List<Long> starts = new ArrayList<>();
         long now = -PERIOD / 2;
         log.reset(now);
@@ -46,7 +49,7 @@ class SlidingWindowLogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 50, 25_000})
-    void no_window_has_too_many_attempts_though_some_begin_later_than_supposed(int permits) {
+    void no_window_exceeds_the_limit_even_if_some_attempts_start_late(int permits) {
         var log = new SlidingWindowLog(permits, PERIOD);
         List<Long> starts = new ArrayList<>();
         long now = 0;

@@ -11,11 +11,11 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** When a parked reader is woken. Results arrive only while it waits, one at a time, until one wakes it. */
+/** Tests when a parked reader is woken. While the reader is parked, results arrive one at a time until a result wakes it. */
 class BufferingFanInTest {
 
     @Test
-    void a_platform_reader_of_short_tasks_is_woken_when_more_than_half_of_the_window_is_full() throws Exception {
+    void with_short_tasks_a_platform_thread_reader_is_woken_once_the_window_is_over_half_full() throws Exception {
         assertThat(new Run(new Window(4, true), 4_000).settledBatch(Thread.ofPlatform())).isEqualTo(3);
         assertThat(new Run(new Window(16, true), 4_000).settledBatch(Thread.ofPlatform())).isEqualTo(9);
     }
@@ -26,7 +26,7 @@ class BufferingFanInTest {
     }
 
     @Test
-    void a_virtual_reader_is_woken_for_each_result_unless_the_window_has_grown() throws Exception {
+    void a_virtual_thread_reader_is_woken_for_each_result_unless_the_window_has_grown() throws Exception {
         assertThat(new Run(new Window(16, true), 4_000).settledBatch(Thread.ofVirtual())).isOne();
         assertThat(new Run(Window.elastic(4, true), 80_000).settledBatch(Thread.ofVirtual())).isEqualTo(12);
     }
@@ -108,7 +108,7 @@ class BufferingFanInTest {
         return run;
     }
 
-    /** Plays the host, and a crew of two. */
+    /** A fake that acts as both the host and a crew of two workers. */
     private static final class Run extends ManualHost implements CrewControl {
 
         final BufferingFanIn<Integer> results;
@@ -146,7 +146,7 @@ class BufferingFanInTest {
             return read(reader, 20);
         }
 
-        /** Reads whole batches, and returns the size of the last. */
+        /** Reads whole batches, and returns the size of the last batch. */
         int read(Thread.Builder reader, int batches) throws Exception {
             var reading = new FutureTask<>(() -> {
                 for (int i = 0; i < batches; i++) {

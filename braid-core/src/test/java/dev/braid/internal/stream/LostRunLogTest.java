@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A loop that loses its streams is logged once, and then at most once a minute. */
+/** Tests that streams leaked in a loop are logged once immediately, and then at most once a minute. */
 class LostRunLogTest {
 
     private static final ReaderForm STREAM = new ReaderForm("stream", "open it in try-with-resources");
@@ -31,7 +31,7 @@ class LostRunLogTest {
     }
 
     @Test
-    void the_first_loss_for_a_name_is_logged_at_once_and_later_ones_are_counted() {
+    void the_first_leak_for_a_name_is_logged_immediately_and_later_leaks_are_counted() {
         lose(500, "crawl");
         lose(1, "search");
         assertThat(loggedSince(0)).containsExactly(
@@ -50,7 +50,7 @@ class LostRunLogTest {
     }
 
     @Test
-    void after_a_minute_without_a_loss_the_log_starts_again_and_keeps_nothing() {
+    void after_a_minute_without_leaks_the_timer_stops_and_the_next_leak_is_logged_immediately() {
         lose(1, "crawl");
         host.advance(LostRunLog.PERIOD);
         assertThat(host.pendingTimers()).isZero();

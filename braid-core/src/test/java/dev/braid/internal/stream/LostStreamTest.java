@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A stream that was neither read to its end nor closed, and that the program has lost. */
+/** Tests leaked streams, which become unreachable without being closed or read to the end. */
 @Tag("slow")
 class LostStreamTest {
 
@@ -50,7 +50,7 @@ class LostStreamTest {
         return Stream.iterate(0, i -> i + 1).iterator();
     }
 
-    /** Returns the run behind a stream, without the stream. */
+    /** Creates the run that would back a stream, without creating the stream itself. */
     private StreamRun run(TaskFunction<Integer, Integer, RuntimeException> function) {
         RunPlan policy = Policy.planOf(crawl);
         var tasks = new TaskInput<Integer>(TaskInput.of(endless()).source(), () -> {
@@ -68,7 +68,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_lost_stream_ends_for_observers_and_closes_its_source() throws InterruptedException {
+    void a_leaked_stream_reports_runEnded_and_closes_its_source() throws InterruptedException {
         StreamRun run = run(i -> i);
         run.take();
 
@@ -83,7 +83,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_lost_stream_ends_after_its_last_task_and_abandon_does_not_wait_for_it() throws InterruptedException {
+    void abandon_does_not_block_and_runEnded_is_reported_only_after_the_last_task_finishes() throws InterruptedException {
         var running = new CountDownLatch(1);
         StreamRun run = run(i -> {
             if (i > 0) {
@@ -114,7 +114,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_stream_that_is_closed_and_lost_at_the_same_time_ends_once() throws InterruptedException {
+    void runEnded_is_reported_once_if_a_stream_is_closed_and_abandoned_concurrently() throws InterruptedException {
         StreamRun run = run(i -> i);
         run.take();
         var both = new CyclicBarrier(2);
@@ -142,7 +142,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_closed_stream_is_not_lost() throws InterruptedException {
+    void a_closed_stream_is_not_reported_as_leaked() throws InterruptedException {
         StreamRun run = run(i -> i);
         run.take();
 
@@ -155,7 +155,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_stream_found_by_the_garbage_collector_ends_for_observers() {
+    void runEnded_is_reported_when_a_leaked_stream_is_garbage_collected() {
         lose();
         while (ended.getCount() > 0) {
             System.gc();
@@ -169,7 +169,7 @@ class LostStreamTest {
     }
 
     @Test
-    void a_stream_of_a_pipeline_found_by_the_garbage_collector_ends_for_observers() {
+    void runEnded_is_reported_when_a_leaked_pipeline_stream_is_garbage_collected() {
         losePipeline();
         while (ended.getCount() > 0) {
             System.gc();
