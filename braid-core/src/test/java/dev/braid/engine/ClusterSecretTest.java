@@ -71,7 +71,7 @@ class ClusterSecretTest {
     }
 
     @Test
-    void an_unreadable_file_is_named() {
+    void the_exception_for_an_unreadable_file_includes_its_path() {
         assertThatIOException().isThrownBy(() -> ClusterSecret.read(directory.resolve("key"))).withMessageContaining("key: no such file");
         assertThatIOException().isThrownBy(() -> ClusterSecret.read(directory)).withMessageContaining(directory.toString());
     }
@@ -166,7 +166,7 @@ class ClusterSecretTest {
             damages.add(message -> Arrays.copyOf(message, position % message.length));
             damages.add(message -> {
                 byte[] altered = message.clone();
-                altered[position % altered.length] ^= 3; // also swaps the labels of a challenge and a response
+                altered[position % altered.length] ^= 3; // at position 0, this turns a challenge into a response and vice versa
                 return altered;
             });
         }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The events of runs in the JDK Flight Recorder. */
+/** Tests the Flight Recorder events that runs emit. */
 @NullMarked
 @Tag("slow")
 class FlightRecorderTest {
@@ -75,7 +75,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void P6_a_failure_is_recorded_with_its_class_and_message_and_a_cancelled_task_without() throws Exception {
+    void P6_the_exception_is_recorded_for_a_failed_task_but_not_for_a_cancelled_task() throws Exception {
         var started = new CountDownLatch(1);
 
         FlightRecording recorded = FlightRecording.during(
@@ -122,7 +122,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void a_hedged_task_is_one_event() throws Exception {
+    void a_hedged_task_is_recorded_as_one_event() throws Exception {
         var calls = new AtomicInteger();
 
         FlightRecording recorded = FlightRecording.during(ALL, () -> host.call(() -> CRAWL.withHedge(ofSeconds(1)).map(List.of(1), task -> {
@@ -139,7 +139,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void a_task_event_has_its_waiting_time() throws Exception {
+    void a_task_event_includes_how_long_the_task_waited_to_start() throws Exception {
         FlightRecording recorded = FlightRecording.during(ALL, () -> host.call(() -> CRAWL.map(List.of(1, 2, 3), task -> {
             host.advance(ofSeconds(1));
             return task;
@@ -151,7 +151,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void unknown_numbers_are_recorded_as_minus_one() throws Exception {
+    void an_absent_limit_and_an_unknown_task_count_are_recorded_as_minus_one() throws Exception {
         var endless = Stream.generate(() -> 1).iterator();
 
         FlightRecording recorded = FlightRecording.during(
@@ -229,7 +229,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void a_failure_whose_methods_throw_is_recorded_by_its_class() throws Exception {
+    void only_the_class_name_is_recorded_for_an_exception_whose_methods_throw() throws Exception {
         var failure = new UnprintableException();
 
         FlightRecording recorded = FlightRecording.during(
@@ -248,7 +248,7 @@ class FlightRecorderTest {
         host.advance(ofSeconds(5));
     }
 
-    // Settings of recordings
+    // Recording settings
 
     @Test
     void by_default_only_tasks_of_at_least_ten_milliseconds_are_recorded() throws Exception {
@@ -275,7 +275,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void an_observer_receives_tasks_that_are_not_recorded() throws Exception {
+    void an_observer_is_notified_of_tasks_even_if_task_events_are_disabled() throws Exception {
         var reported = new AtomicInteger();
         FanOut policy = CRAWL.withObserver(new Observer() {
             @Override
@@ -291,7 +291,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void a_run_that_began_before_the_recording_is_not_recorded() throws Exception {
+    void a_run_that_started_before_the_recording_is_not_recorded() throws Exception {
         try (Recording recording = new Recording()) {
             recording.setSettings(new HashMap<>(ALL));
             CRAWL.forEach(List.of(1, 2), task -> {
@@ -307,7 +307,7 @@ class FlightRecorderTest {
     // Effects of a recording on a run
 
     @Test
-    void an_observer_receives_the_end_of_a_task_after_restoring_what_it_set() throws Exception {
+    void while_recording_an_observers_thread_state_is_still_restored_before_ended_is_called() throws Exception {
         ThreadLocal<String> found = ThreadLocal.withInitial(() -> "nothing");
         List<String> atEnd = new ArrayList<>();
         FanOut policy = CRAWL.withObserver(Observers.ofTasks(task -> new Observer.OfTask() {
@@ -334,7 +334,7 @@ class FlightRecorderTest {
     // Pipelines
 
     @Test
-    void the_stages_of_a_pipeline_are_recorded_as_runs_and_its_feeding_threads_are_not() throws Exception {
+    void only_a_pipeline_and_its_parallel_stages_are_recorded_as_runs() throws Exception {
         FlightRecording recorded = FlightRecording.during(ALL, () -> assertThat(Pipeline.from(List.of(1, 2))
                         .parallel(CRAWL.withName("one"), task -> task)
                         .merge(Pipeline.from(List.of(3, 4, 5)).parallel(CRAWL.withName("other"), task -> task))
@@ -348,7 +348,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void each_task_of_a_stage_is_counted_if_only_runs_are_recorded() throws Exception {
+    void all_tasks_of_a_stage_are_counted_even_if_only_run_events_are_enabled() throws Exception {
         List<Integer> tasks = IntStream.range(0, 100_000).boxed().toList();
 
         FlightRecording recorded = FlightRecording.during(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records a program and reads the recording, as a user would, with the tools of the JDK only. */
+/** Records a program and reads the recording as a user would, using only the JDK's command-line tools. */
 @Tag("slow")
 class FlightToolsTest {
 
@@ -21,7 +21,7 @@ class FlightToolsTest {
     Path folder;
 
     @Test
-    void a_program_is_recorded_from_its_start_and_printed() throws Exception {
+    void jfr_print_shows_the_events_of_a_program_recorded_from_startup() throws Exception {
         String file = record(ALL);
 
         String printed = Jdk.run("jfr", "print", "--events", "dev.braid.Run,dev.braid.Task,dev.braid.Stuck", file);
@@ -150,7 +150,7 @@ class FlightToolsTest {
     }
 
     @Test
-    void braid_is_recorded_on_the_module_path_too() throws Exception {
+    void events_are_also_recorded_when_braid_is_on_the_module_path() throws Exception {
         String file = folder.resolve("braid.jfr").toString();
 
         assertThat(Jdk.run(

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs tools of the JDK, and copies {@link Program} to a folder of its own. */
+/** Runs JDK tools, and copies {@link Program} to a separate directory. */
 final class Jdk {
 
     /** The location of Braid's classes. */
@@ -24,7 +24,7 @@ final class Jdk {
         return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())).toString();
     }
 
-    /** Copies the program to a folder without other test classes, so that it does not use the tests' logging. */
+    /** Copies the program to a directory without other test classes, so that it does not use the tests' logging. */
     static String program(Path folder) throws IOException {
         Path from = Path.of(location(Program.class), "dev", "braid", "flight");
         Path to = Files.createDirectories(folder.resolve("program").resolve("dev").resolve("braid").resolve("flight"));
@@ -48,7 +48,7 @@ final class Jdk {
         return new ProcessBuilder(command).redirectErrorStream(true);
     }
 
-    /** Runs a tool to its end and returns its output. */
+    /** Runs a tool to completion and returns its output. */
     static String run(String tool, String... args) throws IOException, InterruptedException {
         Path file = Files.createTempFile("braid", ".txt");
         try {

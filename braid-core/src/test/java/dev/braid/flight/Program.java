@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** A program with runs to record, for a JVM of its own. With an argument it waits for a line of input before its runs and after them. */
+/**
+ * A program that produces runs to record in a separate JVM. If given an argument, it waits for a line of input before and after its runs.
+ */
 final class Program {
 
     private Program() {}
@@ -41,7 +43,7 @@ final class Program {
         });
     }
 
-    /** Runs one task that cancels its run and ignores that until it is reported as stuck. */
+    /** Runs one task that cancels its own run, and then ignores interrupts until it is reported as stuck. */
     private static void runTaskIgnoringInterrupts() throws InterruptedException {
         var reported = new CountDownLatch(1);
         FanOut policy = FanOut.limit(1).withName("deaf").withGrace(Duration.ofMillis(50)).withObserver(new Observer() {
@@ -67,7 +69,7 @@ final class Program {
             try {
                 reported.await();
             } catch (InterruptedException e) {
-                // deaf
+                // ignored on purpose, so that the task is reported as stuck
             }
         }
     }

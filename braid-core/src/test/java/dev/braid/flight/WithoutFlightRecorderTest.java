@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Braid runs where the Flight Recorder is missing, and does not load it where it is not used. */
+/** Tests that Braid works without Flight Recorder, and does not load it unless it is used. */
 @Tag("slow")
 class WithoutFlightRecorderTest {
 
@@ -19,14 +19,14 @@ class WithoutFlightRecorderTest {
     Path folder;
 
     @Test
-    void braid_runs_without_the_module_on_the_class_path() throws Exception {
+    void braid_runs_on_the_class_path_without_the_jfr_module() throws Exception {
         assertThat(Jdk.run("java", "--limit-modules", "java.base", "-cp", Jdk.classPath(folder), Program.class.getName()))
                 .contains("ready\n", "done\n");
         assertThat(Jdk.run("java", "--limit-modules", "java.base", "--list-modules")).doesNotContain("jdk.jfr");
     }
 
     @Test
-    void braid_runs_without_the_module_on_the_module_path() throws Exception {
+    void braid_runs_on_the_module_path_without_the_jfr_module() throws Exception {
         assertThat(Jdk.run(
                         "java",
                         "--limit-modules",
@@ -43,7 +43,7 @@ class WithoutFlightRecorderTest {
 
     /** Application servers hide modules that an application does not ask for. */
     @Test
-    void braid_runs_where_a_class_loader_hides_the_module() throws Exception {
+    void braid_runs_when_a_class_loader_hides_the_jfr_module() throws Exception {
         var hiding = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
@@ -63,7 +63,7 @@ class WithoutFlightRecorderTest {
         }
     }
 
-    /** The first event of a JVM takes some 80 ms, because the recorder then registers all events of the JDK. */
+    /** Creating the first event in a JVM takes about 80 ms, because the recorder then registers all of the JDK's events. */
     @Test
     void no_event_class_is_loaded_before_a_recording_starts() throws Exception {
         assertThat(Jdk.run("java", "-Xlog:class+load", "-cp", Jdk.classPath(folder), Program.class.getName()))

@@ -20,12 +20,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A driver and its server in virtual time, with one connection. A statement takes as many milliseconds as the last word of its SQL says. As
- * with a socket on a virtual thread, an interrupt during a call closes the connection. Events are noted in the simulation.
+ * A fake driver and server with one connection, running in virtual time. The last word of a statement's SQL is its duration in
+ * milliseconds. As with a socket on a virtual thread, an interrupt during a call closes the connection. Events are recorded in the
+ * simulation's notes.
  */
 final class FakeDatabase {
 
-    /** Stands for a driver's own interface. */
+    /** Represents a driver-specific interface. */
     public interface VendorConnection extends Connection {}
 
     boolean autoCommit = true;
@@ -133,7 +134,7 @@ final class FakeDatabase {
         return self[0];
     }
 
-    /** Like a real request, this hits whatever is running when it arrives. */
+    /** Like a real cancel request, this hits whatever is running when it arrives. */
     private boolean cancel() throws SQLException {
         pass(cancelMillis, () -> false);
         if (cancelFails) {

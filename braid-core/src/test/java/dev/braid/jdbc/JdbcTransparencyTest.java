@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class JdbcTransparencyTest {
 
     @Test
-    void wrapped_objects_lead_back_to_each_other() {
+    void navigating_between_wrapped_objects_returns_the_same_wrappers() {
         inFewSchedules(simulation -> {
             Connection connection = new FakeDatabase(simulation).wrapped().getConnection();
             Statement statement = connection.createStatement();
@@ -79,7 +79,7 @@ class JdbcTransparencyTest {
     }
 
     @Test
-    void a_deadline_outside_tasks_cancels_no_statement() {
+    void a_deadline_does_not_cancel_a_statement_that_runs_outside_a_task() {
         inFewSchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 

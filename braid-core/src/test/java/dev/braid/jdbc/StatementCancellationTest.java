@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The protocol of {@link CancellableJdbc}, against a driver in virtual time. */
+/** Tests the cancellation protocol of {@link CancellableJdbc} against a fake driver, in virtual time. */
 class StatementCancellationTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withTimeout(ofSeconds(2)).withCleanUpTime(ofSeconds(10));
@@ -127,7 +127,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void an_interrupted_block_is_treated_like_a_task() {
+    void an_interrupted_scope_block_is_treated_like_a_task() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -169,7 +169,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void P5_a_statement_is_not_cancelled_without_interrupts() {
+    void P5_withoutInterrupts_prevents_a_statement_from_being_cancelled() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -180,7 +180,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_context_that_interrupts_nothing_cancels_no_statement() {
+    void a_context_timeout_that_does_not_interrupt_the_task_does_not_cancel_its_statement() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             Context shortContext = Context.current().withTimeout(ofSeconds(1));
@@ -193,7 +193,7 @@ class StatementCancellationTest {
 
     @ParameterizedTest
     @EnumSource
-    void statements_in_finally_get_the_cleanup_time(Noticed how) {
+    void statements_in_a_finally_block_may_run_until_the_cleanup_time_expires(Noticed how) {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -207,7 +207,8 @@ class StatementCancellationTest {
                 }
             });
 
-            int end = how == Noticed.BY_CONSUMING_THE_INTERRUPT ? 12 : 20; // the time counts from the interrupt, or else from the statement
+            // The cleanup time is measured from the interrupt if the task consumed it, and otherwise from the start of the statement.
+            int end = how == Noticed.BY_CONSUMING_THE_INTERRUPT ? 12 : 20;
             assertThat(simulation.notes())
                     .endsWith("audit done at 6", "unlock done at 10", "aborted at " + end, "delete cancelled at " + end,
                             "pool evicts at " + end, "timed out at " + end);
@@ -215,7 +216,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_statement_that_starts_with_an_unnoticed_interrupt_leaves_finally_its_own_time() {
+    void a_statement_started_with_a_pending_interrupt_does_not_use_up_the_finally_blocks_cleanup_time() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -293,7 +294,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_late_cancel_neither_hides_the_result_nor_hits_the_next_statement() {
+    void a_late_cancel_request_neither_hides_the_result_nor_hits_the_next_statement() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelMillis = 3000;
@@ -308,7 +309,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void an_earlier_statement_does_not_use_up_the_time_of_a_later_finally() {
+    void an_earlier_statement_does_not_use_up_the_cleanup_time_of_a_later_finally_block() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -363,7 +364,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void call_keeps_the_connection_of_a_driver_that_cannot_cancel() {
+    void CancellableJdbc_call_does_not_abort_the_connection_if_the_driver_cannot_cancel() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             Statement statement = FakeDatabase.fake(Statement.class, (method, _) -> switch (method) {
@@ -381,7 +382,7 @@ class StatementCancellationTest {
     // Loops
 
     @Test
-    void a_loop_of_statements_that_outrun_the_cancel_request_stops_at_its_next_iteration() {
+    void a_loop_whose_statement_completes_despite_a_cancel_request_stops_at_its_next_iteration() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelsToIgnore = Integer.MAX_VALUE;
@@ -418,9 +419,12 @@ class StatementCancellationTest {
         });
     }
 
-    /** Only their call sites tell the two apart, so no rule that is based on time, counts or SQL passes this test. */
+    /**
+     * The statements in the loop and in the {@code finally} block differ only in their call sites, so no rule based on time, counts or SQL
+     * can pass this test.
+     */
     @Test
-    void a_loop_that_swallows_exceptions_stays_stopped_while_finally_runs_the_same_sql() {
+    void a_loop_that_swallows_exceptions_keeps_being_rejected_but_a_finally_block_can_run_the_same_sql() {
         inManySchedules(simulation -> {
             Statement statement = new FakeDatabase(simulation).wrapped().getConnection().createStatement();
 
@@ -460,7 +464,7 @@ class StatementCancellationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"task", "block"})
-    void an_owner_that_is_cancelled_with_its_subtask_cannot_commit(String owner) {
+    void a_transaction_owner_that_is_cancelled_along_with_its_subtask_cannot_commit(String owner) {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.autoCommit = false;
@@ -483,7 +487,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_transaction_whose_cursor_was_cut_short_cannot_commit() {
+    void a_transaction_cannot_commit_after_a_fetch_was_cancelled() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.autoCommit = false;
@@ -500,7 +504,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_transaction_runs_to_its_commit_without_interrupts() {
+    void withoutInterrupts_lets_a_transaction_finish_and_commit() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.autoCommit = false;
@@ -530,7 +534,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_cancelled_unlock_costs_its_connection() {
+    void cancelling_an_unlock_statement_evicts_the_connection() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -604,7 +608,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_query_in_finally_may_fetch_for_the_cleanup_time() {
+    void a_query_started_after_cancellation_may_fetch_rows_until_the_cleanup_time_expires() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.fetchSize = 1;
@@ -626,7 +630,7 @@ class StatementCancellationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"fails", "hangs", "has no effect"})
-    void P4_the_connection_is_aborted_if_the_cancel_fails_hangs_or_has_no_effect(String fault) {
+    void P4_the_connection_is_aborted_if_the_cancel_request_fails_hangs_or_has_no_effect(String fault) {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelFails = fault.equals("fails");
@@ -640,7 +644,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_cancel_that_still_hangs_after_its_statement_takes_the_connection_out_of_the_pool() {
+    void the_connection_is_evicted_if_a_cancel_request_still_hangs_after_the_statement_has_finished() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelMillis = 60_000;
@@ -667,7 +671,7 @@ class StatementCancellationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 60_000})
-    void call_aborts_the_connection_if_the_cancel_fails_or_hangs(int cancelMillis) {
+    void CancellableJdbc_call_aborts_the_connection_if_the_cancel_request_fails_or_hangs(int cancelMillis) {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelFails = true;
@@ -681,7 +685,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void call_keeps_cancelling_while_the_requests_succeed() {
+    void CancellableJdbc_call_keeps_sending_cancel_requests_as_long_as_they_succeed() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             Statement statement = database.connection.createStatement();
@@ -697,7 +701,7 @@ class StatementCancellationTest {
         });
     }
 
-    // Taking a connection
+    // Borrowing a connection
 
     @Test
     void a_wait_for_the_pool_is_interrupted() {
@@ -712,7 +716,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_connection_that_is_being_validated_goes_back_to_the_pool() {
+    void a_connection_is_returned_to_the_pool_if_the_task_is_cancelled_during_validation() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.validationMillis = 2100;
@@ -767,7 +771,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_first_call_that_waits_for_the_server_is_not_mistaken_for_a_wait_for_the_pool() {
+    void a_lazy_connection_waiting_for_the_server_is_not_interrupted_as_if_waiting_for_the_pool() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.validationMillis = 5000;
@@ -797,7 +801,7 @@ class StatementCancellationTest {
         }
     }
 
-    /** Passes time like code that never checks for an interrupt. */
+    /** Simulates a computation that takes {@code seconds} and never checks for an interrupt. */
     private static void compute(Simulation simulation, int seconds) {
         simulation.sleepUninterruptibly(seconds);
         if (Context.current().isCancelled()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs as a JMX client without Braid's classes sees them. Runs of other tests may be active too. */
+/** Tests how runs appear to a JMX client that lacks Braid's classes. Runs from other tests may be active too. */
 class DiagnosisTest {
 
     private static final MBeanServer SERVER = ManagementFactory.getPlatformMBeanServer();
@@ -79,7 +79,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void runs_are_composites_of_types_that_any_client_knows() throws Exception {
+    void runs_are_exposed_as_CompositeData_of_open_types() throws Exception {
         CompositeData run = whileTwoSleep("open", () -> one("open"));
 
         assertThat(values(run)).containsAllEntriesOf(Map.of(
@@ -105,7 +105,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void an_unlimited_run_has_no_limit() throws Exception {
+    void an_unlimited_run_reports_a_limit_of_minus_one() throws Exception {
         var limits = new Object[1];
         FanOut.unlimited().withName("without").forEach(List.of(1), _ -> limits[0] = one("without").get("limit"));
 
@@ -113,7 +113,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void counts_are_attributes_of_their_own() throws Exception {
+    void run_and_task_counts_are_exposed_as_separate_attributes() throws Exception {
         int runs = whileTwoSleep("counted", () -> (Integer) SERVER.getAttribute(name, "RunCount"));
         int tasks = whileTwoSleep("counted", () -> (Integer) SERVER.getAttribute(name, "RunningTaskCount"));
 
@@ -144,7 +144,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void a_cause_whose_toString_throws_does_not_hide_its_run() throws Exception {
+    void a_run_is_listed_even_if_toString_throws_for_its_cancellation_cause() throws Exception {
         var found = new ArrayList<Object>();
         FanOut.limit(1).withName("silent").withoutInterrupts().<Exception>scopeRun(scope -> scope.forkRun(() -> {
             scope.cancel(new UnprintableException());
@@ -157,7 +157,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void the_attributes_are_described_to_clients() throws Exception {
+    void the_MBeanInfo_lists_all_attributes() throws Exception {
         assertThat(SERVER.getMBeanInfo(name).getAttributes())
                 .extracting(MBeanAttributeInfo::getName)
                 .containsExactlyInAnyOrder("RunCount", "RunningTaskCount", "Runs", "WaitingFor");
@@ -165,7 +165,7 @@ class DiagnosisTest {
 
     /** A small runtime image may lack the module. */
     @Test
-    void braid_runs_without_the_module_java_management() throws Exception {
+    void braid_runs_without_the_java_management_module() throws Exception {
         String java = ProcessHandle.current().info().command().orElseThrow();
         String classes = String.join(File.pathSeparator, path(FanOut.class), path(WithoutManagement.class));
         Process child = new ProcessBuilder(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A call that failed in its collector's finisher, or while closing its input, was reported as completed. */
+/** Tests that a call that fails in its collector's finisher, or while closing its input, is reported to observers as failed. */
 class FailureAfterTasksTest {
 
     private final IllegalStateException failure = new IllegalStateException("cannot flush");
@@ -75,7 +75,7 @@ class FailureAfterTasksTest {
     }
 
     @Test
-    void a_failure_to_close_does_not_replace_the_failure_of_a_task() {
+    void a_failure_to_close_the_input_does_not_replace_a_task_failure() {
         var first = new IOException("no route");
 
         assertThatThrownBy(() -> policy.forEach(failingToClose(failure), _ -> {

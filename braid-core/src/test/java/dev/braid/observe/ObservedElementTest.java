@@ -33,7 +33,7 @@ class ObservedElementTest {
     });
 
     @Test
-    void observers_receive_what_a_task_works_on() throws Exception {
+    void observers_receive_the_element_of_each_task() throws Exception {
         policy.map(List.of("a", "b"), String::length);
         policy.forEach(List.of("c").iterator(), _ -> {});
         policy.map(Map.of("key", "d"), String::length);
@@ -45,7 +45,7 @@ class ObservedElementTest {
     }
 
     @Test
-    void a_call_without_an_argument_is_its_own_element() throws Exception {
+    void a_task_without_an_argument_reports_its_callable_as_the_element() throws Exception {
         TaskCallable<Integer, RuntimeException> call = () -> 1;
         Callable<Integer> submitted = () -> 2;
 

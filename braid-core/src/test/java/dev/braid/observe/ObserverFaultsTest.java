@@ -22,13 +22,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A faulty observer harms no run, whatever its fault is and in whichever method it shows. */
+/** Tests that a faulty observer cannot harm a run, no matter how or in which method it fails. */
 class ObserverFaultsTest {
 
     @RegisterExtension
     private final LogRecorder logged = new LogRecorder();
 
-    /** The methods of an observer that a task with two attempts calls. */
+    /** The observer methods that are called for a task with two attempts. */
     enum Call {
         observe,
         taskStarted,
@@ -42,7 +42,7 @@ class ObserverFaultsTest {
         runEnded
     }
 
-    /** An observer whose method {@code at} calls {@code fault} and returns its result. */
+    /** An observer that, in the method selected by {@code faultyCall}, calls {@code fault} and returns its result. */
     private record FaultyObserver(Call faultyCall, Supplier<@Nullable Object> fault, String name) implements Observer {
 
         @SuppressWarnings({"unchecked", "NullAway"}) // returns null on purpose
@@ -138,7 +138,7 @@ class ObserverFaultsTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_observer_whose_toString_throws_is_reported_by_its_class(Call faultyCall) throws Exception {
+    void a_failing_observer_whose_toString_throws_is_logged_by_class_name(Call faultyCall) throws Exception {
         assertHarmless(new FaultyObserver(faultyCall, ObserverFaultsTest::broken, ""));
 
         assertThat(logged.messages()).singleElement().asString().contains("FaultyObserver", "crawl", "failed");
@@ -158,7 +158,7 @@ class ObserverFaultsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"observe", "taskStarted", "attemptStarted", "enter", "enterOfTask"})
-    void an_observer_that_returns_null_is_reported_once_with_the_method(Call faultyCall) throws Exception {
+    void an_observer_that_returns_null_is_logged_once_with_the_method_name(Call faultyCall) throws Exception {
         assertHarmless(new FaultyObserver(faultyCall, () -> null, "faulty"));
 
         String method = faultyCall == Call.enterOfTask ? "enter" : faultyCall.name();

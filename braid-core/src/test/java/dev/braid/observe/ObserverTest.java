@@ -108,7 +108,7 @@ class ObserverTest {
     }
 
     @Test
-    void an_observer_that_throws_changes_no_result_and_silences_no_other_observer() throws InterruptedException {
+    void an_observer_that_throws_affects_neither_the_results_nor_other_observers() throws InterruptedException {
         Observer broken = new Observer() {
             @Override
             public void runStarted(Run run) {
@@ -129,7 +129,7 @@ class ObserverTest {
     }
 
     @Test
-    void an_observer_that_throws_at_a_start_still_receives_later_events() throws InterruptedException {
+    void an_observer_that_throws_from_a_start_callback_still_receives_later_events() throws InterruptedException {
         List<String> received = Collections.synchronizedList(new ArrayList<>());
         Observer broken = new Observer() {
             @Override
@@ -160,7 +160,7 @@ class ObserverTest {
     }
 
     @Test
-    void a_stream_is_observed_until_its_end() {
+    void a_stream_is_observed_from_its_first_read_until_it_finishes() {
         try (var stream = FanOut.limit(1).withObserver(recorder).stream(List.of(1), task -> task)) {
             assertThat(events).as("events before the stream is read").isEmpty();
             assertThat(stream.toList()).containsExactly(1);
@@ -201,7 +201,7 @@ class ObserverTest {
     }
 
     @Test
-    void P6_observers_receive_a_cancelled_task_with_the_cause_and_what_it_threw() {
+    void P6_observers_receive_the_cancellation_cause_and_the_exception_of_a_cancelled_task() {
         List<Outcome<?>> ends = Collections.synchronizedList(new ArrayList<>());
         var started = new CountDownLatch(1);
         var failure = new IOException("no");
@@ -233,7 +233,7 @@ class ObserverTest {
     }
 
     @Test
-    void P1_each_of_many_tasks_starts_and_ends_once_before_the_run_ends() throws InterruptedException {
+    void P1_the_start_and_end_of_every_task_are_reported_once_before_the_run_ends() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 1_000).boxed().toList();
 
         FanOut.limit(8).withName("many").withObserver(recorder).forEach(tasks, task -> {});
@@ -249,7 +249,7 @@ class ObserverTest {
     }
 
     @Test
-    void each_run_has_its_own_id_and_its_known_limit_and_size() throws InterruptedException {
+    void each_run_reports_a_unique_id_and_its_limit_and_size_if_known() throws InterruptedException {
         List<Observer.Run> runs = Collections.synchronizedList(new ArrayList<>());
         var observer = new Observer() {
             @Override
@@ -267,7 +267,7 @@ class ObserverTest {
     }
 
     @Test
-    void a_run_that_never_starts_a_task_is_observed_until_its_end() {
+    void the_start_and_end_of_a_run_are_reported_even_if_it_starts_no_task() {
         CancellableContext parent = Context.current().withCancel();
         parent.cancel();
 

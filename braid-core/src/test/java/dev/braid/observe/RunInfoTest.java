@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Information about running runs. Other tests may run at the same time, so each run here has its own name. */
+/** Tests the information about active runs. Other tests may run at the same time, so each run here has a unique name. */
 class RunInfoTest {
 
     private static final ScopedValue<String> LOCALE = ScopedValue.newInstance();
@@ -118,7 +118,7 @@ class RunInfoTest {
     }
 
     @Test
-    void runs_that_have_ended_are_not_listed() throws Exception {
+    void finished_runs_are_not_listed() throws Exception {
         FanOut policy = FanOut.limit(2).withName("gone");
         policy.forEach(tasks(3), _ -> {});
         policy.scopeRun(scope -> scope.forkRun(() -> {}));
@@ -131,7 +131,7 @@ class RunInfoTest {
         assertThat(running("gone")).isEmpty();
     }
 
-    /** The thread that closes the crew and the caller that returns from the join both remove the run. */
+    /** Two threads race to remove the run from the list: the worker that closes the crew, and the caller when it stops waiting. */
     @RepeatedTest(50)
     void a_run_is_not_listed_after_its_call_has_returned() throws Exception {
         FanOut policy = FanOut.limit(2).withName("returned");
@@ -142,7 +142,7 @@ class RunInfoTest {
     }
 
     @Test
-    void a_run_has_the_same_id_for_observers() throws Exception {
+    void a_run_is_listed_with_the_same_id_that_observers_see() throws Exception {
         List<Long> observed = Collections.synchronizedList(new ArrayList<>());
         List<Long> found = Collections.synchronizedList(new ArrayList<>());
         FanOut policy = FanOut.limit(1).withName("id").withObserver(new Observer() {
@@ -171,7 +171,7 @@ class RunInfoTest {
     // Ages and sorting
 
     @Test
-    void the_age_of_a_run_and_of_its_first_task_begin_together() throws Exception {
+    void a_run_and_its_first_task_have_the_same_age() throws Exception {
         host.run(() -> FanOut.unlimited().withName("aged").forEach(tasks(2).iterator(), i -> {
             if (i == 0) {
                 host.advance(ofSeconds(5));
@@ -183,7 +183,7 @@ class RunInfoTest {
     }
 
     @Test
-    void the_age_of_a_later_task_begins_with_that_task() throws Exception {
+    void the_age_of_a_later_task_is_measured_from_its_own_start() throws Exception {
         host.run(() -> FanOut.limit(1).withName("second").forEach(tasks(4), _ -> {
             host.advance(ofSeconds(3));
             assertThat(only("second").tasks().getFirst().age()).isEqualTo(ofSeconds(3));
@@ -236,17 +236,17 @@ class RunInfoTest {
         }));
     }
 
-    // The surrounding run
+    // The enclosing run
 
     @Test
-    void a_run_in_a_task_names_the_surrounding_run() throws Exception {
+    void a_nested_run_reports_its_enclosing_run() throws Exception {
         FanOut.limit(1).withName("outer").withTaskTimeout(ofSeconds(1_000)).forEach(tasks(1), _ -> Context.shielded().run(() ->
                 FanOut.limit(1).withName("inner").forEach(tasks(1), _ ->
                         assertThat(only("inner").around()).hasValue(only("outer").id()))));
     }
 
     @Test
-    void a_run_that_outlasts_the_surrounding_run_names_none() throws Exception {
+    void a_run_stops_reporting_its_enclosing_run_once_that_run_has_finished() throws Exception {
         var stream = new ArrayList<Stream<OptionalLong>>();
         FanOut.limit(1).withName("ended").forEach(tasks(1), _ -> stream.add(
                 FanOut.limit(1).withName("outlasts").stream(tasks(1), _ -> only("outlasts").around())));
@@ -258,7 +258,7 @@ class RunInfoTest {
     // Cancelled tasks
 
     @Test
-    void a_task_that_does_not_stop_is_shown_with_the_cause() throws Exception {
+    void a_cancelled_task_that_keeps_running_is_listed_with_the_cancellation_cause() throws Exception {
         var failure = new IOException("disk on fire");
         var ignoringCancel = new CountDownLatch(1);
         var shown = new AtomicBoolean();
@@ -282,7 +282,7 @@ class RunInfoTest {
     // Sources of tasks
 
     @Test
-    void an_iterator_that_blocks_is_shown() throws Exception {
+    void a_thread_that_is_blocked_in_the_input_iterator_is_reported() throws Exception {
         var blocked = new CountDownLatch(1);
         var checked = new CountDownLatch(1);
         Iterator<Integer> source = new Iterator<>() {
@@ -316,7 +316,7 @@ class RunInfoTest {
     }
 
     @Test
-    void a_thread_that_takes_its_next_task_shows_no_task() throws Exception {
+    void a_thread_that_is_fetching_the_next_element_is_not_listed_as_a_task() throws Exception {
         var captured = new ArrayList<String>();
         Iterator<Integer> looking = Stream.iterate(0, i -> i < 3, i -> i + 1)
                 .peek(_ -> captured.add(only("next").tasks().size() + " " + only("next").pull().isPresent()))
@@ -376,7 +376,7 @@ class RunInfoTest {
     }
 
     @Test
-    void P1_a_lost_stream_is_removed_from_the_list() throws InterruptedException {
+    void P1_a_leaked_stream_is_no_longer_listed_after_garbage_collection() throws InterruptedException {
         var started = new AtomicInteger();
         loseStream(started);
         while (!running("lost").isEmpty()) {
@@ -388,7 +388,7 @@ class RunInfoTest {
         assertThat(started).as("tasks: one for the result that was read, two for the window").hasValueLessThanOrEqualTo(3);
     }
 
-    /** The stream's window is full and its reader is gone, so none of its threads runs. */
+    /** Leaks a stream after reading one result. Its window then fills up and it has no reader, so none of its threads is running. */
     private static void loseStream(AtomicInteger started) {
         Iterator<Integer> endless = Stream.iterate(0, i -> i + 1).iterator();
         Stream<Integer> stream = FanOut.limit(1).withName("lost").stream(endless, i -> {
@@ -415,7 +415,7 @@ class RunInfoTest {
     }
 
     @Test
-    void the_attempts_of_a_hedged_task_are_listed_as_a_run_in_that_task() throws Exception {
+    void the_attempts_of_a_hedged_task_are_listed_as_a_nested_run() throws Exception {
         var both = new CyclicBarrier(2);
         var checked = new CountDownLatch(1);
         FanOut.limit(1).withName("hedged").withHedge(Duration.ofNanos(1)).forEach(tasks(1), _ -> {
@@ -441,7 +441,7 @@ class RunInfoTest {
         }));
     }
 
-    // As text
+    // Text output
 
     @Test
     void toString_reads_like_a_thread_dump() throws Exception {

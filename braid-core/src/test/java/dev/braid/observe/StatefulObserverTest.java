@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An observer that keeps state for each run, task and attempt, and sets a value that functions find. */
+/** Tests an observer that keeps state for each run, task and attempt, and sets a thread-local value that task functions can read. */
 class StatefulObserverTest {
 
     private static final ThreadLocal<String> VALUE = ThreadLocal.withInitial(() -> "nothing");
@@ -102,7 +102,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P11_a_function_finds_what_the_observer_of_its_task_sets() throws Exception {
+    void P11_a_function_sees_the_thread_state_that_its_task_observer_sets() throws Exception {
         List<String> values = FanOut.limit(1).withName("crawl").withObserver(observer).map(List.of(1, 2), task -> currentValue());
 
         assertThat(values).containsExactly("crawl/0", "crawl/1");
@@ -111,7 +111,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P11_observers_set_their_values_inside_those_of_propagators() throws Exception {
+    void P11_a_value_set_by_an_observer_overrides_a_propagated_value() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(observer).withPropagator(Propagator.of(VALUE));
         VALUE.set("the caller's");
         try {
@@ -123,7 +123,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void an_observer_receives_the_end_of_a_task_inside_what_other_observers_set() throws Exception {
+    void taskEnded_sees_the_thread_state_that_other_observers_set() throws Exception {
         List<String> values = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(Observers.ofTasks(task -> new Observer.OfTask() {
             @Override
@@ -143,7 +143,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P11_forks_streams_and_calls_find_what_the_observer_of_their_task_sets() throws Exception {
+    void P11_forks_streams_and_calls_see_the_thread_state_that_their_task_observer_sets() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(observer);
 
         assertThat(policy.<List<String>, RuntimeException>scope(scope -> {
@@ -160,7 +160,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void each_attempt_is_observed_and_its_function_finds_what_that_observer_sets() throws Exception {
+    void each_attempt_is_observed_and_sees_the_thread_state_that_its_observer_sets() throws Exception {
         var tries = new AtomicInteger();
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(observer).withRetry(Retry.times(2));
 
@@ -187,7 +187,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P6_an_attempt_that_is_cancelled_has_not_failed() {
+    void P6_a_cancelled_attempt_is_not_reported_as_a_failure() {
         CancellableContext context = Context.current().withCancel();
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(observer).withRetry(Retry.times(2));
 
@@ -202,7 +202,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void an_attempt_that_exceeds_its_timeout_has_failed() throws Exception {
+    void an_attempt_that_times_out_is_reported_as_a_failure() throws Exception {
         var tries = new AtomicInteger();
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")
@@ -222,7 +222,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void a_hedge_is_an_attempt_and_the_loser_is_cancelled() throws Exception {
+    void a_hedge_is_reported_as_an_attempt_and_the_losing_attempt_as_cancelled() throws Exception {
         var calls = new AtomicInteger();
         var second = new CountDownLatch(1);
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(observer).withHedge(ofSeconds(1)).withRetry(Retry.times(1));
@@ -244,7 +244,7 @@ class StatefulObserverTest {
         assertThat(events).contains("crawl/0#1 Cancelled", "crawl/0#1h Success").hasSize(8);
     }
 
-    // Waiting time of tasks
+    // Task wait times
 
     private final List<Duration> waits = Collections.synchronizedList(new ArrayList<>());
 
@@ -256,7 +256,7 @@ class StatefulObserverTest {
     };
 
     @Test
-    void tasks_of_a_collection_wait_from_the_start_of_the_run() throws Exception {
+    void the_wait_time_for_collection_input_is_measured_from_the_start_of_the_run() throws Exception {
         host.call(() -> FanOut.limit(1).withObserver(waitObserver).map(List.of(1, 2, 3), task -> {
             host.advance(ofSeconds(1));
             return task;
@@ -266,7 +266,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void tasks_of_an_iterator_do_not_wait() throws Exception {
+    void the_wait_time_for_iterator_input_is_zero() throws Exception {
         host.call(() -> FanOut.limit(1).withObserver(waitObserver).map(List.of(1, 2, 3).iterator(), task -> {
             host.advance(ofSeconds(1));
             return task;
@@ -276,7 +276,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P11_a_stage_is_observed_inside_what_the_observer_captured_from_the_caller() throws Exception {
+    void P11_the_observer_of_a_stage_sees_the_state_that_it_captured_from_the_caller() throws Exception {
         var caller = Thread.currentThread();
         FanOut policy = FanOut.limit(2).withName("crawl").withObserver(new Observer() {
             @Override
@@ -299,7 +299,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void an_observer_that_captures_nothing_or_throws_does_not_harm_a_pipeline() throws Exception {
+    void an_observer_that_throws_while_capturing_or_setting_state_does_not_harm_a_pipeline() throws Exception {
         FanOut policy = FanOut.limit(2);
         for (Observer broken : List.of(
                 new Observer() {
@@ -324,7 +324,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void observers_that_set_something_receive_the_end_of_a_task_first() throws Exception {
+    void observers_that_set_thread_state_are_notified_first_when_a_task_finishes() throws Exception {
         Observer measuring = new Observer() {
             @Override
             public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
@@ -349,7 +349,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void a_fork_is_observed_before_it_can_begin() throws Exception {
+    void a_fork_is_reported_before_its_task_starts() throws Exception {
         FanOut policy = FanOut.limit(1).withObserver(Observers.ofRuns(run -> new Observer.OfRun() {
             @Override
             public void taskForked() {
@@ -376,7 +376,7 @@ class StatefulObserverTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_fork_waits_from_the_moment_it_was_forked(boolean limitPerKey) throws Exception {
+    void the_wait_time_of_a_fork_is_measured_from_when_it_was_forked(boolean limitPerKey) throws Exception {
         FanOut policy = FanOut.limit(1).withObserver(waitObserver);
 
         host.call(() -> (limitPerKey ? policy.withLimitPer(_ -> "key", 1) : policy).<String, Exception>scope(scope -> {

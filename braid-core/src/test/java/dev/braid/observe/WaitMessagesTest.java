@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Deadline messages, {@code running()} and observers say what a task is waiting for. */
+/** Tests that deadline messages, {@code running()} and observers report what a task is waiting for. */
 class WaitMessagesTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("waiting-call").withTimeout(ofSeconds(2));
@@ -38,7 +38,7 @@ class WaitMessagesTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P9_a_task_without_permits_names_the_pool(FanOut policy) {
+    void P9_a_task_waiting_for_permits_is_reported_with_the_pool_name(FanOut policy) {
         inManySchedules(simulation -> {
             List<String> observed = new ArrayList<>();
             occupyPool(simulation);
@@ -50,7 +50,7 @@ class WaitMessagesTest {
     }
 
     @Test
-    void P9_a_task_that_takes_permits_itself_names_the_pool() {
+    void P9_a_task_that_acquires_permits_explicitly_is_reported_with_the_pool_name() {
         inManySchedules(simulation -> {
             occupyPool(simulation);
 
@@ -60,7 +60,7 @@ class WaitMessagesTest {
     }
 
     @Test
-    void P9_a_task_without_tokens_names_the_rate_that_blocks_it() {
+    void P9_a_task_waiting_for_a_token_is_reported_with_the_rate_limit_that_blocks_it() {
         inManySchedules(simulation -> {
             Rate slow = Rate.of(1, ofSeconds(30));
             FanOut policy = CALLS.withRate(Rate.of(100, ofSeconds(1)), slow);
@@ -73,7 +73,7 @@ class WaitMessagesTest {
     }
 
     @Test
-    void a_task_in_its_backoff_says_so_until_the_next_attempt_starts() {
+    void a_task_in_backoff_is_reported_as_waiting_to_retry_until_its_next_attempt_starts() {
         inManySchedules(simulation -> {
             simulation.noteAt(1, () -> task().waitingFor());
             Retry retry = Retry.times(1).onResult(_ -> true).backoff(ofMillis(1_500));

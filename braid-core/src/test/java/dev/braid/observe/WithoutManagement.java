@@ -3,7 +3,7 @@ package dev.braid.observe;
 import dev.braid.FanOut;
 import java.util.List;
 
-/** A program for a JVM without the module java.management. */
+/** A program to run in a JVM that lacks the {@code java.management} module. */
 final class WithoutManagement {
 
     private WithoutManagement() {}

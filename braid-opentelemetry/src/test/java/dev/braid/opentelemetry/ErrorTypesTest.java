@@ -26,7 +26,7 @@ class ErrorTypesTest {
     }
 
     @Test
-    void a_failure_has_the_canonical_name_of_its_class_or_the_binary_name_if_there_is_none() {
+    void the_error_type_is_the_canonical_class_name_or_else_the_binary_name() {
         Exception anonymous = new IOException("no route") {
             private static final long serialVersionUID = 1;
         };
@@ -41,7 +41,7 @@ class ErrorTypesTest {
     }
 
     @Test
-    void a_chosen_error_type_is_set_on_the_task_and_on_the_run() {
+    void a_custom_error_type_is_set_on_the_task_span_and_the_run_span() {
         Tracing tracing = Tracing.of(SDK.getOpenTelemetry()).withErrorTypes(failure -> String.valueOf(failure.getMessage())).withTaskSpans(5).withIdsInMdc();
 
         assertThat(catchThrowable(() -> FanOut.limit(1).withObserver(tracing).forEach(List.of(1), task -> {
@@ -53,7 +53,7 @@ class ErrorTypesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void metrics_have_the_error_type_of_the_spans(boolean tracingFirst) {
+    void metrics_use_the_same_error_type_as_spans(boolean tracingFirst) {
         Observer tracing = Tracing.of(SDK.getOpenTelemetry()).withErrorTypes(_ -> "disk");
         Observer metrics = Metrics.of(SDK.getOpenTelemetry());
         FanOut policy = FanOut.limit(1).withObserver(tracingFirst ? tracing : metrics).withObserver(tracingFirst ? metrics : tracing);

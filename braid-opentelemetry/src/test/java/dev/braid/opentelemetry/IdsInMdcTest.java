@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.MDC;
 
-/** Tests that log lines of tasks carry the ids of their trace. */
+/** Tests that a task's log lines include its trace and span IDs. */
 class IdsInMdcTest {
 
     @RegisterExtension
@@ -31,7 +31,7 @@ class IdsInMdcTest {
     }
 
     @Test
-    void a_function_has_the_ids_of_its_span_and_the_caller_keeps_its_own() throws Exception {
+    void the_MDC_of_a_task_contains_its_span_ids_and_the_callers_MDC_is_unchanged() throws Exception {
         MDC.put("trace_id", "the caller's");
         FanOut policy = FanOut.limit(1).withObserver(tracing);
 
@@ -45,7 +45,7 @@ class IdsInMdcTest {
     }
 
     @Test
-    void a_task_without_a_span_has_the_ids_of_its_run_and_still_gets_no_span() throws Exception {
+    void an_unsampled_task_uses_the_ids_of_the_run_span_without_creating_its_own_span() throws Exception {
         int unsampledIndex = 65;
         List<String> found = FanOut.limit(1)
                 .withName("crawl")
@@ -59,7 +59,7 @@ class IdsInMdcTest {
     }
 
     @Test
-    void no_ids_remain_for_tasks_of_other_runs() throws Exception {
+    void ids_do_not_leak_into_tasks_of_other_runs() throws Exception {
         FanOut.limit(1).withObserver(tracing).forEach(List.of(1), task -> {});
 
         List<Map<String, String>> left = FanOut.limit(1).map(List.of(1), task -> Map.of("ids", ids()));

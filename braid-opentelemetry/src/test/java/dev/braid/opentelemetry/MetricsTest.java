@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the metrics in OpenTelemetry's SDK and in its exporter for Prometheus. */
+/** Tests the metrics with the OpenTelemetry SDK and its Prometheus exporter. */
 class MetricsTest extends MetricsSpec {
 
     private static final AttributeKey<String> RUN_NAME = AttributeKey.stringKey("braid.run.name");
@@ -54,7 +54,7 @@ class MetricsTest extends MetricsSpec {
     private static final AttributeKey<String> ERROR_TYPE = AttributeKey.stringKey("error.type");
     private static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("braid.hedge.won");
 
-    /** Metrics of an SDK with two readers. */
+    /** Metrics backed by an SDK with an in-memory reader and a Prometheus reader. */
     private static final class BySdk implements MetricsUnderTest {
 
         private final InMemoryMetricReader memory = InMemoryMetricReader.create();
@@ -115,7 +115,7 @@ class MetricsTest extends MetricsSpec {
     }
 
     @Test
-    void the_SDK_has_the_metrics_of_the_table() throws Exception {
+    void the_SDK_reports_exactly_the_documented_metrics() throws Exception {
         var sdk = afterWorkload(new BySdk());
 
         List<Row> held = sdk.memory.collectAllMetrics().stream().map(metric -> row(metric)).toList();
@@ -141,7 +141,7 @@ class MetricsTest extends MetricsSpec {
     }
 
     @Test
-    void the_SDK_has_the_exact_numbers() throws Exception {
+    void the_SDK_reports_the_exact_values_for_the_workload() throws Exception {
         var sdk = afterWorkload(new BySdk());
 
         var failed = Attributes.of(RUN_NAME, "fail-fast", OUTCOME, "failure", ERROR_TYPE, "java.io.IOException");
@@ -161,7 +161,7 @@ class MetricsTest extends MetricsSpec {
         assertThat(sdk.number("braid.task.stuck", Attributes.of(RUN_NAME, "stuck"))).isOne();
     }
 
-    /** Sets a span for each task, as tracing does. */
+    /** Makes a span current for each task, as tracing does. */
     private static final class Spans implements Observer {
 
         private static final SpanContext SPAN = SpanContext.create(
@@ -174,7 +174,7 @@ class MetricsTest extends MetricsSpec {
                 public OfTask taskStarted(Task task) {
                     return new OfTask() {
                         @Override
-                        @SuppressWarnings("MustBeClosed") // the returned object closes it
+                        @SuppressWarnings("MustBeClosed") // the returned Restore closes the scope
                         public Propagator.Restore enter() {
                             Scope scope = Span.wrap(SPAN).makeCurrent();
                             return scope::close;
@@ -187,7 +187,7 @@ class MetricsTest extends MetricsSpec {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    void an_exemplar_of_a_tasks_duration_has_the_tasks_span(String order) throws Exception {
+    void a_task_duration_exemplar_refers_to_the_task_span(String order) throws Exception {
         var sdk = new BySdk();
         UnaryOperator<FanOut> spans = policy -> policy.withObserver(new Spans());
         UnaryOperator<FanOut> metrics = policy -> policy.withObserver(sdk.metrics);
@@ -203,7 +203,7 @@ class MetricsTest extends MetricsSpec {
     }
 
     @Test
-    void an_exemplar_refers_to_the_tasks_span_of_Tracing() throws Exception {
+    void an_exemplar_refers_to_the_task_span_that_Tracing_created() throws Exception {
         var spans = InMemorySpanExporter.create();
         var tracers = SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(spans)).build();
         var sdk = new BySdk();
@@ -231,7 +231,7 @@ class MetricsTest extends MetricsSpec {
     }
 
     @Test
-    void instruments_that_throw_harm_no_run() throws Exception {
+    void instruments_that_throw_do_not_affect_the_run() throws Exception {
         FanOut policy = FanOut.limit(2).withObserver(Metrics.of(broken(MeterProvider.class)));
 
         assertThat(policy.outcomes(List.of(1, 2), task -> {

@@ -20,9 +20,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests that a failure is recorded once, although it passes from an attempt to its task, to the run, and to the task that called the run.
- */
+/** Tests that a failure is recorded only once, even though it propagates from an attempt to its task, its run, and the enclosing task. */
 class RecordedFailuresTest {
 
     @RegisterExtension
@@ -34,7 +32,7 @@ class RecordedFailuresTest {
     private final FanOut crawl = FanOut.limit(1).withName("crawl").withObserver(tracing);
     private final FanOut pages = FanOut.limit(1).withName("pages").withObserver(tracing);
 
-    /** Returns the recorded exceptions: severity and name of the record, name of the span, message. */
+    /** Returns a line for each recorded exception, with the log record's severity and event name, the span name, and the message. */
     private static List<String> recorded() {
         Map<String, String> names = SDK.getSpans().stream().collect(toMap(SpanData::getSpanId, SpanData::getName));
         return SDK.getLogRecords().stream()
@@ -60,7 +58,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void the_failure_of_a_task_that_ends_its_run_is_recorded_in_the_task() {
+    void a_task_failure_that_fails_the_run_is_recorded_only_in_the_task_span() {
         expectFailure(IOException.class, () -> crawl.forEach(ONE, task -> {
             throw new IOException("disk on fire");
         }));
@@ -70,7 +68,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void each_attempt_with_its_own_exception_is_recorded_and_the_last_as_the_tasks_failure() {
+    void retried_attempts_are_recorded_as_warnings_and_the_last_attempt_as_the_task_error() {
         var attempts = new AtomicInteger();
 
         expectFailure(IOException.class, () -> crawl.withRetry(Retry.times(2)).forEach(ONE, task -> {
@@ -85,7 +83,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void an_exception_that_several_attempts_throw_is_one_warning_and_one_error() {
+    void an_exception_thrown_by_several_attempts_is_recorded_as_one_warning_and_one_error() {
         var full = new IOException("disk full");
 
         expectFailure(IOException.class, () -> crawl.withRetry(Retry.times(2)).forEach(ONE, task -> {
@@ -98,7 +96,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void both_attempts_of_a_hedged_task_are_recorded_and_one_of_them_as_the_tasks_failure() {
+    void two_failed_hedged_attempts_are_recorded_as_one_warning_and_one_task_error() {
         var both = new CountDownLatch(2);
 
         expectFailure(IOException.class, () -> crawl.withHedge(ofMillis(1)).forEach(ONE, task -> {
@@ -113,7 +111,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void the_failure_of_a_nested_run_is_recorded_only_there() {
+    void a_failure_in_a_nested_run_is_recorded_only_in_the_nested_task_span() {
         expectFailure(IOException.class, () -> crawl.forEach(ONE, site -> pages.forEach(ONE, page -> {
             throw new IOException("disk on fire");
         })));
@@ -123,7 +121,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void the_deadline_of_a_nested_run_is_recorded_there() {
+    void a_timeout_of_a_nested_run_is_recorded_only_in_the_nested_run_span() {
         expectFailure(DeadlineExceededException.class, () -> crawl.forEach(
                 ONE, site -> pages.withTimeout(ofMillis(1)).forEach(ONE, page -> new CountDownLatch(1).await())));
 
@@ -131,7 +129,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void an_exception_that_no_task_threw_is_recorded_in_the_run() {
+    void an_exception_that_no_task_threw_is_recorded_in_the_run_span() {
         expectFailure(IOException.class, () -> crawl.<IOException>scopeRun(scope -> {
             throw new IOException("no route");
         }));
@@ -153,7 +151,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void span_events_are_not_repeated_either() {
+    void a_propagating_exception_is_recorded_as_a_span_event_only_once() {
         FanOut policy = FanOut.limit(1).withObserver(Tracing.of(SDK.getOpenTelemetry(), ExceptionSignal.LOGS_AND_SPANS, System::nanoTime));
 
         expectFailure(IOException.class, () -> policy.forEach(ONE, site -> policy.withRetry(Retry.times(1)).forEach(ONE, page -> {

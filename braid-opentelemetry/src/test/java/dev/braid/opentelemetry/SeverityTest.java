@@ -79,7 +79,7 @@ class SeverityTest {
 
     @ParameterizedTest
     @MethodSource("handled")
-    void a_handled_failure_is_not_an_error_without_task_spans_either(TaskConsumer<FanOut, Exception> call) throws Exception {
+    void a_handled_failure_is_not_logged_as_an_error_when_task_spans_are_disabled(TaskConsumer<FanOut, Exception> call) throws Exception {
         run(tracing.withoutTaskSpans(), call);
 
         assertThat(severities()).doesNotContain(Severity.ERROR);
@@ -95,7 +95,7 @@ class SeverityTest {
     }
 
     @Test
-    void no_task_is_optional_if_the_tolerance_is_zero() {
+    void a_failure_is_logged_as_an_error_if_the_tolerance_is_zero() {
         assertThatThrownBy(() -> run(tracing, p -> p.tolerating(0).map(TWO, i -> fetch(i)))).isInstanceOf(IOException.class);
 
         assertThat(severities()).containsExactly(Severity.ERROR);

@@ -11,14 +11,14 @@ class SpanBudgetTest {
     private final SpanBudget budget = new SpanBudget(100);
 
     @Test
-    void the_first_tasks_have_a_span_in_any_order() {
+    void the_first_tasks_by_index_get_spans_regardless_of_their_start_order() {
         List<Integer> withSpan = IntStream.range(0, 500).map(late -> 499 - late).filter(budget::hasSpan).boxed().toList();
 
         assertThat(withSpan).containsAll(IntStream.range(0, 100).boxed().toList());
     }
 
     @Test
-    void the_number_of_samples_grows_with_the_logarithm() {
+    void the_number_of_sampled_tasks_grows_logarithmically() {
         long samples = IntStream.range(1_000, 1_000_000).filter(budget::hasSpan).count();
 
         assertThat(samples).isBetween(200L, 500L);

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The spans and log records of failures that do not fail the call. */
+/** Tests the spans and log records for failures that do not fail the call. */
 class SurvivedFailuresTest {
 
     @RegisterExtension
@@ -46,7 +46,7 @@ class SurvivedFailuresTest {
     }
 
     @Test
-    void a_task_that_exhausts_its_retries_gets_a_span_beyond_the_sample_and_can_be_classified() throws InterruptedException {
+    void an_unsampled_task_that_exhausts_its_retries_gets_a_span_with_a_custom_error_type() throws InterruptedException {
         Tracing classifying = tracing.withTaskSpans(2).withErrorTypes(failure ->
                 failure instanceof RetriesExhaustedException busy ? String.valueOf(busy.lastResult()) : "other");
         FanOut stock = FanOut.limit(1)
@@ -64,7 +64,7 @@ class SurvivedFailuresTest {
     }
 
     @Test
-    void exhausted_tasks_are_counted_without_task_spans() throws InterruptedException {
+    void tasks_that_exhaust_their_retries_are_counted_even_without_task_spans() throws InterruptedException {
         FanOut stock = FanOut.limit(1).withName("stock").withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(0).onResult(_ -> true));
 
         stock.withObserver(tracing.withoutTaskSpans()).map(List.of(1, 2), status -> status);
@@ -73,9 +73,9 @@ class SurvivedFailuresTest {
     }
 
     @Test
-    void the_failure_counts_of_many_stages_do_not_displace_the_outcome_of_the_pipeline() throws InterruptedException {
+    void the_failure_counts_of_many_stages_do_not_crowd_out_the_pipelines_outcome_attribute() throws InterruptedException {
         Pipeline<Integer> all = Pipeline.empty();
-        for (int file = 0; file < 130; file++) { // a span has room for 128 attributes
+        for (int file = 0; file < 130; file++) { // a span is limited to 128 attributes
             all = all.concat(Pipeline.of("header").map(Integer::valueOf));
         }
 

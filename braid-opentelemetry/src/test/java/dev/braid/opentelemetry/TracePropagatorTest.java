@@ -65,7 +65,7 @@ class TracePropagatorTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void a_traced_policy_keeps_its_spans_and_their_parents(TaskConsumer<FanOut, Exception> form) throws Exception {
+    void adding_the_propagator_to_a_traced_policy_does_not_change_the_span_tree(TaskConsumer<FanOut, Exception> form) throws Exception {
         Tracing tracing = Tracing.of(SDK.getOpenTelemetry());
 
         assertThat(edges(form, PROPAGATING.withObserver(tracing))).isEqualTo(edges(form, PLAIN.withObserver(tracing)));
@@ -107,7 +107,7 @@ class TracePropagatorTest {
         return name;
     }
 
-    /** Runs the form in a span, and returns the name of each new span after the name of its parent. */
+    /** Runs the form in a span, and returns {@code parent > child} for each new span. */
     private static Set<String> edges(TaskConsumer<FanOut, Exception> form, FanOut policy) throws Exception {
         SDK.clearSpans();
         Span caller = TRACER.spanBuilder("caller").startSpan();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One trace shows the caller and the members of a cluster. */
+/** Tests that a single trace covers both the caller and the cluster members. */
 class TracedClusterTest {
 
     @RegisterExtension
@@ -34,7 +34,7 @@ class TracedClusterTest {
     }
 
     @Test
-    void P11_spans_at_members_are_below_that_of_their_task() throws InterruptedException {
+    void P11_spans_created_on_members_are_children_of_their_task_span() throws InterruptedException {
         FanOut crawl = FanOut.limit(1).withName("crawl").withObserver(tracing);
         List<String> tenants;
 
@@ -49,7 +49,7 @@ class TracedClusterTest {
     }
 
     @Test
-    void a_function_on_another_machine_does_not_make_its_task_a_span() throws InterruptedException {
+    void remote_execution_does_not_force_a_span_for_every_task() throws InterruptedException {
         FanOut crawl = FanOut.limit(1).withName("crawl").withObserver(tracing.withTaskSpans(0));
 
         crawl.on(TestCluster.of("a")).forEach(Collections.nCopies(5_000, "x"), TracedClusterTest::fetch);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the runs of a pipeline's stages belong to the caller's trace, although stages start on threads of their own. */
+/** Tests that the runs of a pipeline's stages belong to the caller's trace, even though stages start on their own threads. */
 class TracedPipelinesTest {
 
     @RegisterExtension
@@ -71,7 +71,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
-    void the_runs_of_stages_are_children_of_the_callers_span(String shape) throws Exception {
+    void stage_spans_are_children_of_the_callers_span(String shape) throws Exception {
         Span caller = tracer.spanBuilder("caller").startSpan();
         try (Scope _ = caller.makeCurrent()) {
             pipeline(shape).forEach(i -> {});
@@ -83,7 +83,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
-    void under_a_traced_policy_runs_are_children_of_its_task_or_of_the_caller(String shape) throws Exception {
+    void under_a_traced_policy_stage_spans_are_children_of_the_pipeline_task_or_the_caller(String shape) throws Exception {
         Span caller = tracer.spanBuilder("caller").startSpan();
         try (Scope _ = caller.makeCurrent()) {
             pipeline(shape).under(whole).forEach(i -> {});
@@ -121,7 +121,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
-    void with_forEachOnCaller_stages_and_the_consumers_spans_are_children_of_the_callers_span(String shape) throws Exception {
+    void with_forEachOnCaller_stage_and_consumer_spans_are_children_of_the_callers_span(String shape) throws Exception {
         Set<String> edges = edgesOf(() -> pipeline(shape).forEachOnCaller(_ -> store()));
 
         assertThat(edges)
@@ -140,7 +140,7 @@ class TracedPipelinesTest {
     }
 
     @Test
-    void the_spans_of_a_parallel_sinks_consumer_are_children_of_its_tasks() throws Exception {
+    void spans_created_in_a_parallel_sink_are_children_of_its_task_spans() throws Exception {
         Set<String> edges = edgesOf(() -> Pipeline.from(NUMBERS).forEach(pages, _ -> store()));
 
         assertThat(edges).containsOnly("caller > pages", "pages > pages task", "pages task > store");
@@ -148,7 +148,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @MethodSource("sequentialSinks")
-    void a_consumers_failure_is_recorded_in_the_pipelines_spans(Sink sink) throws Exception {
+    void a_consumer_failure_is_recorded_in_the_pipeline_spans(Sink sink) throws Exception {
         inCallerSpan(() -> assertThatThrownBy(() -> sink.run(Pipeline.of(1).under(whole), _ -> {
             throw new IOException("disk full");
         })).hasRootCauseMessage("disk full"));
@@ -159,7 +159,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @MethodSource("sequentialSinks")
-    void a_stages_failure_is_recorded_in_its_own_spans_and_the_pipelines(Sink sink) throws Exception {
+    void a_stage_failure_is_recorded_in_both_the_stage_spans_and_the_pipeline_spans(Sink sink) throws Exception {
         Pipeline<Integer> parsed = Pipeline.of("one").parallel(crawl, Integer::valueOf).under(whole);
 
         inCallerSpan(() -> assertThatThrownBy(() -> sink.run(parsed, _ -> {})).isInstanceOf(NumberFormatException.class));

@@ -39,7 +39,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that every span ends, and that spans stay few, with unusual samplers, processors, exceptions and other observers. */
+/**
+ * Tests that every span ends and the number of spans stays small, even with unusual samplers, processors, exceptions and other observers.
+ */
 class TracingGuardsTest {
 
     private static final String NO_TRACE = SpanContext.getInvalid().getTraceId();
@@ -63,7 +65,7 @@ class TracingGuardsTest {
     private final OpenTelemetrySdk sdk = sdk(Sampler.parentBased(Sampler.alwaysOn()));
     private final FanOut crawl = FanOut.limit(1).withName("crawl");
 
-    /** Reads the id of the current span whenever a span starts, as a processor that logs would. */
+    /** Reads the current trace ID whenever a span starts, as a logging processor would. */
     private final class CurrentSpanReader implements SpanProcessor {
 
         @Override
@@ -115,7 +117,7 @@ class TracingGuardsTest {
     }
 
     @Test
-    void an_unsampled_run_has_a_trace_and_nothing_below_it_is_sampled() throws Exception {
+    void an_unsampled_run_still_has_a_trace_id_and_its_descendants_are_not_sampled() throws Exception {
         OpenTelemetrySdk dropping = sdk(Sampler.parentBased(new DropRuns()));
         var tracer = dropping.getTracer("test");
 
@@ -132,7 +134,7 @@ class TracingGuardsTest {
     // Processors
 
     @Test
-    void a_processor_that_reads_the_current_span_while_that_starts_gets_its_parent() throws Exception {
+    void a_processor_can_read_the_current_span_while_that_span_is_starting() throws Exception {
         var tracer = sdk.getTracer("test");
 
         crawl.withObserver(Tracing.of(sdk).withTaskSpans(0)).withRetry(Retry.times(1)).forEach(numbers(1_000), task -> tracer.spanBuilder("inner").startSpan().end());
@@ -154,7 +156,7 @@ class TracingGuardsTest {
     }
 
     @Test
-    void an_exception_whose_getMessage_throws_loses_no_span() {
+    void no_span_is_lost_if_getMessage_throws() {
         FanOut policy = crawl.withObserver(Tracing.of(sdk)).withRetry(Retry.times(1));
 
         assertThat(catchThrowable(() -> policy.forEach(numbers(1), task -> {
@@ -169,7 +171,7 @@ class TracingGuardsTest {
     }
 
     @Test
-    void the_class_name_is_used_if_the_function_for_error_types_fails() {
+    void the_class_name_is_used_if_the_error_type_function_throws_or_returns_null() {
         for (Tracing tracing : List.of(
                 Tracing.of(sdk).withErrorTypes(failure -> {
                     throw new IllegalStateException("no type");
@@ -188,7 +190,7 @@ class TracingGuardsTest {
         }
     }
 
-    @SuppressWarnings("NullAway") // as a user without null checks might
+    @SuppressWarnings("NullAway") // simulates user code that is not checked for nullness
     private static String returnNull() {
         return null;
     }
@@ -196,7 +198,7 @@ class TracingGuardsTest {
     // Other observers
 
     @Test
-    void metrics_cause_no_spans_in_either_order_of_the_observers() throws Exception {
+    void metrics_do_not_create_extra_spans_regardless_of_observer_order() throws Exception {
         Tracing few = Tracing.of(sdk).withTaskSpans(10);
         Metrics metrics = Metrics.of(sdk);
 
@@ -212,7 +214,7 @@ class TracingGuardsTest {
     // The number of spans
 
     @Test
-    void many_attempts_do_not_make_many_spans() throws Exception {
+    void the_number_of_attempt_spans_is_bounded() throws Exception {
         crawl.withRetry(Retry.times(3)).withObserver(Tracing.of(sdk)).outcomes(numbers(3_000), task -> {
             throw new IOException("disk on fire");
         });
@@ -223,7 +225,7 @@ class TracingGuardsTest {
     }
 
     @Test
-    void a_report_of_a_stuck_task_after_its_end_makes_no_span() {
+    void reporting_a_finished_task_as_stuck_does_not_leave_a_span_open() {
         var run = new Observer.Run(1, "crawl", OptionalInt.of(1), OptionalLong.of(200));
         Observer.OfRun observer = Tracing.of(sdk).withTaskSpans(0).observe(run);
         Observer.OfTask last = Observer.OfTask.NOBODY;

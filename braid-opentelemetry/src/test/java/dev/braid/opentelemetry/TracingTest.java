@@ -62,7 +62,7 @@ class TracingTest {
         return spans.getFirst();
     }
 
-    /** Returns the spans of tasks by index. */
+    /** Returns the task spans, keyed by task index. */
     private static Map<Long, SpanData> tasks() {
         return spans("crawl task").stream()
                 .collect(toMap(span -> span.getAttributes().get(SpanNames.TASK_INDEX), Function.identity()));
@@ -93,7 +93,7 @@ class TracingTest {
     // Parents
 
     @Test
-    void spans_nest_as_caller_run_task_and_function() throws Exception {
+    void spans_are_nested_in_the_order_caller_run_task_function() throws Exception {
         Span caller = tracer.spanBuilder("caller").startSpan();
         try (Scope _ = caller.makeCurrent()) {
             crawl.forEach(numbers(3), task -> trace(tracer, "fetch " + task));
@@ -117,7 +117,7 @@ class TracingTest {
     }
 
     @Test
-    void a_chosen_kind_applies_to_task_spans_and_not_to_the_runs() throws Exception {
+    void a_custom_span_kind_applies_to_task_spans_but_not_to_the_run_span() throws Exception {
         FanOut calls = FanOut.limit(1).withName("calls").withObserver(tracing.withTaskKind(SpanKind.CLIENT).withTaskSpans(1));
 
         calls.forEach(numbers(1), task -> {});
@@ -127,7 +127,7 @@ class TracingTest {
     }
 
     @Test
-    void without_task_spans_those_of_functions_are_below_the_run_which_has_the_failure() {
+    void without_task_spans_the_run_span_is_the_parent_of_user_spans_and_records_the_failure() {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(tracing.withoutTaskSpans());
 
         expectFailure(() -> policy.forEach(numbers(3), task -> {
@@ -145,7 +145,7 @@ class TracingTest {
     }
 
     @Test
-    void without_task_spans_those_of_attempts_are_below_the_run_too() throws Exception {
+    void without_task_spans_the_run_span_is_the_parent_of_user_spans_even_with_retries() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(tracing.withoutTaskSpans()).withRetry(Retry.times(1));
 
         policy.forEach(numbers(3), _ -> trace(tracer, "fetch"));
@@ -191,7 +191,7 @@ class TracingTest {
     }
 
     @Test
-    void P11_tasks_have_the_callers_baggage_and_their_span_wins_over_a_propagators_context() throws Exception {
+    void P11_tasks_inherit_the_callers_baggage_and_the_task_span_overrides_a_propagated_context() throws Exception {
         Context before = Context.current();
         try (Scope _ = Baggage.builder().put("tenant", "acme").build().makeCurrent()) {
             FanOut policy = crawl.withPropagator(() -> {
@@ -211,7 +211,7 @@ class TracingTest {
     }
 
     @Test
-    void P11_no_context_remains_on_a_thread_for_tasks_of_other_runs() throws Exception {
+    void P11_the_trace_context_does_not_leak_into_tasks_of_other_runs() throws Exception {
         crawl.forEach(numbers(3), task -> trace(tracer, "inner"));
 
         List<Context> found = FanOut.limit(1).map(numbers(3), task -> Context.current());
@@ -252,7 +252,7 @@ class TracingTest {
     // Failures and cancellation
 
     @Test
-    void a_failed_task_is_an_error_and_its_exception_is_recorded_before_the_span_ends() {
+    void a_failed_task_has_error_status_and_its_exception_is_recorded_before_the_span_ends() {
         Throwable thrown = catchThrowable(() -> crawl.map(numbers(3), task -> {
             if (task == 1) {
                 throw new IOException("disk on fire");
@@ -282,7 +282,7 @@ class TracingTest {
     }
 
     @Test
-    void the_opt_in_records_exceptions_and_events_on_the_span_as_well() {
+    void the_logs_dup_setting_records_an_exception_as_both_a_log_record_and_a_span_event() {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(Tracing.of(SDK.getOpenTelemetry(), ExceptionSignal.of("logs/dup"), clock::get));
 
         expectFailure(() -> policy.map(numbers(1), task -> {
@@ -295,14 +295,14 @@ class TracingTest {
     }
 
     @Test
-    void the_opt_in_has_effect_only_as_logs_dup() {
+    void only_the_logs_dup_setting_enables_span_events() {
         assertThat(ExceptionSignal.of(null)).isEqualTo(ExceptionSignal.LOGS);
         assertThat(ExceptionSignal.of("logs")).isEqualTo(ExceptionSignal.LOGS);
         assertThat(ExceptionSignal.of("logs/dup")).isEqualTo(ExceptionSignal.LOGS_AND_SPANS);
     }
 
     @Test
-    void P6_a_cancelled_task_is_neutral_and_has_its_cause() {
+    void P6_a_cancelled_task_is_not_an_error_and_its_cancellation_cause_is_recorded() {
         var otherRuns = new CountDownLatch(1);
 
         expectFailure(() -> crawl.withLimit(2).map(numbers(2), task -> {
@@ -327,7 +327,7 @@ class TracingTest {
     }
 
     @Test
-    void P6_cancelled_and_satisfied_runs_are_neutral_and_runs_past_their_deadline_are_errors() throws Exception {
+    void P6_a_timed_out_run_is_an_error_but_a_cancelled_or_satisfied_run_is_not() throws Exception {
         CancellableContext context = dev.braid.Context.current().withCancel();
         expectFailure(() -> context.run(() -> crawl.forEach(numbers(1), task -> {
             context.cancel(new IllegalStateException("enough"));
@@ -358,7 +358,7 @@ class TracingTest {
     // Attempts
 
     @Test
-    void a_task_that_succeeds_on_a_retry_is_no_error_and_each_attempt_has_a_span() throws Exception {
+    void a_task_that_succeeds_on_a_retry_is_not_an_error_and_each_attempt_has_a_span() throws Exception {
         var tries = new AtomicInteger();
 
         crawl.withRetry(Retry.times(2)).forEach(numbers(1), task -> {
@@ -396,7 +396,7 @@ class TracingTest {
 
     @Test
     @InVirtualTime
-    void both_attempts_of_a_hedged_task_have_spans_and_the_loser_is_neutral() throws Exception {
+    void both_attempts_of_a_hedged_task_have_spans_and_the_loser_is_not_an_error() throws Exception {
         var second = new CountDownLatch(1);
 
         crawl.withHedge(ofMillis(1)).map(numbers(1), task -> {
@@ -464,7 +464,7 @@ class TracingTest {
     }
 
     @Test
-    void many_failures_do_not_make_many_spans() throws Exception {
+    void the_number_of_spans_stays_small_even_if_many_tasks_fail() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(tracing.withTaskSpans(10)).withRetry(Retry.times(1));
 
         policy.outcomes(numbers(10_000), task -> {
@@ -476,7 +476,7 @@ class TracingTest {
     }
 
     @Test
-    void attributes_that_a_function_sets_are_kept_for_a_span_that_starts_later() throws Exception {
+    void attributes_set_by_a_function_are_kept_if_its_span_is_created_lazily() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(tracing.withTaskSpans(0));
 
         policy.outcomes(numbers(100), task -> {

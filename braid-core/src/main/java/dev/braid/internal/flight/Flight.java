@@ -3,7 +3,7 @@ package dev.braid.internal.flight;
 import java.util.List;
 import jdk.jfr.FlightRecorder;
 
-/** Shows which of Braid's events the Flight Recorder currently records. Works without the module {@code jdk.jfr} too. */
+/** Reports which of Braid's events Flight Recorder is currently recording. Safe to use even without the {@code jdk.jfr} module. */
 public final class Flight {
 
     // A runtime image may lack the module, and a class loader may hide it.
@@ -20,12 +20,12 @@ public final class Flight {
         }
     }
 
-    /** Returns whether a run that begins now, or its tasks, are to be recorded. */
+    /** Returns whether run events or task events are currently enabled. */
     public static boolean recordsRuns() {
         return isOn() && (Events.RUN.isEnabled() || Events.TASK.isEnabled());
     }
 
-    /** Returns whether a task that begins now is to be recorded if it exceeds the threshold. */
+    /** Returns whether task events are currently enabled. A task is recorded only if it also exceeds the duration threshold. */
     public static boolean recordsTasks() {
         return isOn() && Events.TASK.isEnabled();
     }
@@ -36,13 +36,13 @@ public final class Flight {
         }
     }
 
-    // Checked before any event is created: the first event of a JVM takes some 80 ms, because the recorder then registers all events of the
-    // JDK. Until some recording has initialized the recorder, none of Braid's events can be enabled.
+    // Checked before any event is created. Creating the first event in a JVM takes about 80 ms, because the recorder then registers all of
+    // the JDK's events. None of Braid's events can be enabled until a recording has initialized the recorder.
     private static boolean isOn() {
         return PRESENT && FlightRecorder.isInitialized();
     }
 
-    /** One event of each type, only to check whether the type is enabled. */
+    /** One event of each type, used only to check whether the type is enabled. */
     private static final class Events {
 
         static final RunEvent RUN = new RunEvent();

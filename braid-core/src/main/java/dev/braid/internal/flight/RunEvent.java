@@ -8,7 +8,7 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import org.jspecify.annotations.Nullable;
 
-/** A run, from its start to the end of its last task. */
+/** A Flight Recorder event that spans a run, from its start until its last task finishes. */
 @Name("dev.braid.Run")
 @Label("Run")
 @Category("Braid")
@@ -49,14 +49,14 @@ public final class RunEvent extends Event {
 
     RunEvent() {}
 
-    /** Returns the event of a run that begins now. */
+    /** Creates an event and starts timing the run. */
     public static RunEvent start() {
         RunEvent event = new RunEvent();
         event.begin();
         return event;
     }
 
-    /** Ends the run's time; returns whether the caller has to {@link #record} the event. */
+    /** Stops timing the run, and returns whether the caller should {@link #record} the event. */
     public boolean finish() {
         end();
         return shouldCommit();

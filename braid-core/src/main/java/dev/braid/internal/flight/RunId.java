@@ -10,7 +10,7 @@ import jdk.jfr.MetadataDefinition;
 import jdk.jfr.Name;
 import jdk.jfr.Relational;
 
-/** Marks the field that relates the events of one run, for tools that support relations. */
+/** Marks the field that links the events of one run, for tools that support {@link Relational} fields. */
 @MetadataDefinition
 @Relational
 @Name("dev.braid.RunId")

@@ -11,7 +11,7 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 import org.jspecify.annotations.Nullable;
 
-/** A task that was cancelled and does not stop. */
+/** A Flight Recorder event for a task that keeps running after it has been cancelled. */
 @Name("dev.braid.Stuck")
 @Label("Stuck Task")
 @Category("Braid")

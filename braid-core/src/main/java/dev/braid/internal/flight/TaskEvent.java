@@ -10,7 +10,7 @@ import jdk.jfr.Threshold;
 import jdk.jfr.Timespan;
 import org.jspecify.annotations.Nullable;
 
-/** A task, from its start to its end. */
+/** A Flight Recorder event that spans a task from start to finish. */
 @Name("dev.braid.Task")
 @Label("Task")
 @Category("Braid")
@@ -57,7 +57,7 @@ public final class TaskEvent extends Event {
 
     TaskEvent() {}
 
-    /** Returns the event of a task that begins now, after it has waited for some time. */
+    /** Creates an event and starts timing a task that waited {@code waitedNanos} to start. */
     public static TaskEvent start(long waitedNanos) {
         TaskEvent event = new TaskEvent();
         event.waited = waitedNanos;
@@ -65,7 +65,7 @@ public final class TaskEvent extends Event {
         return event;
     }
 
-    /** Ends the task's time; returns whether the caller has to {@link #record} the event. */
+    /** Stops timing the task, and returns whether the caller should {@link #record} the event. */
     public boolean finish() {
         end();
         return shouldCommit();
@@ -82,7 +82,7 @@ public final class TaskEvent extends Event {
         commit();
     }
 
-    /** Sets the failure of the task. To be called before {@link #record}. */
+    /** Sets the task's failure. Must be called before {@link #record}. */
     public void setFailure(Class<?> exception, @Nullable String text) {
         this.failure = exception;
         this.message = text;

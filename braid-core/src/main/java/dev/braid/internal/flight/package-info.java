@@ -1,6 +1,6 @@
 /**
- * Braid's events of the Flight Recorder: {@code RunEvent}, {@code TaskEvent} and {@code StuckEvent}, which {@code RunId} connects. Where
- * the module {@code jdk.jfr} may be missing, only the class {@code Flight} may be used.
+ * Braid's Flight Recorder events: {@code RunEvent}, {@code TaskEvent} and {@code StuckEvent}, linked by {@code RunId}. Code that may run
+ * without the {@code jdk.jfr} module must use only the {@code Flight} class.
  */
 @NullMarked
 package dev.braid.internal.flight;

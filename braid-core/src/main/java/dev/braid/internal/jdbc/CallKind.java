@@ -3,7 +3,7 @@ package dev.braid.internal.jdbc;
 /** Determines what a cancellation does to a call into a JDBC driver. */
 enum CallKind {
 
-    /** Takes a connection. A wait for the pool is interrupted; the pool's validation of a connection gets time to finish. */
+    /** Borrows a connection. Waiting for the pool is interrupted, but a pool that is validating a connection is given time to finish. */
     CONNECT,
 
     /** Like {@link #CONTROL}, but a wait for the pool is interrupted: a lazy connection is borrowed only when it is first used. */
@@ -18,7 +18,10 @@ enum CallKind {
     /** Executes a statement that a cancel request could corrupt. It is rejected like {@link #EXECUTE}, but interrupted, not cancelled. */
     UNCANCELLABLE,
 
-    /** Reads or closes a result. It is cancelled like {@link #EXECUTE} but never rejected, so the task learns what its statement did. */
+    /**
+     * Reads or closes a result. It is cancelled like {@link #EXECUTE} but never rejected, so that the task can still find out what its
+     * statement did.
+     */
     READ,
 
     /** Reads or closes the result of a query that started before the interrupt. That is not cleanup, so it is cancelled if it blocks. */

@@ -5,16 +5,19 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 
-/** A statement as its {@link StatementCanceller} sees it. All methods may block. */
+/** The view of a statement that a {@link StatementCanceller} needs. All methods may block. */
 interface CancelTarget {
 
     /** Sends one cancel request, and returns when the server has received it. */
     void cancel() throws Exception;
 
-    /** Called by the statement's own thread when cancelling is over, even after an abort, which SQLite and H2 ignore. */
+    /**
+     * Called on the statement's own thread once cancellation is complete. It is called even after an abort, because SQLite and H2 ignore
+     * aborts.
+     */
     default void afterCancelling() throws SQLException {}
 
-    /** Called by the statement's own thread before {@link #afterCancelling}, even if the abort has failed. */
+    /** Called on the statement's own thread after an attempt to abort, successful or not, and before {@link #afterCancelling}. */
     default void afterAborting() {}
 
     Connection connection() throws SQLException;
@@ -27,7 +30,8 @@ interface CancelTarget {
                 try {
                     statement.cancel();
                 } catch (SQLException e) {
-                    if (!(e instanceof SQLFeatureNotSupportedException) && !statement.isClosed()) { // neither is a reason to abort
+                    // Neither an unsupported cancel() nor a closed statement is a reason to abort the connection.
+                    if (!(e instanceof SQLFeatureNotSupportedException) && !statement.isClosed()) {
                         throw e;
                     }
                 }

@@ -3,7 +3,7 @@ package dev.braid.internal.jdbc;
 import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
-/** The code that has to close a connection: one attempt of a task, or a thread outside tasks. */
+/** Identifies the code that is responsible for closing a connection: one attempt of a task, or a thread that is not running a task. */
 record ConnectionBorrower(@Nullable Thread thread, @Nullable TaskWorker worker, long epoch) {
 
     static final ConnectionBorrower UNKNOWN = new ConnectionBorrower(null, null, 0);

@@ -52,7 +52,8 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         }
         InterruptTarget caller = InterruptTarget.ofCaller();
         if (lastResult != null && mayRollBack(method, arguments)) {
-            lastResult.closeIfAbandoned(caller); // otherwise MariaDB's driver drains it inside this call, which cannot be cancelled
+            // Otherwise MariaDB's driver would drain the result during the rollback, which cannot be cancelled.
+            lastResult.closeIfAbandoned(caller);
         }
         DriverAction forward = _ -> forward(method, arguments);
         return switch (method.getName()) {
@@ -94,7 +95,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         } catch (SQLException e) {
             guard.afterFailure();
             if (guard.isIncomplete()) {
-                guard.taint(); // this may have been cleanup, such as restoring the schema
+                guard.taint(); // the failed call may have been cleanup, such as restoring the schema
             }
             throw e;
         }

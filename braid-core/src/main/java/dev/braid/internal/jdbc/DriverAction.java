@@ -2,12 +2,15 @@ package dev.braid.internal.jdbc;
 
 import org.jspecify.annotations.Nullable;
 
-/** The work of a {@link DriverCall}. The call clears the thread's interrupt status, so it tells the work what that status was. */
+/**
+ * The work that a {@link DriverCall} performs. The call clears the thread's interrupt status, so it passes the original status as an
+ * argument.
+ */
 interface DriverAction {
 
     /** Whether Braid had interrupted the calling code when the call started. */
     enum InterruptStatus {
-        /** Also applies in a shield, and outside tasks. */
+        /** Not interrupted. Always the status inside a shield and outside tasks. */
         NONE,
         PENDING,
         CONSUMED

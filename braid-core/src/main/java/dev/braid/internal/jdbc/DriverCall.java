@@ -44,7 +44,10 @@ final class DriverCall implements InterruptHandler {
     private final Thread thread = Thread.currentThread();
     private final Host host = Host.ofCaller();
 
-    /** Whether the call has state to undo; set by any thread that gives it some, read by the calling thread when it leaves. */
+    /**
+     * Whether an interrupt has affected this call, so that there is state to undo. Set by whichever thread handles the interrupt, and read
+     * by the calling thread in {@link #leave}.
+     */
     private volatile boolean affected;
 
     /** Used by the calling thread only. */
@@ -75,13 +78,14 @@ final class DriverCall implements InterruptHandler {
 
     @Nullable Object invoke(DriverAction action) throws Throwable {
         target.dismissInterruptHandler(); // if data sources are nested, the innermost call knows best what the thread is waiting for
-        // This is read first, because an interrupt that the handler defers would look like a consumed one.
+        // The interrupt status is read before the handler is installed, because an interrupt that the handler defers would look like a
+        // consumed one.
         InterruptStatus interrupt = target.isInterrupted() ? InterruptStatus.CONSUMED : InterruptStatus.NONE;
         target.setInterruptHandler(this);
         try {
             if (target.isInterrupted()) {
                 interrupt = holdPendingInterrupt() ? InterruptStatus.PENDING : interrupt;
-                // After a consumed interrupt, the enforcer sends the next one when the cleanup time is over.
+                // If the task has consumed its interrupt, CancellationEnforcer interrupts it again when the cleanup time expires.
                 if (interrupt == InterruptStatus.PENDING || kind == CallKind.READ_ABANDONED) {
                     limitCleanup();
                 }
@@ -125,7 +129,10 @@ final class DriverCall implements InterruptHandler {
         return pending;
     }
 
-    /** HY008 is the standard state for a cancelled operation. The cause identifies the exception as a mere report of the cancellation. */
+    /**
+     * Creates the exception for a rejected call. HY008 is the standard SQLState for a cancelled operation. The cause marks the exception as
+     * a consequence of the cancellation rather than a real failure.
+     */
     private static SQLException rejection() {
         return new SQLException("the task was cancelled, so this call was not sent to the database", "HY008", new InterruptedException());
     }
@@ -166,8 +173,8 @@ final class DriverCall implements InterruptHandler {
     }
 
     /**
-     * Delivers the interrupt once the thread waits for a pool, or after {@code remainingNanos}. A thread that waits for a pool's queue or
-     * lock has a blocker. A thread that reads from a socket does not.
+     * Delivers the interrupt as soon as the thread is waiting for a pool, or after {@code remainingNanos}. A thread that is parked on a
+     * pool's queue or lock has a {@link LockSupport} blocker, whereas a thread that is reading from a socket does not.
      */
     private synchronized void releaseIfWaitingForPool(long remainingNanos) {
         if (remainingNanos <= 0 || LockSupport.getBlocker(thread) != null) {
@@ -210,7 +217,7 @@ final class DriverCall implements InterruptHandler {
         return due;
     }
 
-    /** Returns once no cancel request can reach the connection any more. Does nothing the second time. */
+    /** Finishes the call, and waits until no more cancel requests can reach the connection. Idempotent. */
     @Override
     public void leave() {
         if (target.interruptHandler() != this) {
@@ -235,7 +242,9 @@ final class DriverCall implements InterruptHandler {
         } finally {
             release();
             if (wasHeld) {
-                TaskWorker.restartCleanupTimeOfCaller(); // the enforcer mistakes a held interrupt for a consumed one
+                // CancellationEnforcer mistakes a deferred interrupt for one that the task has consumed, so the cleanup time must start
+                // over.
+                TaskWorker.restartCleanupTimeOfCaller();
             }
         }
     }

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 
-/** What the drivers of PostgreSQL, MariaDB, SQLite and H2 need beyond standard JDBC. */
+/** Driver-specific workarounds for PostgreSQL, MariaDB, SQLite and H2. */
 public final class DriverQuirks {
 
     private static final String POSTGRESQL = "org.postgresql.PGConnection";
@@ -45,7 +45,10 @@ public final class DriverQuirks {
         }
     }
 
-    /** Marks an exception that followed a cancel request, if its code means "cancelled". Its message may be in any language. */
+    /**
+     * Marks an exception that was thrown after a cancel request as caused by the cancellation, if its SQLState or error code means
+     * "cancelled". The message is not checked, because it may be localized.
+     */
     public static void markIfCancelled(Throwable thrown) {
         CancellationReports.mark(thrown, link -> link instanceof SQLException e
                 && (e.getSQLState() == null ? e.getErrorCode() == SQLITE_INTERRUPT : e.getSQLState().matches("57014|70100|HY008")));
@@ -77,7 +80,10 @@ public final class DriverQuirks {
         }
     }
 
-    /** H2 leaves a late request as a flag in its cached command, where it fails the next execution. Setting the schema clears the cache. */
+    /**
+     * Deals with the side effects of a cancel request. H2 stores a late request as a flag in its cached command, which would fail the next
+     * execution. Setting the schema clears that cache.
+     */
     void afterCancelling(Statement statement) throws SQLException {
         needsResynchronization = types.wrapped(SQLITE) != null;
         if (types.wrapped(H2) != null) {
@@ -111,8 +117,8 @@ public final class DriverQuirks {
     }
 
     /**
-     * Brings SQLite back in step with its driver after a cancel request, and returns whether it had rolled back the transaction. It does
-     * so when a write is cancelled. The driver does not notice, so every later statement would commit by itself.
+     * Resynchronizes SQLite with its driver after a cancel request, and returns whether SQLite had rolled back the transaction. SQLite
+     * rolls back when a write is cancelled. The driver does not notice, so every later statement would be auto-committed.
      */
     boolean resynchronizeTransaction() {
         return resynchronizeWith("BEGIN");
@@ -140,7 +146,7 @@ public final class DriverQuirks {
     /** Returns whether the last statement left a transaction open, if the driver can tell. Needs no round trip. */
     Optional<Boolean> isInTransaction() {
         try {
-            // This follows every procedure call, so the name spares other drivers the slow lookup.
+            // This method runs after every procedure call, so check the driver name first to avoid a slow class lookup for other drivers.
             Class<?> mariadb = connection.getMetaData().getDriverName().startsWith("MariaDB") ? types.wrapped(MARIADB) : null;
             if (mariadb == null) {
                 return Optional.empty();
@@ -162,7 +168,10 @@ public final class DriverQuirks {
         return streams ? Math.max(1, rows.getFetchSize()) : Long.MAX_VALUE;
     }
 
-    /** A prepared statement keeps its command even if the cache is cleared, and a pool may pass the statement to the next borrower. */
+    /**
+     * Clears H2's cancel flag in a prepared statement. The statement keeps its command even if H2's cache is cleared, and a pool may pass
+     * the statement to the next borrower.
+     */
     private void clearH2Flag(Statement statement) {
         Class<?> type = types.present("org.h2.jdbc.JdbcPreparedStatement");
         try {
@@ -174,11 +183,14 @@ public final class DriverQuirks {
                 flag.set(command.get(statement.unwrap(type)), false);
             }
         } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-            // a closed statement, a remote database, or another version
+            // the statement is closed, the database is remote, or this H2 version has different internals
         }
     }
 
-    /** Returns whether {@code sql} succeeded. It fails harmlessly if the database was in step already. */
+    /**
+     * Executes {@code sql} on SQLite, and returns whether it succeeded. It fails harmlessly if the database and its driver were already in
+     * sync.
+     */
     private boolean resynchronizeWith(String sql) {
         Class<?> sqlite = types.wrapped(SQLITE);
         needsResynchronization = false;
@@ -190,7 +202,8 @@ public final class DriverQuirks {
             statement.execute(sql);
             return true;
         } catch (SQLException e) {
-            needsResynchronization = e.getErrorCode() == SQLITE_INTERRUPT; // a cursor that the wrapper does not know is still open
+            // SQLITE_INTERRUPT means that a cursor that the wrapper does not track is still open.
+            needsResynchronization = e.getErrorCode() == SQLITE_INTERRUPT;
             return false;
         }
     }

@@ -28,7 +28,10 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
         return unwrap(source) != source ? source : new DataSourceProxy<>(source).proxy;
     }
 
-    /** A task that wraps a connection may have been lent it by an owner that keeps using the original. */
+    /**
+     * Wraps a connection. If the caller is a task, the borrower is unknown, because the connection may belong to other code that keeps
+     * using the original.
+     */
     public static Connection wrap(Connection connection) {
         return wrap(connection, InterruptTarget.ofCaller() == null ? ConnectionBorrower.ofCaller() : ConnectionBorrower.UNKNOWN);
     }
@@ -56,7 +59,7 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
 
     abstract @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable;
 
-    /** Calls the delegate, and defers Braid's interrupt meanwhile if the calling code can get one. */
+    /** Runs {@code action}. If Braid can interrupt the calling code, the interrupt is deferred during the call. */
     final @Nullable Object call(@Nullable InterruptTarget caller, CallKind kind, DriverAction action) throws Throwable {
         return caller == null ? action.run(InterruptStatus.NONE) : new DriverCall(caller, null, kind).invoke(action);
     }

@@ -11,9 +11,9 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a pooled connection whose {@code close()} was skipped by an exception that a cancellation caused. In the common
- * {@code finally { setAutoCommit(true); close(); }}, each refusal would otherwise shrink the pool for good. Without the wrapper, HikariCP
- * replaces such a connection when it sees the closed socket.
+ * Closes a pooled connection that has leaked because a cancellation caused an exception that skipped {@code close()}. In the common
+ * {@code finally { setAutoCommit(true); close(); }}, each refused {@code setAutoCommit} call would otherwise shrink the pool permanently.
+ * Without the wrapper, HikariCP replaces such a connection when it sees the closed socket.
  *
  * <p>Only an exception in the borrower's own code can skip its {@code close()}, so a connection that was lent to a task is left alone. The
  * connection is closed once the borrowing task has finished and nobody has used it for a second, because a task may also open a connection
@@ -38,14 +38,21 @@ final class LeakReclaimer {
         this.borrower = borrower;
     }
 
-    /** Called when a call fails because of a cancellation. A borrower outside tasks may handle that and continue at any time. */
+    /**
+     * Called when a call fails because of a cancellation. The connection is watched only if its borrower is a running task, because other
+     * borrowers may handle the exception and resume using the connection at any time.
+     */
     void onCutShort() {
         if (borrower.isRunningTask()) {
             onCleanupSkipped();
         }
     }
 
-    /** A provider that borrows a connection and selects a tenant rarely closes it if that fails. Tasks are watched after any failure. */
+    /**
+     * Called when a statement fails. Starts watching the connection if an interrupted scope block failed to change a setting: a
+     * multi-tenant connection provider rarely closes the connection when selecting the tenant fails. For tasks, {@link #onCutShort} covers
+     * every kind of statement.
+     */
     void onFailed(SqlText sql) {
         if (borrowingBlock != null && borrowingBlock == CurrentContext.block() && borrowingBlock.isInterrupted() && sql.changesSetting()) {
             onCleanupSkipped();
@@ -65,7 +72,10 @@ final class LeakReclaimer {
         }
     }
 
-    /** Waits for a close in progress, so that the caller's use cannot reach the next borrower. */
+    /**
+     * Stops watching the connection. Blocks while this reclaimer is closing it, so that the caller cannot use a session that already
+     * belongs to the next borrower.
+     */
     synchronized void stopWatching() {
         if (timer != null) {
             timer.cancel();

@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import org.jspecify.annotations.Nullable;
 
-/** Protects catalog queries from interrupts, and leads back to the wrapped connection. */
+/** Protects catalog queries from interrupts, and makes {@code getConnection()} return the connection's proxy. */
 final class MetaDataProxy extends JdbcProxy<DatabaseMetaData> {
 
     private final Connection connection;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/** What connection pools need beyond standard JDBC. Only used after a cancellation, so lookups may be slow. */
+/** Workarounds for specific connection pools. They are used only after a cancellation, so slow lookups are acceptable. */
 final class PoolQuirks {
 
-    /** These databases disappear with their last connection. */
+    /** Matches the URLs of in-memory databases, which are destroyed when their last connection is closed. */
     private static final Pattern IN_MEMORY =
             Pattern.compile("(?i)jdbc:(h2:(.*/)?mem:|(sqlite|duckdb):($|\\?|.*(:memory:|mode=memory|vfs=memdb)))");
 
@@ -36,7 +36,10 @@ final class PoolQuirks {
                 || succeeds(() -> !(boolean) invoke(invoke(connection, "getHandler"), "isEnlisted")); // Agroal, outside JTA
     }
 
-    /** Returns the driver's connection, if the pool reveals it. c3p0 and Agroal 2 never regain the slot of an aborted handle. */
+    /**
+     * Returns the driver's connection, if the pool exposes it. If the pool's handle were aborted instead, c3p0 and Agroal 2 would lose that
+     * pool slot permanently.
+     */
     static Connection physical(Connection connection) throws SQLException {
         Connection handle = handle(connection);
         return handle.isWrapperFor(Connection.class) ? handle.unwrap(Connection.class) : handle;
@@ -51,7 +54,8 @@ final class PoolQuirks {
      * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
      */
     void evict() {
-        if (connection.toString().startsWith("Lazy Connection proxy") // Spring has borrowed none yet, and evicting would borrow one
+        // Spring's lazy proxy has not borrowed a connection yet, and evicting would make it borrow one.
+        if (connection.toString().startsWith("Lazy Connection proxy")
                 || succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
             return;
         }
@@ -74,7 +78,10 @@ final class PoolQuirks {
         }
     }
 
-    /** HikariCP's public {@code evictConnection} needs the pool, which a connection does not lead to. */
+    /**
+     * Marks the connection as evicted in HikariCP. Uses reflection, because the public {@code evictConnection} requires the pool, which
+     * cannot be obtained from a connection.
+     */
     private boolean notifyHikari() throws ReflectiveOperationException, SQLException {
         Class<?> type = types.present("com.zaxxer.hikari.pool.ProxyConnection");
         Object handle = JdbcProxy.unwrap(connection.getMetaData().getConnection()); // this bypasses Spring's proxies
@@ -104,7 +111,10 @@ final class PoolQuirks {
         return false;
     }
 
-    /** Tomcat's pool unwraps to this type, although its {@code isWrapperFor} denies that. */
+    /**
+     * Tells Tomcat's pool to discard the connection. Unwrapping to {@code PooledConnection} works, even though {@code isWrapperFor} returns
+     * false.
+     */
     private boolean notifyTomcat() throws ReflectiveOperationException, SQLException {
         Class<?> type = types.present("org.apache.tomcat.jdbc.pool.PooledConnection");
         if (type != null) {

@@ -14,7 +14,7 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
     /** How many times the cursor has moved. */
     private long moves;
 
-    /** Zero until it is needed. */
+    /** The number of rows that arrived with the execution. Computed lazily; zero until then. */
     private long rowsOfFirstFetch;
 
     ResultSetProxy(ResultSet delegate, StatementProxy owner) {
@@ -33,7 +33,7 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
             case "insertRow", "updateRow", "deleteRow" ->
                     owner.execute(new SqlText("update"), CallKind.EXECUTE, _ -> forward(method, arguments));
             case "getBlob", "getClob", "getNClob" -> {
-                owner.connection.guard.onDriverExposed(); // writing to a large object takes no statement
+                owner.connection.guard.onDriverExposed(); // the caller can write to a large object without executing a statement
                 yield forward(method, arguments);
             }
             case "getStatement" -> forward(method, arguments) == null ? null : owner.proxy;
@@ -53,8 +53,9 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
     }
 
     /**
-     * The rows that arrived with the execution always stay readable, because they may report a side effect, such as a lock that was taken.
-     * Later rows must be rejected eventually, because each fetch may be too short for a cancel request to hit it.
+     * Returns whether the cursor has moved past the rows that arrived with the execution. Those rows always stay readable, because they may
+     * report a side effect, such as an acquired lock. Later fetches must be rejected eventually, because each may be too short for a cancel
+     * request to hit it.
      */
     private boolean isPastFirstFetch() throws SQLException {
         if (rowsOfFirstFetch == 0) {

@@ -12,7 +12,7 @@ enum SessionResource {
             "(pg_(try_)?advisory_lock(_shared)?|get_lock)\\s*\\(",
             "(pg_advisory_unlock(_shared|_all)?|release_(lock|all_locks))\\s*\\("),
 
-    /** MariaDB's table locks. PostgreSQL's have no such mode, and last only as long as the transaction. */
+    /** MariaDB's table locks. PostgreSQL's table locks have no READ or WRITE mode, and last only as long as the transaction. */
     TABLE_LOCK("lock\\s+tables?\\s[^;]*\\s(read|write)\\b", "unlock\\s+table"),
 
     TEMPORARY_TABLE("create\\s+temp(orary)?\\s+table\\s++(?!if\\s|[^;]*on\\s+commit\\s+drop)", "drop\\s+(temporary\\s+)?table\\b"),
@@ -31,7 +31,7 @@ enum SessionResource {
         return acquisition.matcher(sql).find() || release.matcher(sql).find();
     }
 
-    /** Returns how many of these a session holds after {@code sql}, if it held {@code before}. */
+    /** Returns how many resources of this kind a session holds after executing {@code sql}, given that it held {@code before}. */
     long heldAfter(String sql, long before) {
         return Math.max(0, before + acquisition.matcher(sql).results().count() - release.matcher(sql).results().count());
     }

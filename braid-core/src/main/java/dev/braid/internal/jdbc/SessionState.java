@@ -34,7 +34,7 @@ final class SessionState {
         changed = true;
     }
 
-    /** Any selection but the first one counts as the reset. */
+    /** Called when the borrower selects a schema. Every selection after the first is assumed to restore the original schema. */
     void onSchemaSelected() {
         schemaAbandoned = !schemaSelected && Thread.currentThread().isInterrupted();
         schemaSelected = true;

@@ -66,7 +66,8 @@ final class SqlScanner {
                 at++;
             } else if (next == '#') { // a comment in MariaDB; inside a statement, it may be one of PostgreSQL's operators
                 skipLine();
-            } else if (sql.startsWith("/*!", at) || sql.startsWith("/*M!", at) || !skipComment()) { // MariaDB executes these two
+            } else if (sql.startsWith("/*!", at) || sql.startsWith("/*M!", at) || !skipComment()) {
+                // MariaDB executes the contents of these two kinds of comment.
                 return;
             }
         }

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The SQL of one execution, classified by the first keywords of each statement. Whatever is not understood counts as
- * {@link SqlKind#OTHER}, for which a cancellation costs the connection.
+ * The SQL of one execution, classified by the first keywords of each statement. Unrecognized statements count as {@link SqlKind#OTHER}, and
+ * cancelling such a statement evicts the connection.
  */
 final class SqlText {
 
@@ -30,7 +30,7 @@ final class SqlText {
             + "|values|case|when|then|else|row|cast|coalesce|nullif|count|sum|min|max|avg|lower|upper|trim|concat|substring|extract|now"
             + "|row_number|rank)\\b)[\\w$\"`]++\\s*\\(");
 
-    /** For a batch, the first entry. */
+    /** The SQL string, or the first entry of a batch. */
     private final String text;
 
     /** The statements in order; never empty. */
@@ -58,7 +58,7 @@ final class SqlText {
         } while (scanner.nextStatement());
         insertsSubquery = insertsSubquery || (inserts && hasSubquery(entry));
         if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
-            kinds.add(SqlKind.OTHER); // a script is never ordinary, even if each of its statements is
+            kinds.add(SqlKind.OTHER); // makes isOrdinary() false for a script, even if it contains only queries and DML
         }
         if (kinds.subList(first, kinds.size()).contains(SqlKind.OTHER) || callsLockFunction(entry) || entry.contains("'search_path'")) {
             resourceEntries.add(entry);
@@ -110,7 +110,9 @@ final class SqlText {
         return !isOrdinary() || !resourceEntries.isEmpty();
     }
 
-    /** Returns whether this is a single query on tables that calls no function with unknown effects. Too slow for every statement. */
+    /**
+     * Returns whether this is a single query on tables that calls no function with unknown effects. Too slow to call for every statement.
+     */
     boolean onlyReadsTables() {
         return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find()
                 && !UNKNOWN_FUNCTION.matcher(text).find() && !WRITE_IN_QUERY.matcher(text).find();

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels a statement repeatedly until it is closed, because a database ignores a request that arrives before the statement, or between
- * two entries of a batch. If no request succeeds within the timeout, it aborts the connection.
+ * Cancels a statement repeatedly until this canceller is closed, because a database ignores a request that arrives before the statement, or
+ * between two entries of a batch. If no request succeeds within the timeout, it aborts the connection.
  *
  * <p>Most drivers open a new connection for the request, and some also for the abort, so each runs on a thread of its own.
  * {@link #close()} waits for a request in flight, which could otherwise hit the connection's next statement. If the request hangs, it waits
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatementCanceller implements AutoCloseable {
 
-    /** How long a driver gets for a cancel request, and then for the abort. */
+    /** How long a driver may take for a cancel request. The same timeout applies to the abort. */
     static final long DEFAULT_TIMEOUT_NANOS = 1_000_000_000;
 
     /** After ten seconds PostgreSQL's driver returns as if the request had arrived, although it may still be on its way. */
@@ -76,7 +76,7 @@ public final class StatementCanceller implements AutoCloseable {
         this.afterAbort = afterAbort;
     }
 
-    /** Starts cancelling, unless this is closed. Does not block. */
+    /** Starts cancelling, unless this canceller is closed. Does not block. */
     public void start() {
         start(LONGEST_PAUSE_NANOS);
     }
@@ -128,7 +128,7 @@ public final class StatementCanceller implements AutoCloseable {
         pauseNanos = Math.min(pauseNanos + pauseNanos / 2, thrown == null ? longestPauseNanos : LONGEST_PAUSE_NANOS);
     }
 
-    /** Gives up on cancelling and aborts the connection, unless it has been handed back. Does not block. */
+    /** Stops sending cancel requests and aborts the connection, unless the connection has already been handed back. Does not block. */
     void abort() {
         Throwable reason;
         synchronized (this) {
@@ -178,7 +178,8 @@ public final class StatementCanceller implements AutoCloseable {
         try {
             target.afterCancelling();
             if (settlement == Settlement.ABORTED) {
-                // A pool evicts a connection when it sees a call fail, and none has failed if the statement finished before the abort.
+                // Provoke a failure, because a pool evicts a connection only when it sees a call fail. If the statement finished before the
+                // abort, no call has failed yet.
                 target.connection().prepareStatement("SELECT 1").close();
             }
         } catch (SQLException expected) {

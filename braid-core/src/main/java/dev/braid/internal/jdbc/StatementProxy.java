@@ -19,7 +19,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     /** The SQL that was last executed. */
     private SqlText sql;
 
-    /** The entries that were added as SQL since the last batch; null if there are none. */
+    /** The entries passed to {@code addBatch(String)} since the batch was last executed or cleared; null if there are none. */
     private @Nullable SqlText batch;
 
     /** Whether the last execution started after its task had been interrupted. */
@@ -31,7 +31,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     /** Whether the last execution may have received a cancel request; set by the cancelling thread, cleared before each execution. */
     private volatile boolean cancelSent;
 
-    /** The last wrapped result, because drivers return the same object until the next one. */
+    /** The most recently wrapped result. It is cached because drivers keep returning the same object until there is a new result. */
     private @Nullable ResultSetProxy lastResult;
 
     StatementProxy(Statement delegate, ConnectionProxy connection, String prepared) {
@@ -83,7 +83,8 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         try {
             return execute(sql, CallKind.BATCH, _ -> forward(method, arguments));
         } catch (SQLException e) {
-            // An execution empties the batch. If a rejection did not, cleanup code that reuses the statement would store its entries.
+            // Executing a batch empties it, so rejecting it must do the same. Otherwise cleanup code that reuses the statement would
+            // execute the leftover entries.
             if (connection.session.mustBeEvicted()) {
                 try {
                     delegate.clearBatch();
@@ -101,7 +102,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         connection.reclaimer.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
-        // No rollback could undo the wrong values that a cancel request may cause.
+        // Outside a transaction, the wrong values that a cancel request may cause could not be rolled back.
         boolean uncancellable =
                 caller != null && sql.insertsSubquery() && connection.quirks.cancellingCorruptsSubqueries() && !guard.isInTransaction();
         cancelSent = false;
@@ -121,7 +122,10 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         }
     }
 
-    /** Fails an execution whose success cannot be trusted. A batch or a procedure may keep wrong values even if it fails by itself. */
+    /**
+     * Runs the execution, and throws if a cancel request may have corrupted its result. The guard is notified even if the execution fails,
+     * because a batch or a procedure may already have stored wrong values.
+     */
     private @Nullable Object failIfCorrupted(InterruptStatus interrupt, DriverAction execution) throws Throwable {
         Object result;
         boolean suspect;
@@ -140,7 +144,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         return result;
     }
 
-    /** Makes a call on this statement or its result, and tells the guard what a cancellation did to it. */
+    /** Makes a call on this statement or its result, and reports to the transaction guard how a cancellation affected the call. */
     @Nullable Object callAndReport(@Nullable InterruptTarget caller, CallKind kind, DriverAction action) throws Throwable {
         DriverCall call = caller == null ? null : new DriverCall(caller, this, kind);
         Object result;
@@ -152,7 +156,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
             }
             connection.guard.afterFailure();
             if (cleanup) {
-                connection.guard.afterFailedCleanup(sql, e); // a statement may fail only when its result is read
+                connection.guard.afterFailedCleanup(sql, e); // some statements do not fail until their result is read
             }
             if (call != null && call.wasStopped() && kind != CallKind.CONTROL) {
                 call(caller, CallKind.CONTROL, _ -> {
@@ -207,13 +211,13 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
 
     private static void closeCursor(Callable<@Nullable ResultSet> cursor) {
         try (ResultSet _ = cursor.call()) {
-            // closes it, if it is not null
+            // try-with-resources closes the cursor, if there is one
         } catch (Exception expected) {
             // the statement has no such cursor
         }
     }
 
-    /** SQLite's driver would report that a closed result has no more rows. */
+    /** Throws if Braid has closed this statement's results. SQLite's driver would silently report that there are no more rows. */
     void checkCursorsOpen() throws SQLException {
         if (cursorsClosed) {
             throw new SQLException("this result was closed because a statement on its connection was cancelled", "HY008");

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a cancellation from committing part of a transaction, or from leaving anything behind for the pool's next borrower. Without the
- * wrapper, the closed socket prevents both. Like its connection, a guard serves one thread at a time. Most of its methods may
- * reach the database, so they run inside a {@link DriverCall}.
+ * wrapper, the interrupt closes the socket, which prevents both. Like its connection, a guard serves one thread at a time. Most of its
+ * methods may reach the database, so they run inside a {@link DriverCall}.
  *
  * <p>A transaction starts {@linkplain Integrity#INTACT intact}, and its {@link Integrity} decides who may commit it. The guard rolls back
- * only when it refuses a commit, or when the connection is closed. Rolling back at the cancellation would take the decision from an owner
- * that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
+ * only when it refuses a commit, or when the connection is closed. Rolling back at the cancellation would take the decision away from an
+ * owner that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
  *
- * <p>The guard reports the calls that it fails to the {@link SessionState} and the {@link LeakReclaimer}, which deal with the cleanup code
+ * <p>When the guard makes a call fail, it notifies the {@link SessionState} and the {@link LeakReclaimer}, which deal with the cleanup code
  * that the exception may skip.
  */
 final class TransactionGuard {
@@ -67,13 +67,16 @@ final class TransactionGuard {
     /** Whether Braid has stopped a statement of the transaction that was not a query. */
     private boolean missesWrite;
 
-    /** Set by a write in a shield or after the cancellation, and by whatever may hide one: a subtask, or the driver's own API. */
+    /**
+     * Whether the transaction may contain a write by cleanup code. Set by a write inside a shield or after the cancellation. Also set when
+     * a subtask or the driver's own API uses the connection, because such a write could then go unnoticed.
+     */
     private boolean mayHaveCleanupWrite;
 
     /** Whether SQL has started a transaction in auto-commit mode, which neither the driver nor the pool would roll back. */
     private boolean begunInSql;
 
-    /** The mode in which the connection was borrowed; null until the borrower changes it, or starts a transaction in SQL. */
+    /** The auto-commit mode in which the connection was borrowed; null until the borrower changes it, or starts a transaction in SQL. */
     private @Nullable Boolean initialAutoCommit;
 
     /** Whether a cancellation has affected any call since the connection was borrowed. */
@@ -157,7 +160,7 @@ final class TransactionGuard {
         if (sql.startsWith(SqlKind.COMMIT) || (sql.endsTransaction() && sql.kinds().size() == 1)) {
             return;
         }
-        // Unknown SQL may commit implicitly. After a BEGIN that did not take effect, every statement would.
+        // Unrecognized SQL may commit implicitly. If a BEGIN did not take effect, every later statement would be auto-committed.
         boolean mayCommit = !sql.isOrdinary() || begunInSql;
         if ((interrupt == InterruptStatus.PENDING && origin == Origin.BEFORE_INTERRUPT) || (mayCommit && forbidsCommit(interrupt))) {
             SQLException rejection = reject();
@@ -174,7 +177,8 @@ final class TransactionGuard {
         }
         resynchronize();
         if (sql.leavesTransactionOpen()) {
-            beginInSql(InterruptStatus.PENDING); // even if it was rejected, the caller may continue as if it had started
+            // Even if the BEGIN was rejected, the caller may continue as if the transaction had started.
+            beginInSql(InterruptStatus.PENDING);
         }
         if (isInTransaction()) {
             degradeTo(Integrity.INCOMPLETE);
@@ -188,7 +192,7 @@ final class TransactionGuard {
         }
     }
 
-    /** Called when a call has succeeded that the interrupt would have failed, had it not been deferred. */
+    /** Called when a call has succeeded only because the interrupt was deferred. */
     void afterSpared() {
         disturbed = true;
         session.abandonSchema();
@@ -198,9 +202,9 @@ final class TransactionGuard {
     }
 
     /**
-     * Called when a statement that started after a cancellation has failed. It may have been meant to release a lock, unless it was
-     * rejected and only reads tables. In a transaction of short queries, most timeouts fall between two of them, so evicting then would
-     * drain the pool.
+     * Called when a statement that started after a cancellation has failed. The statement may have been meant to release a lock, so the
+     * session is marked for eviction. Rejected queries that only read tables are exempt: in a transaction of short queries, most timeouts
+     * fall between two queries, so evicting for those would drain the pool.
      */
     void afterFailedCleanup(SqlText sql, Exception failure) {
         if (!(failure instanceof SQLException e && REJECTED.equals(e.getSQLState()) && sql.onlyReadsTables())) {
@@ -215,14 +219,14 @@ final class TransactionGuard {
         }
     }
 
-    /** Called when a call has failed for any reason. In SQLite, a request that was meant for an earlier call may be the cause. */
+    /** Called when a call has failed for any reason. In SQLite, a cancel request that was meant for an earlier call may be the cause. */
     void afterFailure() {
         if (quirks.needsResynchronization() && isInTransaction()) {
             degradeTo(Integrity.INCOMPLETE);
         }
     }
 
-    // Methods of the connection
+    // Connection methods
 
     @Nullable Object prepare(InterruptStatus interrupt, DriverAction prepare) throws Throwable {
         resynchronize();
@@ -295,9 +299,11 @@ final class TransactionGuard {
     }
 
     /**
-     * Rolls back what a cancellation has left open and restores the mode, which not every pool does. A transaction that the borrower has
-     * only joined may belong to a manager that hands out a handle for each statement. A rollback would let it commit the remaining
-     * statements, and its commit bypasses this guard, so only closing the session keeps it from losing a write silently.
+     * Rolls back a transaction that a cancellation has left open and restores the auto-commit mode, because not every pool does so.
+     *
+     * <p>A transaction that the borrower has only joined is not rolled back. It may belong to a transaction manager that hands out a handle
+     * for each statement, and that would then commit just the remaining statements. The manager's commit bypasses this guard, so closing
+     * the session is the only way to prevent a write from being lost silently.
      */
     void beforeClose(InterruptStatus interrupt) {
         if (!disturbed && interrupt == InterruptStatus.NONE) {
@@ -322,11 +328,11 @@ final class TransactionGuard {
         }
     }
 
-    // The state
+    // Transaction state
 
     /**
-     * Finds out whether the database has rolled back by itself. This closes cursors, so after a statement that outran its cancel request it
-     * is put off until the next call that needs it.
+     * Finds out whether the database has rolled back on its own. The check closes all cursors, so if a statement completed despite a cancel
+     * request, the check is deferred until the next call that needs it.
      */
     private void resynchronize() {
         if (!quirks.needsResynchronization()) {
@@ -367,7 +373,7 @@ final class TransactionGuard {
         try {
             return connection.getAutoCommit();
         } catch (SQLException broken) {
-            return false; // the caller's own call reports that
+            return false; // the caller's own call will report that the connection is broken
         }
     }
 
@@ -472,7 +478,10 @@ final class TransactionGuard {
                 cancellationCause());
     }
 
-    /** This cause identifies an exception as a mere report of the cancellation. For any other owner, the exception is a real failure. */
+    /**
+     * Returns a cause that marks an exception as a consequence of the caller's cancellation. Returns null if the caller was not cancelled,
+     * because the exception is then a real failure.
+     */
     private static @Nullable Throwable cancellationCause() {
         InterruptTarget caller = InterruptTarget.ofCaller();
         return caller != null && caller.isAskedToStop() ? new InterruptedException() : null;

@@ -23,7 +23,7 @@ final class VendorTypes {
         return find(name, this::isWrapperFor);
     }
 
-    /** Returns the named type if the application has it; otherwise null. */
+    /** Returns the named type if it can be loaded; otherwise null. */
     @Nullable Class<?> present(String name) {
         return find(name, _ -> true);
     }
@@ -36,7 +36,7 @@ final class VendorTypes {
                     return type;
                 }
             } catch (ClassNotFoundException | LinkageError e) {
-                // not this loader
+                // this loader cannot load the class, so try the next one
             }
         }
         return null;

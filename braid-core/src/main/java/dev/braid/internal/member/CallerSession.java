@@ -24,13 +24,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller at a member: carries out its commands, and keeps its tasks and reservations.
+ * A member's session with one caller. It executes the caller's commands, and tracks its tasks and reservations.
  *
- * <p><b>The lease.</b> A caller with tasks here sends a request after each response. {@link #LEASE_NANOS} after the last response that it is
- * known to have, its tasks are cancelled, and none begins. The caller gives this member up later than that, so by then its tasks have had their
- * cancel. Counting from the arrival of a request is not enough: it may have waited in a paused member, or the responses alone may be lost.
+ * <p><b>The lease.</b> While a caller has tasks on this member, it sends a new request after each response. The lease expires
+ * {@link #LEASE_NANOS} after the last response that the caller is known to have received. Its tasks are then cancelled, and no new ones
+ * start. The caller waits longer than that before it considers this member lost, so by then the tasks have been cancelled. Measuring from
+ * the arrival of a request would not be safe: the request may have been queued while the member was paused, or the network may be dropping
+ * only the responses.
  *
- * <p>The session outlives its lease. A caller that was only paused gets the results that were ready, and sends the other tasks again.
+ * <p>The session outlives its lease. A caller that was only paused receives the results that were ready, and resends the other tasks.
  */
 final class CallerSession {
 
@@ -44,27 +46,27 @@ final class CallerSession {
     private final long token;
     private final Responder responder;
 
-    /** Held while commands are carried out, so that this happens in order. */
+    /** Held while commands are executed, so that they execute in order. */
     private final ReentrantLock order = new ReentrantLock();
 
-    // All guarded by the lock order.
+    // These fields are guarded by the `order` lock.
     private final Inbox<Command> commands = new Inbox<>(Command.class);
     private final Map<Integer, MemberRun> runs = new HashMap<>();
-    private final List<Runnable> responses = new ArrayList<>(); // to be sent without the lock
+    private final List<Runnable> responses = new ArrayList<>(); // sent after the lock is released
     private final Set<String> conflicts = new HashSet<>(); // the shared limits that the caller was warned about
 
-    // All guarded by this. Only the responder is called under that lock.
-    private final Map<Long, MemberTask> tasks = new HashMap<>(); // those that have not ended
-    private final Map<Long, Reservation> reservations = new HashMap<>(); // those that belong to no task
-    private @Nullable Timer lease; // null without tasks and reservations, and after their cancel
+    // These fields are guarded by this. The responder is the only object that is called with that lock held.
+    private final Map<Long, MemberTask> tasks = new HashMap<>(); // unfinished tasks
+    private final Map<Long, Reservation> reservations = new HashMap<>(); // reservations not yet assigned to a task
+    private @Nullable Timer lease; // null if there are no tasks or reservations, or they have been cancelled
 
-    /** When the lease ends; written under the lock of this. */
+    /** When the lease expires; written while synchronized on this. */
     private volatile long leaseEnd;
 
     /** Whether a run has closed since the last request; written by the last thread of that run. */
     private volatile boolean hasClosedRun;
 
-    /** Whether commands were lost for lack of memory; written by the thread that carried them out. */
+    /** Whether commands were lost because memory ran out; written by the thread that was executing them. */
     private volatile boolean isBroken;
 
     CallerSession(MemberNode member, Request first) {
@@ -107,7 +109,8 @@ final class CallerSession {
     }
 
     /**
-     * Does something under the lock {@link #order}. Responses that it causes are sent afterwards, since the engine may call back at once.
+     * Runs {@code action} with the {@link #order} lock held. Any responses that it triggers are sent after the lock is released, because
+     * the engine may call back synchronously.
      */
     private <V> V inOrder(Supplier<V> action) {
         V result;
@@ -132,7 +135,7 @@ final class CallerSession {
         }
     }
 
-    /** Carries out the commands whose turn it is, and returns the number of the next. */
+    /** Executes the commands that are next in sequence, and returns the next expected sequence number. */
     private long carryOut(Request request) {
         try {
             commands.receive(request.commands()).forEach(this::carryOut);
@@ -175,7 +178,10 @@ final class CallerSession {
         }
     }
 
-    /** Returns false for a run that has ended, because its end has already dropped the unwanted results. */
+    /**
+     * Returns whether the run's large results may be dropped. Returns false if the run has ended, because its {@code End} command has
+     * already dropped the unwanted results.
+     */
     private boolean dropsResults(int run) {
         MemberRun open = runs.get(run);
         return open != null && !open.keepsResults();
@@ -183,7 +189,7 @@ final class CallerSession {
 
     private void begin(Command.Begin begin) {
         Reservation resources = begin.reservation() == 0 ? null : takeReservation(begin.reservation());
-        boolean lacksResources = begin.reservation() != 0 && resources == null; // they have ended with an earlier lease
+        boolean lacksResources = begin.reservation() != 0 && resources == null; // the reservation expired with an earlier lease
         MemberRun run = runs.get(begin.run());
         if (run == null || member.isDraining() || lacksResources || isExpiredAt(host.nanoTime())) {
             release(resources);
@@ -212,7 +218,10 @@ final class CallerSession {
         send(command.isInUse() ? member.resources().grant(reservation) : member.resources().add(reservation));
     }
 
-    /** A conflict is not an error, because it also arises while a new limit is being rolled out. */
+    /**
+     * Warns if two calls specify different totals for the same shared limit. This is not an error, because it also happens while a new
+     * limit is being rolled out.
+     */
     private void warnOfConflict(Need permit) {
         Optional<Long> other = member.resources().conflictingTotal(permit);
         if (other.isEmpty() || !conflicts.add(permit.name())) {
@@ -248,31 +257,34 @@ final class CallerSession {
 
     // Events
 
-    /** Adds an event that is not the end of a task. */
+    /** Reports an event other than a task completion to the caller. */
     void report(Event event) {
         send(responder.report(event));
     }
 
-    /** A task has ended, or will not run. */
+    /** Called when a task has finished or will not run. Releases its resources, and reports {@code event} to the caller. */
     void onEnded(MemberTask task, Event event) {
         release(task.resources());
         synchronized (this) {
             if (!tasks.containsKey(task.id())) {
                 return;
             }
-            responder.addEnd(event); // first, or a task whose event cannot be added would be forgotten
+            // Add the event before removing the task. Otherwise the task would be forgotten if adding the event failed.
+            responder.addEnd(event);
             tasks.remove(task.id());
             onPendingChanged();
         }
         send(responder.answerIfDue());
     }
 
-    /** Takes no memory, because a run may close for lack of it. */
+    /** Called when a run closes. Must not allocate, because the run may be closing after an {@code OutOfMemoryError}. */
     void onRunClosed() {
         hasClosedRun = true;
     }
 
-    /** Returns the tasks whose ends were not reported for lack of memory; their caller would wait forever. */
+    /**
+     * Hands back the tasks whose completion could not be reported because memory ran out. Otherwise the caller would wait for them forever.
+     */
     private void returnUnreported() {
         List<MemberTask> unreported;
         synchronized (this) {
@@ -315,7 +327,7 @@ final class CallerSession {
             synchronized (this) {
                 if (lease == null || !isExpiredAt(host.nanoTime())) {
                     stopLeaseTimer();
-                    onPendingChanged(); // for the renewed lease
+                    onPendingChanged(); // reschedules the timer for the renewed lease
                     return false;
                 }
             }
@@ -326,9 +338,9 @@ final class CallerSession {
         }
     }
 
-    // Ending
+    // Shutdown
 
-    /** Cancels all tasks and ends all reservations, under the lock {@link #order}. Returns whether there was a run to cancel. */
+    /** Cancels all tasks and releases all reservations. Requires the {@link #order} lock. Returns whether there was a run to cancel. */
     private boolean cancelWork(String reason) {
         List<Reservation> ended;
         synchronized (this) {
@@ -346,7 +358,7 @@ final class CallerSession {
         return !live.isEmpty();
     }
 
-    /** Cancels all tasks and forgets their runs, though the caller has not asked for it. */
+    /** Cancels all tasks and discards their runs, without a request from the caller. */
     void close(String reason) {
         inOrder(() -> {
             boolean hadRuns = cancelWork(reason);
@@ -355,17 +367,20 @@ final class CallerSession {
         });
     }
 
-    /** Returns the tasks that have not begun to the caller. */
+    /** Hands all unstarted tasks back to the caller. */
     void returnWaiting() {
         inOrder(() -> List.copyOf(runs.values())).forEach(MemberRun::returnWaiting);
     }
 
-    /** Returns whether tasks have not ended, or the caller will still ask for their ends. */
+    /** Returns whether there are unfinished tasks, or outcomes that the caller is still expected to fetch. */
     synchronized boolean isBusy() {
         return !tasks.isEmpty() || (responder.hasUnconfirmedEnd() && !isExpiredAt(host.nanoTime()));
     }
 
-    /** Returns whether the member should forget this session, because it is broken or its lease had ended at {@code time}. */
+    /**
+     * Returns whether the member should forget this session, because it is broken or its lease had expired by {@code time} and it has no
+     * tasks.
+     */
     synchronized boolean canBeForgottenAt(long time) {
         return isBroken || (tasks.isEmpty() && isExpiredAt(time));
     }

@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** One member of a cluster: answers the requests of callers, and runs their tasks. */
+/** A cluster member, which responds to callers' requests and runs their tasks. */
 public final class MemberNode {
 
-    /** How long a caller that has ended its tasks is remembered after its lease. */
+    /** How long a session without tasks is retained after its lease has expired. */
     private static final long MAX_IDLE_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final long SWEEP_INTERVAL_NANOS = 1_000_000_000;
@@ -39,28 +39,28 @@ public final class MemberNode {
     private final ObjectCodec codec;
     private final ResourcePool resources;
 
-    /** Made in advance, because it is needed when the heap is full. */
+    /** The failure response. It is preallocated, because it is needed when the heap is full. */
     private final byte[] failed = Response.FAILED.toBytes();
 
     /** The newest session of each caller. Guarded by this. */
     private final Map<Long, CallerSession> sessions = new HashMap<>();
 
-    /** When idle sessions were last looked for. */
+    /** The time of the last sweep for idle sessions. */
     @GuardedBy("this")
     private long lastSweep = host.nanoTime();
 
-    /** The unfinished tasks of all callers, which responses report as load; written by the sessions. */
+    /** The number of unfinished tasks across all callers, which responses report as this member's load; written by the sessions. */
     private final AtomicInteger taskCount = new AtomicInteger();
 
     /** Whether new tasks are refused; written by the thread that drains or closes the member. */
     private volatile boolean draining;
 
     /**
-     * Creates a member on the machine that the calling code runs on.
+     * Creates a member on the local machine.
      *
-     * @param slots how many tasks of one run it runs at once
-     * @param loader finds the classes of tasks
-     * @param filter decides which classes are deserialized; null for the filter of the JVM, if it has one
+     * @param slots the maximum number of concurrent tasks per run
+     * @param loader loads the tasks' classes
+     * @param filter decides which classes may be deserialized; null to use the JVM-wide filter, if any
      */
     public MemberNode(int slots, Event.Offer offer, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
         this(slots, offer, loader, filter, new ResourcePool());
@@ -75,7 +75,10 @@ public final class MemberNode {
         this.codec = new ObjectCodec(loader, filter);
     }
 
-    /** Closes this node and returns its replacement. Cancelled tasks keep their resources until they finish, so both share the pool. */
+    /**
+     * Closes this node and returns its replacement. Cancelled tasks keep their resources until they finish, so both nodes share one
+     * resource pool.
+     */
     public MemberNode restart(int newSlots, Event.Offer newOffer, @Nullable ClassLoader newLoader, @Nullable ObjectInputFilter filter) {
         close();
         return new MemberNode(newSlots, newOffer, newLoader, filter, resources);
@@ -117,7 +120,7 @@ public final class MemberNode {
         return draining;
     }
 
-    /** Answers a request, at the latest after {@link Responder#HOLD_NANOS}. Does not block, and the response is never an exception. */
+    /** Responds to a request within {@link Responder#HOLD_NANOS}. Does not block, and the returned future never completes exceptionally. */
     public CompletableFuture<byte[]> answer(byte[] bytes) {
         try {
             Request request = Request.of(bytes);
@@ -140,7 +143,10 @@ public final class MemberNode {
         return draining ? 0 : slots;
     }
 
-    /** Returns the session; null if this member does not know it, because it was restarted, has forgotten it, or there is a newer one. */
+    /**
+     * Returns the request's session, creating it on first contact. Returns null if the session is unknown, because this member has
+     * restarted, has discarded the session, or has a newer session with the same caller.
+     */
     private @Nullable CallerSession session(Request request) {
         List<CallerSession> obsolete = new ArrayList<>();
         CallerSession known;
@@ -170,7 +176,7 @@ public final class MemberNode {
         return new ArrayList<>(sessions.values());
     }
 
-    /** Takes no new tasks, returns those that have not begun to their callers, and waits for the others, at most for {@code timeout}. */
+    /** Stops accepting tasks, hands unstarted tasks back to their callers, and waits up to {@code timeout} for running tasks to finish. */
     public void drain(Duration timeout) throws InterruptedException {
         draining = true;
         sessions().forEach(CallerSession::returnWaiting);

@@ -35,12 +35,12 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a caller's run that this member runs: a local run with the member's slots as its concurrency limit, and the source of its
- * tasks, which arrive one after the other. It has no threads while it has no tasks.
+ * The part of a caller's run that executes on this member. It wraps a local run whose concurrency limit is the member's slot count, and
+ * acts as that run's {@link Source}, supplying tasks as they arrive. It uses no threads while it has no tasks.
  */
 final class MemberRun implements Source {
 
-    /** How long queued tasks wait for a free slot before they are returned to the caller, since other members may have one. */
+    /** How long queued tasks wait for a slot before they are handed back to the caller, which may find a free slot on another member. */
     private static final long STALL_NANOS = 100_000_000;
 
     private final CallerSession session;
@@ -63,7 +63,7 @@ final class MemberRun implements Source {
     private volatile long claimed;
     private volatile boolean closed;
 
-    /** Whether the caller has closed the run, so that it does not want its tasks to run elsewhere; written before the run is cancelled. */
+    /** Whether the caller has closed the run, and so will not rerun its tasks elsewhere; written before the run is cancelled. */
     private volatile boolean endedByCaller;
 
     /** Whether the caller wants large results even after it has cancelled their tasks; written before the first task is added. */
@@ -115,9 +115,9 @@ final class MemberRun implements Source {
         return run.context();
     }
 
-    // For the session
+    // Methods called by the session
 
-    /** Returns whether this run accepts no more tasks though its caller has more: the lease has expired, or the heap was full. */
+    /** Returns whether this run stopped accepting tasks prematurely, because the lease expired or the heap was full. */
     boolean wasCutShort() {
         return closed && !refused && remainingNanos() != 0;
     }
@@ -183,14 +183,14 @@ final class MemberRun implements Source {
         run.closeIfDone();
     }
 
-    /** Cancels the run, though the caller has not asked for it. */
+    /** Cancels the run without a request from the caller. */
     void abandon(String reason) {
         abandoned = true;
         run.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled on this member: ", reason));
         run.closeIfDone();
     }
 
-    /** Returns the waiting tasks to the caller if slow tasks occupy all slots. */
+    /** Hands the queued tasks back to the caller if slow tasks occupy all slots. */
     void returnStalled() {
         boolean stalled;
         synchronized (this) {
@@ -220,7 +220,7 @@ final class MemberRun implements Source {
         session.onEnded(task, new Event.Unfinished(task.id(), task.hasBegun()));
     }
 
-    // For the tasks' threads
+    // Methods called on task threads
 
     private Payload begin(MemberTask task, TaskFunction<? super MemberTask, ? extends Payload, ?> attempts) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
@@ -260,7 +260,8 @@ final class MemberRun implements Source {
         var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
         if (abandoned) { // the result may be incomplete, and the caller does not know of the cancellation
             notRun(task);
-        } else if (Outbox.isLarge(event) && !keepsResults && (endedByCaller || task.isCancelled())) { // it would only delay the caller
+        } else if (Outbox.isLarge(event) && !keepsResults && (endedByCaller || task.isCancelled())) {
+            // Sending a large result that is no longer wanted would only delay the caller.
             notRun(task);
         } else {
             session.onEnded(task, event);
@@ -306,7 +307,7 @@ final class MemberRun implements Source {
         session.onRunClosed();
     }
 
-    // For the crew
+    // Source methods, called by the crew
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {

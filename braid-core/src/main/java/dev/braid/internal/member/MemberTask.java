@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A task that a caller has sent to this member. */
 public final class MemberTask extends CancellableTask {
 
-    /** The task that the calling code belongs to; bound while its function runs. */
+    /** The current task; bound while the task's function runs. */
     public static final ScopedValue<MemberTask> CURRENT = ScopedValue.newInstance();
 
     private final MemberRun run;
@@ -20,12 +20,12 @@ public final class MemberTask extends CancellableTask {
     private final @Nullable Reservation resources;
 
     /**
-     * Whether the caller has cancelled this task individually. The context cannot tell, because it is also cancelled with the run. Written
-     * before the context is cancelled.
+     * Whether the caller has cancelled this task individually. The task's context does not reveal this, because cancelling the run also
+     * cancels the context. Written before the context is cancelled.
      */
     private volatile boolean cancelled;
 
-    /** Whether the function was called; written by the task's thread. Others read it only before the task has a thread. */
+    /** Whether the function was called; written by the task's thread. Other threads read it only before the task has a thread. */
     private boolean begun;
 
     /** How long the function took; used by the task's thread. */
@@ -77,7 +77,7 @@ public final class MemberTask extends CancellableTask {
         return begin.argument();
     }
 
-    /** Returns what the caller's observers have captured, as bytes; empty if nothing. */
+    /** Returns the serialized state that the caller's observers captured; empty if they captured nothing. */
     Payload observed() {
         return begin.observed();
     }

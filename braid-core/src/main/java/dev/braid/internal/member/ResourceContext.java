@@ -3,7 +3,10 @@ package dev.braid.internal.member;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.HoldingContext;
 
-/** The context around the tasks of a run at a member, if they hold resources or a shared limit, or a task that waits for them does. */
+/**
+ * The context that encloses a run's tasks on a member when resources or shared permits are held, either by those tasks or by an outer task
+ * that is waiting for them.
+ */
 public final class ResourceContext extends HoldingContext {
 
     private final String holder;
@@ -13,7 +16,10 @@ public final class ResourceContext extends HoldingContext {
         this.holder = holder;
     }
 
-    /** Returns which run holds what while it waits for the code in {@code context}; empty if none does. */
+    /**
+     * Returns a description of the enclosing run that holds resources while it waits for the code in {@code context}, and of those
+     * resources. Returns an empty string if there is no such run.
+     */
     public static String enclosingHolder(ContextNode context) {
         for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
             if (around instanceof ResourceContext resources) {

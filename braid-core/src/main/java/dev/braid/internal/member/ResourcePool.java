@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The reservations of all callers at one member. They are granted in arrival order: a queued reservation blocks the later ones that need
- * the same resource, so that small ones cannot starve it. If holders disagree about a total, the smallest applies. Thread-safe.
+ * Manages the reservations of all callers on one member. Reservations are granted in arrival order: a queued reservation blocks later ones
+ * that need the same resource, so that small reservations cannot starve it. If holders specify different totals for a resource, the
+ * smallest applies. Thread-safe.
  */
 final class ResourcePool {
 
-    /** Needs that are taken together. */
+    /** A set of resource requirements that are granted atomically. */
     static final class Reservation {
 
         private final List<Need> needs;
@@ -32,30 +33,30 @@ final class ResourcePool {
     @GuardedBy("this")
     private final Set<Reservation> waiting = new LinkedHashSet<>();
 
-    /** The waiting reservations that block no others. */
+    /** The waiting reservations that later reservations may overtake. */
     @GuardedBy("this")
     private final Set<Reservation> standby = new HashSet<>();
 
     @GuardedBy("this")
     private final Set<Reservation> granted = new HashSet<>();
 
-    /** The amounts that are held, by name and then by the total that their holders stated. */
+    /** The amounts currently held, keyed by resource name and then by the total that the holders specified. */
     @GuardedBy("this")
     private final Map<String, Map<Long, Long>> held = new HashMap<>();
 
-    /** Queues a reservation. Returns an action that reports the grants, to be run without any lock. */
+    /** Queues a reservation. Returns an action that reports any resulting grants, and must be run with no lock held. */
     synchronized Runnable add(Reservation reservation) {
         waiting.add(reservation);
         return serve();
     }
 
-    /** Adds a reservation that later ones may overtake. Returns as {@link #add} does. */
+    /** Queues a reservation that later ones may overtake. Like {@link #add}, returns an action that reports the grants. */
     synchronized Runnable addStandby(Reservation reservation) {
         standby.add(reservation);
         return add(reservation);
     }
 
-    /** Grants a reservation, even beyond the totals. Returns as {@link #add} does. */
+    /** Grants a reservation, even if that exceeds the totals. Like {@link #add}, returns an action that reports the grant. */
     synchronized Runnable grant(Reservation reservation) {
         granted.add(reservation);
         for (Need need : reservation.needs) {
@@ -64,7 +65,7 @@ final class ResourcePool {
         return reservation.onGranted;
     }
 
-    /** Ends a reservation, granted or not. Returns as {@link #add} does. */
+    /** Removes a reservation, whether granted or waiting. Like {@link #add}, returns an action that reports any resulting grants. */
     synchronized Runnable remove(Reservation reservation) {
         waiting.remove(reservation);
         standby.remove(reservation);
@@ -76,7 +77,7 @@ final class ResourcePool {
         return serve();
     }
 
-    /** Returns a different total that a current holder has stated under the same name, if any. */
+    /** Returns the total that a current holder specified for the same resource, if it differs from the total in {@code need}. */
     synchronized Optional<Long> conflictingTotal(Need need) {
         return held.getOrDefault(need.name(), Map.of()).keySet().stream().filter(total -> total != need.total()).findAny();
     }

@@ -12,24 +12,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the requests of one caller with the events for it.
+ * Delivers events to one caller in the responses to its requests (long polling).
  *
- * <p>A request is held until the caller has nothing to wait for, or until shortly after the end of a task, so that one response tells of
- * several ends. Only the newest request is held, so a caller can send commands at any time, and needs at most two requests at once.
+ * <p>A request is held until the caller has nothing left to wait for, or until shortly after a task finishes, so that one response can
+ * report several completions. Only the newest request is held, so a caller can send commands at any time, and needs at most two outstanding
+ * requests.
  *
- * <p>Methods return an action that sends the responses that are due. It is to be run without any lock, since the engine may call back at once.
+ * <p>Methods return an action that sends the responses that are due. The action must be run with no lock held, because the engine may call
+ * back synchronously.
  */
 final class Responder {
 
     private static final Runnable NOTHING = () -> {};
 
-    /** The longest time that a request is held. */
+    /** The maximum time for which a request is held before it is answered. */
     static final long HOLD_NANOS = 100_000_000;
 
-    /** How long a response waits for further tasks to end after the first. */
+    /** How long a response is delayed after a task finishes, so that it can include further completions. */
     private static final long FLUSH_NANOS = 2_000_000;
 
-    /** The same if so many tasks are here that the caller need not send more soon. */
+    /** Replaces {@link #FLUSH_NANOS} when so many tasks are queued here that the caller does not need to send more soon. */
     private static final long LATE_FLUSH_NANOS = 10_000_000;
 
     private final MemberNode member;
@@ -37,14 +39,14 @@ final class Responder {
 
     // All guarded by this.
     private final Outbox events = new Outbox();
-    private boolean hasUrgent; // whether an unsent event should not wait for others
-    private boolean hasAddedEnd; // since all events were last confirmed
-    private long expected; // the number of the next command
+    private boolean hasUrgent; // whether an unsent event must be sent without a batching delay
+    private boolean hasAddedEnd; // whether a task completion was added since the caller last acknowledged all events
+    private long expected; // the next expected command sequence number
     private int pending; // how many tasks and reservations the caller has here
-    private int tasks; // how many of those are tasks
+    private int tasks; // how many tasks the caller has here
     private @Nullable HeldRequest held;
 
-    /** A request without a response. */
+    /** A request that has not been answered yet. */
     private static final class HeldRequest {
 
         final CompletableFuture<byte[]> response;
@@ -62,14 +64,14 @@ final class Responder {
         events.addExpress(member.offer());
     }
 
-    /** Holds a request, after its commands were carried out, in place of an earlier one. */
+    /** Holds a request whose commands have been executed, and answers the previously held request, if any. */
     synchronized Runnable hold(Request request, long nextCommand, CompletableFuture<byte[]> response) {
         expected = Math.max(expected, nextCommand);
         events.confirm(request.expected());
         hasAddedEnd &= !events.isEmpty();
         Runnable earlier = answerHeld();
         if (request.isAlone()) {
-            events.sendAgain(); // nobody waits for the earlier one either
+            events.sendAgain(); // the caller is not waiting for any earlier response, so resend the unacknowledged events
         }
         var next = new HeldRequest(response);
         held = next;
@@ -89,7 +91,7 @@ final class Responder {
         pending = taskCount + reservationCount;
     }
 
-    /** Adds the end of a task, which may wait for others. Adds nothing if the heap is full. */
+    /** Queues a task completion event, which may be delayed for batching. Queues nothing if the heap is full. */
     synchronized void addEnd(Event event) {
         if (Outbox.isLarge(event)) {
             events.add(event);
@@ -99,21 +101,21 @@ final class Responder {
         hasAddedEnd = true;
     }
 
-    /** The caller has cancelled tasks. It need not wait for their large results. */
+    /** Drops the large results of tasks that the caller has cancelled, so that the caller does not have to wait for their transfer. */
     synchronized void dropLargeResults(Predicate<Event.Returned> isCancelled) {
         for (Message dropped : events.withdraw(event -> event instanceof Event.Returned returned && isCancelled.test(returned))) {
             events.addExpress(new Event.Unfinished(((Event.Returned) dropped).task(), true));
         }
     }
 
-    /** Adds an event that waits for no other. */
+    /** Queues an event that is sent without a batching delay. */
     synchronized Runnable report(Event event) {
         events.addExpress(event);
         hasUrgent = true;
         return answerIfDue();
     }
 
-    /** Returns whether the caller may lack the end of a task. */
+    /** Returns whether there may be a task completion that the caller has not received yet. */
     synchronized boolean hasUnconfirmedEnd() {
         return hasAddedEnd;
     }
@@ -157,7 +159,7 @@ final class Responder {
         try {
             return response.toBytes();
         } catch (OutOfMemoryError e) {
-            return member.onFailure(e); // the events are repeated
+            return member.onFailure(e); // the events will be resent
         }
     }
 

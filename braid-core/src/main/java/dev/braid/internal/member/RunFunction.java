@@ -21,10 +21,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The function of a run at a member. It is read by the first task, because users' classes may take long to load. */
+/** A run's function on a member. It is deserialized lazily by the first task, because user classes may be slow to load. */
 final class RunFunction {
 
-    /** This member cannot read the function, or an element. The message continues a sentence that begins with the member. */
+    /**
+     * Thrown if this member cannot deserialize the function or an element. The message is worded to follow the member's name, as in "does
+     * not have the class X".
+     */
     static final class RefusedException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -44,23 +47,23 @@ final class RunFunction {
         }
     }
 
-    /** The function with what all its tasks find. */
+    /** The deserialized function, and the propagated context that all of its tasks run in. */
     private record Loaded(TaskFunction<Object, @Nullable Object, Exception> function, ContextSnapshot context) {}
 
-    /** What the caller's observers have captured for a task, and its bytes. */
+    /** The state that the caller's observers captured for a task, in serialized and deserialized form. */
     private record Observed(Payload payload, ContextSnapshot context) {}
 
     private final MemberNode member;
     private final RunSettings settings;
     private final Payload bytes;
 
-    /** Not a monitor: deserialization runs users' code, and the tasks that wait for it must respond to cancellation. */
+    /** Guards deserialization, which runs user code. A monitor would not do, because waiting tasks must respond to cancellation. */
     private final ReentrantLock loading = new ReentrantLock();
 
     /** Written once, by the task that holds {@link #loading}. */
     private volatile @Nullable Loaded loaded;
 
-    /** That of the last task: most tasks have the same. */
+    /** Caches the observer state of the most recent task, because most tasks share the same state. */
     private volatile @Nullable Observed lastObserved;
 
     RunFunction(MemberNode member, Command.Open open) {
@@ -69,15 +72,16 @@ final class RunFunction {
         this.bytes = open.function();
     }
 
-    /** Returns whether the function could be read. */
+    /** Returns whether the function has been deserialized successfully. */
     boolean isLoaded() {
         return loaded != null;
     }
 
-    /** Returns a call of the function for {@code task}, with the caller's state set. */
+    /** Returns a callable that applies the function to the element of {@code task}, with the caller's propagated context installed. */
     Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, LateException, InterruptedException {
         Loaded known = load();
-        // Checked after loading, during which tasks pile up, but before reading the element, or a slow element would always be late.
+        // Check the start deadline after loading the function, because tasks pile up during loading. Check it before reading the element,
+        // because otherwise an element that is slow to deserialize would always miss the deadline.
         if (task.hasMissedStartDeadline(member.host())) {
             throw new LateException();
         }
@@ -132,7 +136,7 @@ final class RunFunction {
         }
     }
 
-    @SuppressWarnings("unchecked") // as the caller has sent it
+    @SuppressWarnings("unchecked") // the caller sends a function that matches its elements
     private static TaskFunction<Object, @Nullable Object, Exception> typed(Object function) {
         if (function instanceof TaskConsumer<?, ?> consumer) {
             return task -> {

@@ -1,9 +1,9 @@
 /**
- * A member of a cluster: runs tasks for callers on other machines. Start with {@link dev.braid.internal.member.MemberNode}.
+ * The member side of a cluster, which runs tasks for callers on other machines. Start with {@link dev.braid.internal.member.MemberNode}.
  *
- * <p>Each caller has a {@code CallerSession}, which carries out its commands, and a {@code Responder} with the events that it has not received.
- * Each of its runs is a {@code MemberRun}, a local run that takes its {@code MemberTask}s from a queue; {@code MemberFanIn} reports their ends.
- * The {@code ResourcePool} has the reservations of all callers.
+ * <p>Each caller has a {@code CallerSession}, which executes its commands, and a {@code Responder}, which buffers the events that the
+ * caller has not received yet. Each of the caller's runs is a {@code MemberRun}, a local run that takes {@code MemberTask}s from a queue.
+ * {@code MemberFanIn} reports their outcomes. The {@code ResourcePool} manages the reservations of all callers.
  */
 @NullMarked
 package dev.braid.internal.member;

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Passes the events of one run to an observer that overrides the flat methods of {@link Observer}. The start is reported by a call of its
- * own, {@link #begin}, so that an observer that throws there still receives the other events.
+ * Forwards the events of one run to an observer that overrides the flat methods of {@link Observer}, such as {@code runStarted}. The start
+ * is reported by a separate call, {@link #begin}, so that an observer that throws from it still receives the other events.
  */
 public record FlatObserverAdapter(Observer observer, Run run) implements Observer.OfRun {
 
@@ -28,7 +28,7 @@ public record FlatObserverAdapter(Observer observer, Run run) implements Observe
         observer.runEnded(run, summary);
     }
 
-    /** Passes the events of one task. */
+    /** Forwards the events of one task. */
     record FlatTask(Observer observer, Task task) implements Observer.OfTask {
 
         void begin() {

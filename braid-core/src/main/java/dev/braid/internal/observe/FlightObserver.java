@@ -5,9 +5,7 @@ import dev.braid.internal.flight.Flight;
 import dev.braid.internal.flight.RunEvent;
 import dev.braid.internal.text.SafeText;
 
-/**
- * Records runs as events of the Flight Recorder. Use this class only while the recorder {@linkplain Flight records} them.
- */
+/** Records runs as Flight Recorder events. Use this class only if {@link Flight} reports that runs are being recorded. */
 public final class FlightObserver implements Observer {
 
     @Override

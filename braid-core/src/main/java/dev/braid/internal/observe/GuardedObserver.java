@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** An observer that was added to a policy. Its failures are logged once, in however many runs, and it is disabled once it has blocked. */
+/**
+ * Wraps an observer that was added to a policy. Only the observer's first failure is logged, no matter how many runs use it. The observer
+ * is disabled once it has blocked.
+ */
 public final class GuardedObserver {
 
     private final Observer observer;
@@ -28,7 +31,7 @@ public final class GuardedObserver {
         this.recorder = recorder;
     }
 
-    /** Creates one for the Flight Recorder, which no user has added, and which sets nothing on the threads of tasks. */
+    /** Wraps the built-in Flight Recorder observer, which is not added by users and installs no state on task threads. */
     static GuardedObserver recorder(Observer observer) {
         return new GuardedObserver(observer, true);
     }
@@ -53,7 +56,7 @@ public final class GuardedObserver {
     Optional<String> errorType(String run, Throwable failure) {
         try {
             return disabled ? Optional.empty() : Objects.requireNonNull(observer.errorType(failure), "errorType returned null");
-        } catch (Throwable thrown) { // the observer that asks must not lose its event
+        } catch (Throwable thrown) { // otherwise the observer that requested the error type would lose its event
             reportFailure(run, thrown);
             return Optional.empty();
         }

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the observers of one run or task, one call at a time. Their exceptions are logged and not rethrown, and the
- * {@link ObserverWatchdog} finds a call that does not return.
+ * {@link ObserverWatchdog} detects any call that does not return.
  */
 public class ObserverCaller {
 
-    // `state` is the number of the current call, IDLE between calls. The calling thread moves it IDLE → n → IDLE, the watchdog
-    // n → INTERRUPTING → INTERRUPTED, with the interrupt in between; so the interrupt hits the call that was meant, or none. A calling
-    // thread that finds its number replaced waits for INTERRUPTED, which is a few instructions away, and clears the interrupt, unless the
-    // thread had been interrupted before.
+    // `state` holds the sequence number n of the current call, or IDLE between calls. The calling thread moves it IDLE → n → IDLE. The
+    // watchdog moves it n → INTERRUPTING, interrupts the thread, and then sets INTERRUPTED, so the interrupt can hit only the intended
+    // call. If the calling thread finds that n was replaced, it waits for INTERRUPTED, which takes only a few instructions. It then clears
+    // its interrupt status, unless it had already been interrupted before.
     private static final long IDLE = 0;
     private static final long INTERRUPTING = -1;
     private static final long INTERRUPTED = -2;
@@ -36,14 +36,15 @@ public class ObserverCaller {
 
     private volatile long state;
 
-    // The current call; written by its thread before the state, read by the watchdog after it.
+    // These fields describe the current call. The calling thread writes them before it writes `state`, and the watchdog reads them after it
+    // reads `state`.
     private long callCount;
     private @Nullable GuardedObserver calledObserver;
     private @Nullable Thread callingThread;
 
     /**
-     * Whether the thread was interrupted before the watchdog did it; written by the watchdog before INTERRUPTED, read by the thread after
-     * it.
+     * Whether the thread's interrupt status was already set when the watchdog interrupted it. The watchdog writes this before setting
+     * INTERRUPTED, and the thread reads it after seeing INTERRUPTED.
      */
     private boolean interruptedBefore;
 
@@ -60,7 +61,7 @@ public class ObserverCaller {
         return observers;
     }
 
-    /** Calls each of {@code targets}, which belong to the observers in their order, unless its observer is disabled. */
+    /** Delivers {@code event} to each target whose observer is enabled. {@code targets[i]} belongs to observer {@code i}. */
     final <O> void callEach(O[] targets, Consumer<? super O> event) {
         for (int i = 0; i < targets.length; i++) {
             O target = targets[i];
@@ -68,14 +69,14 @@ public class ObserverCaller {
         }
     }
 
-    /** Runs {@code event}, which calls the observer at {@code index}, unless that is disabled. */
+    /** Runs {@code event}, which calls the observer at {@code index}, unless that observer is disabled. */
     final void callIfEnabled(int index, Runnable event) {
         if (!observers[index].isDisabled()) {
             callAlways(index, event);
         }
     }
 
-    /** As {@link #callIfEnabled}, but also for a disabled observer, which must restore the thread state that it has set. */
+    /** Like {@link #callIfEnabled}, but also calls a disabled observer, which must still restore any thread state that it has set. */
     final void callAlways(int index, Runnable event) {
         call(index, "", Boolean.TRUE, () -> {
             event.run();
@@ -84,8 +85,8 @@ public class ObserverCaller {
     }
 
     /**
-     * Returns the result of {@code query}, which calls {@code method} of the observer at {@code index}; or {@code otherwise} if that
-     * throws, returns null or is disabled.
+     * Returns the result of {@code query}, which calls {@code method} on the observer at {@code index}. Returns {@code otherwise} if the
+     * observer throws, returns null or is disabled.
      */
     final <V> V query(int index, String method, V otherwise, Callable<? extends @Nullable V> query) {
         return observers[index].isDisabled() ? otherwise : call(index, method, otherwise, query);
@@ -122,8 +123,8 @@ public class ObserverCaller {
             return;
         }
         while (state != INTERRUPTED) {
-            // Ends soon: the watchdog has a platform thread, which needs no carrier. To park, this thread would have to clear its interrupt
-            // flag, which the watchdog reads and sets at this moment.
+            // The spin is short, because the watchdog runs on a platform thread and needs no carrier. To park instead, this thread would
+            // have to clear its interrupt status, which the watchdog is reading and setting right now.
             Thread.onSpinWait();
         }
         if (!interruptedBefore) {
@@ -132,7 +133,9 @@ public class ObserverCaller {
         state = IDLE;
     }
 
-    /** Lets the watchdog check this caller while {@code calls} runs. For calls that it does not find through their run. */
+    /**
+     * Runs {@code calls} with this object registered with the watchdog. Needed for calls that the watchdog cannot reach through their run.
+     */
     final void runWatched(Runnable calls) {
         ObserverWatchdog.INSTANCE.add(this);
         try {
@@ -145,7 +148,7 @@ public class ObserverCaller {
     /**
      * Disables and interrupts the observer if its call has made no progress since the last check. Called by the watchdog.
      *
-     * @param reporter runs the report of a blocked observer
+     * @param reporter the executor on which a blocked observer is reported
      */
     void check(Executor reporter) {
         long current = state;
@@ -165,7 +168,7 @@ public class ObserverCaller {
         if (!STATE.compareAndSet(this, current, INTERRUPTING)) {
             return;
         }
-        blocked.disable(); // before the call can return
+        blocked.disable(); // must happen before the interrupt lets the call return
         try {
             interruptedBefore = thread.isInterrupted();
             thread.interrupt();
@@ -174,7 +177,7 @@ public class ObserverCaller {
         }
         calledObserverDisabled();
         ClassLoader loader = thread.getContextClassLoader();
-        // Last, because the thread waits for the state.
+        // Report last, because the interrupted thread spins until the state is INTERRUPTED.
         reporter.execute(() -> ContextClassLoader.run(loader, () -> blocked.reportBlocked(run, stack)));
     }
 

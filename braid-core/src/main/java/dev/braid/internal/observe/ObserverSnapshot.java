@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that each observer of a policy has captured on one thread, to be set on others: the stages of a pipeline start on threads
- * without the state of the pipeline's caller. Immutable; many threads use one at once.
+ * The state that a policy's observers captured on one thread, for installing on other threads. It is needed because pipeline stages start
+ * on threads that lack the state of the pipeline's caller. Immutable, and shared between threads.
  */
 public final class ObserverSnapshot {
 
@@ -27,7 +27,7 @@ public final class ObserverSnapshot {
         this.snapshots = snapshots;
     }
 
-    /** Captures on the calling thread. */
+    /** Captures each observer's state on the calling thread. */
     public static ObserverSnapshot capture(List<GuardedObserver> all, String run) {
         if (all.isEmpty()) {
             return NONE;
@@ -44,12 +44,12 @@ public final class ObserverSnapshot {
         return new ObserverSnapshot(observers, run, List.copyOf(snapshots));
     }
 
-    /** Returns what the observers have captured, without the empty snapshots. */
+    /** Returns the observers' non-empty snapshots. */
     public List<Snapshot> snapshots() {
         return snapshots.stream().filter(snapshot -> snapshot != Snapshot.NOTHING).toList();
     }
 
-    /** Calls {@code block}, a method of the observer at {@code index}, with the state that this observer has captured. */
+    /** Calls {@code block}, which invokes the observer at {@code index}, with that observer's captured state installed. */
     <V> V callObserver(int index, Callable<V> block) throws Exception {
         if (index >= snapshots.size()) {
             return block.call();
@@ -62,7 +62,7 @@ public final class ObserverSnapshot {
         }
     }
 
-    /** Calls {@code block}, a user's function, with the state that all observers have captured. Their exceptions are only logged. */
+    /** Calls the user code in {@code block} with every observer's captured state installed. Exceptions from observers are only logged. */
     public <R extends @Nullable Object> R call(TaskCallable<? extends R, ?> block) throws Exception {
         if (snapshots.isEmpty()) {
             return block.call();

@@ -13,23 +13,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Checks every few seconds, while any run is observed, for observers that have blocked. Uses the system clock even where runs have a
- * virtual one, because an observer blocks in real time.
+ * Checks for blocked observers every few seconds while any run is being observed. Uses the system clock even if runs use a virtual clock,
+ * because observers block in real time.
  */
 public final class ObserverWatchdog {
 
-    /** The time between two checks. An observer that is in the same call at two consecutive checks has blocked. */
+    /** The time between two checks. An observer that is in the same call at two consecutive checks is considered blocked. */
     static final Duration PERIOD = Duration.ofSeconds(5);
 
     static final ObserverWatchdog INSTANCE = new ObserverWatchdog(SystemHost.INSTANCE);
 
-    /** The threads whose observer call may take long, each with a number that changes while the call makes progress. */
+    /** Maps each thread in a potentially long observer call to a counter that changes as long as the call makes progress. */
     private static final Map<Thread, LongSupplier> PROGRESS = new ConcurrentHashMap<>();
 
     private final Host host;
     private final Set<ObserverCaller> callers = ConcurrentHashMap.newKeySet();
 
-    /** Whether a check is scheduled; set by a thread that adds a caller, reset by a check that finds none. */
+    /** Whether a check is scheduled; set by a thread that adds a caller, reset by a check that finds no callers. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     private final Runnable periodicCheck = this::checkAndReschedule;
@@ -38,7 +38,9 @@ public final class ObserverWatchdog {
         this.host = host;
     }
 
-    /** Runs part of an observer call, which does not count as blocked if {@code progress} has changed between two checks. */
+    /**
+     * Runs {@code work} as part of an observer call. The call is not considered blocked as long as {@code progress} changes between checks.
+     */
     public static void runWithProgress(LongSupplier progress, Runnable work) {
         PROGRESS.put(Thread.currentThread(), progress);
         try {
@@ -73,7 +75,8 @@ public final class ObserverWatchdog {
 
     private void checkAndReschedule() {
         try {
-            check(host); // reports run on the host's executor: one may be slow or block like its observer, and must not stall all timers
+            // Report on the host's executor. Reporting may be slow, or may block as the observer did, and must not stall the timer thread.
+            check(host);
         } finally {
             reschedule();
         }
@@ -92,7 +95,7 @@ public final class ObserverWatchdog {
     /**
      * Checks all calls in progress.
      *
-     * @param reporter runs the reports of blocked observers
+     * @param reporter the executor on which blocked observers are reported
      */
     void check(Executor reporter) {
         Throwable thrown = null;

@@ -30,19 +30,19 @@ public final class RunObservation extends ObserverCaller {
     private final Run run;
     private final boolean observesTasks;
 
-    /** Whether this is reported as a run. The nested run of a hedge is reported as attempts of its task. */
+    /** Whether observers see this as a run. False for the nested run of a hedged task, whose tasks are reported as attempts. */
     private final boolean isReportedAsRun;
 
-    /** The listener of each observer for this run; null until the run begins. */
+    /** Each observer's listener for this run; null until the run starts. */
     private OfRun @Nullable [] listeners;
 
-    /** Returns the running tasks; written before the run has a task. */
+    /** Supplies the running tasks; written before the run's first task starts. */
     private Supplier<List<TaskObservation>> runningTasks = List::of;
 
-    /** Null unless the run is a pipeline or one of its stages; written before the run begins. */
+    /** Tells a listener that the run is a pipeline or a pipeline stage; null for other runs. Written before the run starts. */
     private @Nullable Consumer<OfRun> introduction;
 
-    /** The observers' state that is set on the thread while the run's start is reported. */
+    /** The observers' captured state, which is installed on the thread while the run's start is reported. */
     private final ObserverSnapshot snapshot;
 
     private RunObservation(
@@ -56,9 +56,9 @@ public final class RunObservation extends ObserverCaller {
     }
 
     /**
-     * Returns the observation of a run that is about to begin; null if neither an observer nor the Flight Recorder needs it.
+     * Returns the observation of a run that is about to start; null if neither an observer nor the Flight Recorder needs it.
      *
-     * @param snapshot the state that observers have captured, maybe on another thread; it is set while the run's start is reported
+     * @param snapshot the state that observers have captured, possibly on another thread; it is installed while the run's start is reported
      */
     public static @Nullable RunObservation of(
             List<GuardedObserver> observers, String name, OptionalInt limit, OptionalLong tasks, ObserverSnapshot snapshot) {
@@ -74,7 +74,7 @@ public final class RunObservation extends ObserverCaller {
         return new RunObservation(all.toArray(GuardedObserver[]::new), run, snapshot, !observers.isEmpty(), null);
     }
 
-    /** Returns an id that no other run has. */
+    /** Returns a unique run ID. */
     public static long nextId() {
         return IDS.incrementAndGet();
     }
@@ -92,27 +92,27 @@ public final class RunObservation extends ObserverCaller {
         return observesTasks;
     }
 
-    /** Returns what records the run's tasks for the Flight Recorder; null if that does not need them. */
+    /** Returns a recorder for the run's Flight Recorder task events; null if its tasks are not being recorded. */
     public @Nullable TaskRecorder taskRecorder() {
         return isReportedAsRun && Flight.recordsTasks() ? new TaskRecorder(run) : null;
     }
 
-    /** Returns the id by which observers know the run; a new one if they do not see it as a run. */
+    /** Returns the run ID that observers see, or a new ID if this run is not reported to them as a run. */
     public long id() {
         return isReportedAsRun ? run.id() : nextId();
     }
 
-    /** Makes the run a stage of a pipeline, before it begins. */
+    /** Marks the run as a pipeline stage. Must be called before the run starts. */
     public void setStageWaits(StageWaits waits) {
         introduction = listener -> listener.stageStarted(waits);
     }
 
-    /** Makes the run a whole pipeline, before it begins. */
+    /** Marks the run as a whole pipeline. Must be called before the run starts. */
     public void setPipelineProgress(PipelineProgress progress) {
         introduction = listener -> listener.pipelineStarted(progress);
     }
 
-    /** Reports the start of the run. {@code tasks} returns the tasks that are running when it is called, for the watchdog. */
+    /** Reports the start of the run. The watchdog calls {@code tasks} to find the tasks that are currently running. */
     public void begin(Supplier<List<TaskObservation>> tasks) {
         runningTasks = tasks;
         ObserverWatchdog.INSTANCE.add(this);
@@ -158,7 +158,7 @@ public final class RunObservation extends ObserverCaller {
 
     public void end(Summary summary) {
         try {
-            if (listeners != null) { // else the run could not begin
+            if (listeners != null) { // null if the run failed to start
                 callEach(listeners, listener -> listener.ended(summary));
             }
         } finally {
@@ -171,9 +171,10 @@ public final class RunObservation extends ObserverCaller {
     }
 
     /**
-     * Reports an event that several threads may report at once, so each uses a caller of its own and waits for no other.
+     * Reports an event that several threads may report concurrently. Each call uses its own {@link ObserverCaller}, so the threads do not
+     * wait for each other.
      *
-     * @param except the observers to leave out, which may have been added to another policy
+     * @param except the observers to skip; they match even if they were added to another policy
      */
     public void reportConcurrently(List<GuardedObserver> except, Consumer<OfRun> event) {
         ObserverCaller caller = new ObserverCaller(observers(), run.name());
@@ -188,7 +189,7 @@ public final class RunObservation extends ObserverCaller {
         });
     }
 
-    /** Returns the observation of a task that is about to begin. */
+    /** Returns the observation of a task that is about to start. */
     public TaskObservation observeTask(long index, long waitedNanos) {
         return new TaskObservation(observers(), new Task(run, index, Duration.ofNanos(waitedNanos)));
     }
@@ -196,8 +197,8 @@ public final class RunObservation extends ObserverCaller {
     /**
      * Reports the start of a task.
      *
-     * @param element what the task works on
-     * @param text returns the text by which people recognize it
+     * @param element the task's input element
+     * @param text supplies a human-readable description of the element
      */
     public void begin(TaskObservation task, Object element, Supplier<String> text) {
         task.begin(listeners(), element, text);

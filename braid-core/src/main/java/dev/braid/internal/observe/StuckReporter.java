@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to observers that a task is stuck: on a thread of its own, which an observer may block, and never after the task's end was
- * reported.
+ * Reports a stuck task to observers. The report runs on a separate thread, which an observer may block, and is never delivered after the
+ * task's completion has been reported.
  *
- * <p>Each call is added to a list before it checks whether the task is still late. The thread that reports the task's end replaces the list
- * by {@link #ENDED}, for good, and waits for the calls that were in it; a later call finds {@link #ENDED} and does nothing. The wait takes
- * as long as an observer does, and no longer than the watchdog needs to disable one that blocks. A disabled observer may return at any time
- * after that: it is not called again, and the thread that called it finds {@link #ENDED} before it calls the next observer. A flag that is
- * checked before each call is not enough: the end could be reported between the check and the call.
+ * <p>Each call adds itself to a list before it checks whether the task is still running. The thread that reports the task's completion
+ * permanently replaces the list with {@link #ENDED}, and waits for the calls that were in it. Any later call finds {@link #ENDED} and does
+ * nothing. The wait lasts until the observer returns or the watchdog disables it. A disabled observer may return at any later time: it is
+ * not called again, and the thread that called it finds {@link #ENDED} before calling the next observer. Checking a flag before each call
+ * would not be enough, because completion could be reported between the check and the call.
  */
 final class StuckReporter {
 
@@ -25,7 +25,10 @@ final class StuckReporter {
     private final GuardedObserver[] observers;
     private final String run;
 
-    /** The newest call in the list; added by its own thread, replaced by the thread that reports the task's end. */
+    /**
+     * The head of the list of calls. Each calling thread pushes its own call, and the thread that reports the task's completion replaces
+     * the head with {@link #ENDED}.
+     */
     private final AtomicReference<@Nullable Call> newest = new AtomicReference<>();
 
     StuckReporter(GuardedObserver[] observers, String run) {
@@ -37,7 +40,7 @@ final class StuckReporter {
 
         private final @Nullable Call previous;
 
-        /** Open until the call has returned, or its observer has been disabled. */
+        /** Counted down when the call returns or its observer is disabled. */
         private final CountDownLatch done = new CountDownLatch(1);
 
         Call(GuardedObserver[] observers, String run, @Nullable Call previous) {
@@ -52,9 +55,9 @@ final class StuckReporter {
     }
 
     /**
-     * Calls each of {@code listeners}, which belong to the observers in their order.
+     * Delivers {@code event} to each listener. {@code listeners[i]} belongs to observer {@code i}.
      *
-     * @param isLate returns whether the task still runs
+     * @param isLate returns whether the task is still running
      */
     void report(BooleanSupplier isLate, OfTask[] listeners, Consumer<OfTask> event) {
         for (int i = 0; i < listeners.length; i++) {
@@ -74,7 +77,7 @@ final class StuckReporter {
         }
     }
 
-    /** Adds a call to the list; returns null if the task has ended. */
+    /** Adds a call to the list; returns null if the task has finished. */
     private @Nullable Call begin() {
         while (true) {
             Call last = newest.get();
@@ -88,7 +91,7 @@ final class StuckReporter {
         }
     }
 
-    /** Waits for the calls in progress and prevents later ones. Called when the task has ended. */
+    /** Waits for the calls in progress and prevents later ones. Called when the task has finished. */
     void end() {
         for (Call call = newest.getAndSet(ENDED); call != null; call = call.previous) {
             UninterruptibleWait.await(call.done::await);

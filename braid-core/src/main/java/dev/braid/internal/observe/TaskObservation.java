@@ -23,13 +23,13 @@ public final class TaskObservation extends ObserverCaller {
 
     private final Task task;
 
-    /** The listener of each observer for this task. */
+    /** Each observer's listener for this task. */
     private final OfTask[] listeners;
 
-    /** The listener of each observer for the current attempt; null between attempts, and where attempts are not reported one by one. */
+    /** Each observer's listener for the current attempt; null between attempts, or if attempts are not reported individually. */
     private OfAttempt @Nullable [] attemptListeners;
 
-    /** How the current attempt has ended; null until then. */
+    /** The outcome of the current attempt; null until the attempt finishes. */
     private @Nullable Outcome<?> attemptOutcome;
 
     /** Null unless the task returns a result that its retry rule has rejected. */
@@ -45,7 +45,7 @@ public final class TaskObservation extends ObserverCaller {
         this.stuckReporter = new StuckReporter(observers, task.run().name());
     }
 
-    /** Reports the start of the task to the run's listeners, which return those of the task. */
+    /** Reports the start of the task to the run's listeners, each of which returns a listener for the task. */
     void begin(OfRun[] runListeners, Object element, Supplier<String> text) {
         for (int i = 0; i < listeners.length; i++) {
             OfRun run = runListeners[i];
@@ -65,7 +65,10 @@ public final class TaskObservation extends ObserverCaller {
         callEach(listeners, listener -> listener.retried(outcome, backOff));
     }
 
-    /** Records that the task's result was rejected. Observers learn it with the end of the task, once it has released its permits. */
+    /**
+     * Records that the retry rule rejected the task's result. Observers are notified when the task finishes, after it has released its
+     * permits.
+     */
     public void recordExhaustion(RetriesExhaustedException reason) {
         exhaustion = reason;
     }
@@ -87,15 +90,15 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Reports the end of the task. With several observers, the thread state that each sets for functions is set again for these calls, so
-     * that a metric finds the current span for its exemplar. Observers that set something come first, so that a span that is created lazily
-     * has ended by then, and is not created only for the exemplar.
+     * Reports that the task has finished. If there are several observers, the thread state that they install around the task's function is
+     * installed again for these calls, so that a metric can find the current span for its exemplar. Observers that install state are called
+     * first. That way a lazily created span has already ended when the metric is recorded, and is not created just for the exemplar.
      */
     public void ended(Outcome<?> outcome, Duration elapsed) {
         endAttempt();
         RetriesExhaustedException reason = exhaustion;
         if (reason != null) {
-            exhaustion = null; // it holds the result
+            exhaustion = null; // do not retain the exception, which references the result
             callEach(listeners, listener -> listener.exhausted(reason));
         }
         if (!maySeveralSetState()) {
@@ -128,21 +131,21 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Reports that the task does not stop. Called on a thread that observers may block.
+     * Reports that the task is still running after being cancelled. Called on a thread that observers may block.
      *
-     * @param isLate returns whether the task still runs
+     * @param isLate returns whether the task is still running
      * @param late the time since the task was cancelled
      */
     public void stuck(BooleanSupplier isLate, Duration late, List<StackTraceElement> stack) {
         stuckReporter.report(isLate, listeners, listener -> listener.stuck(late, stack));
     }
 
-    /** Waits for calls of {@link #stuck} in progress and prevents later ones. Called when the task has ended. */
+    /** Waits for any {@link #stuck} calls in progress, and prevents later ones. Called when the task has finished. */
     public void endStuckReports() {
         stuckReporter.end();
     }
 
-    // Attempts: one after another, or the two of a hedge as tasks of a nested run
+    // Attempts. They run sequentially, except that the two attempts of a hedged task run as the tasks of a nested run.
 
     public void attemptStarted(int number) {
         Attempt attempt = new Attempt(number, false);
@@ -154,7 +157,7 @@ public final class TaskObservation extends ObserverCaller {
         attemptListeners = started;
     }
 
-    /** Records how the attempt has ended. Observers learn it from {@link #endAttempt}, or with the end of the task. */
+    /** Records the attempt's outcome. Observers are notified by {@link #endAttempt}, or when the task finishes. */
     public void recordAttempt(Outcome<?> outcome) {
         attemptOutcome = outcome;
     }
@@ -173,7 +176,7 @@ public final class TaskObservation extends ObserverCaller {
      * Returns the observation of a hedge's nested run, which reports its tasks as attempts of this task.
      *
      * @param number the number of the attempt that is hedged
-     * @param delay the time after which the second attempt begins
+     * @param delay the time after which the second attempt starts
      * @param context this task's context
      */
     public RunObservation observeHedge(int number, Duration delay, Context context) {
@@ -220,7 +223,10 @@ public final class TaskObservation extends ObserverCaller {
             attempt.ended(outcome);
         }
 
-        /** Reports the slower attempt, if that was cancelled alone. If the whole task was cancelled, the task itself is reported. */
+        /**
+         * Reports the losing attempt as stuck if only that attempt was cancelled. If the whole task was cancelled, the task is reported
+         * separately.
+         */
         @Override
         public void stuck(Duration late, List<StackTraceElement> stack) {
             if (!context.isCancelled()) {

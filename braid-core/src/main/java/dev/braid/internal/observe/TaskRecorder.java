@@ -7,8 +7,8 @@ import dev.braid.internal.flight.TaskEvent;
 import dev.braid.internal.text.SafeText;
 
 /**
- * Records the tasks of one run as events of the Flight Recorder. It is no observer, because nearly all tasks are shorter than the events'
- * threshold and should cost little. Use this class only while the recorder {@linkplain Flight records} tasks.
+ * Records the tasks of one run as Flight Recorder events. It is not an observer, because nearly all tasks are shorter than the event
+ * threshold, and the overhead for them must be small. Use this class only if {@link Flight} reports that tasks are being recorded.
  */
 public final class TaskRecorder {
 
@@ -18,12 +18,12 @@ public final class TaskRecorder {
         this.run = run;
     }
 
-    /** Returns the event of a task that begins now, for {@link #end}. */
+    /** Starts timing a task, and returns the event to pass to {@link #end}. */
     public Object begin(long waitedNanos) {
         return TaskEvent.start(waitedNanos);
     }
 
-    /** Ends a task, and records it if it has taken long enough. */
+    /** Stops timing a task, and records it if it exceeded the event threshold. */
     public void end(Object begun, long index, Outcome<?> outcome) {
         TaskEvent event = (TaskEvent) begun;
         if (!event.finish()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the members that own the keys of a run's elements. Its lookups run user code, and may block. */
 final class Affinity {
 
-    /** An element's key. Instances are equal if their owners are, because tasks are deferred by owner. */
+    /** An element's key and the member that owns it. Equality compares only the owner, because tasks are deferred per owner. */
     private record OwnedKey(@Nullable Object key, @Nullable String owner) {
 
         @Override
@@ -34,7 +34,10 @@ final class Affinity {
         this.run = run;
     }
 
-    /** Returns the limit that defers tasks while their owner is full. The key function sees the same state as in an attempt. */
+    /**
+     * Returns the per-key limit that defers tasks while the owner of their key is at capacity. The key function runs with the same
+     * propagated state as it would in an attempt.
+     */
     KeyLimit limitPerOwner(RunPlan plan) {
         ContextSnapshot state = ContextSnapshot.capture(plan.with(plan.threads().forWaiting())).betweenTasks(plan);
         return new KeyLimit.PerMember(element -> tryLookUp(element, state), key -> limitOf((OwnedKey) key));
@@ -50,7 +53,7 @@ final class Affinity {
             Object key = state.<@Nullable Object, RuntimeException>call(() -> keyOf(element));
             return new OwnedKey(key, ownerOfKey(key));
         } catch (RuntimeException _) {
-            return null; // each attempt then computes the key itself, and fails there, where it can be retried
+            return null; // Each attempt then recomputes the key, so the exception is thrown inside the attempt and can be retried.
         } catch (InterruptedException e) {
             throw Exceptions.<RuntimeException>sneakyThrow(e);
         }

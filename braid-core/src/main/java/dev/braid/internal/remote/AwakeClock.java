@@ -3,9 +3,9 @@ package dev.braid.internal.remote;
 import dev.braid.internal.host.Host;
 
 /**
- * Measures the silence of members. It leaves out the times in which this process is paused or has no run, because nobody listens then. It is
- * read several times a second otherwise, so a longer step between two readings is such a gap, and counts as a short one. Used under the lock
- * of the cluster.
+ * A clock for measuring how long members have been silent. It excludes periods in which this process is paused or has no active run,
+ * because it is not listening for responses then. At all other times the clock is read several times a second, so a longer interval between
+ * readings must be such a gap, and is capped at {@link #MAX_STEP_NANOS}. Used under the lock of the {@link Cluster}.
  */
 final class AwakeClock {
 
@@ -27,7 +27,7 @@ final class AwakeClock {
         return awake;
     }
 
-    /** Returns the time with all gaps, as members count it. */
+    /** Returns the host's time, which, like the members' clocks, keeps running while this process is paused or idle. */
     long withGaps() {
         return host.nanoTime();
     }

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks of one run that wait for a member and have the same constraints. If the first cannot be placed, none can, so the cost of looking
- * for a member does not grow with the number of waiting tasks. Used under the lock of the {@link Cluster}.
+ * A queue of one run's tasks that are waiting for a member and have the same constraints. If the first task cannot be placed, none of them
+ * can, so the cost of finding a member does not grow with the number of waiting tasks. Used under the lock of the {@link Cluster}.
  */
 final class Backlog implements SentReservation.Claimant {
 
@@ -16,8 +16,8 @@ final class Backlog implements SentReservation.Claimant {
      *
      * @param target the owner of its key, if the task waits for that member only
      * @param type the class of its element, if that matters
-     * @param sibling the member with the other attempt of a hedged task
-     * @param losses null unless the task is a suspect
+     * @param sibling the member that is running the other attempt of a hedged task
+     * @param losses null unless the task is {@linkplain Suspects suspected} of crashing members
      */
     record Constraints(
             RemoteRun run,
@@ -42,10 +42,10 @@ final class Backlog implements SentReservation.Claimant {
     final Constraints constraints;
     final SequencedSet<SentTask> tasks = new LinkedHashSet<>();
 
-    /** The best fit of any member when they were last compared. */
+    /** The best fit that any member offered for these tasks when the members were last compared. */
     Fit fit = Fit.NONE;
 
-    /** The reservations, once tasks wait for resources. */
+    /** Manages the resource reservations for these tasks; null until they have to wait for resources. */
     @Nullable ResourceSearch search;
 
     private final Suspects suspects;
@@ -55,7 +55,7 @@ final class Backlog implements SentReservation.Claimant {
         this.suspects = suspects;
     }
 
-    /** Returns whether the member fits best, and has room for the first task. */
+    /** Returns whether the member is among the best fits for the first task, and has capacity for it. */
     boolean accepts(MemberLink link) {
         SentTask first = tasks.getFirst();
         return fit.isAvailableAt(link, first) && suspects.admits(link, first);

@@ -1,15 +1,18 @@
 package dev.braid.internal.remote;
 
 /**
- * Measures how long the tasks of a run take, and decides how many of them a member gets at a time: enough to keep it busy until more have
- * arrived, but no more, because others may be faster. Used under the lock of the cluster.
+ * Measures how long a run's tasks take, and decides how many to assign to a member at a time. A member should have enough tasks to stay
+ * busy until more arrive, but no more, because other members may be faster. Used under the lock of the {@link Cluster}.
  */
 final class CapacityEstimator {
 
-    /** The work that each slot of a member should have in advance. */
+    /** How much work, measured in execution time, should be queued on a member for each of its slots. */
     private static final long AHEAD_NANOS = 75_000_000;
 
-    /** The same towards the end of a run: about as long as a message takes, so that no member waits for its next task. */
+    /**
+     * Replaces {@link #AHEAD_NANOS} toward the end of a run. It is roughly the latency of a message, so that no member has to wait for its
+     * next task.
+     */
     private static final long MIN_AHEAD_NANOS = 5_000_000;
 
     private static final long REQUEST_COST_NANOS = 50_000;
@@ -20,16 +23,16 @@ final class CapacityEstimator {
 
     private static final long WAITING_RETRIES_PER_SLOT = 3;
 
-    /** The weight of a new measurement: one in this many. */
+    /** Each new measurement has a weight of 1/N in the moving averages, where N is this value. */
     private static final int MEMORY = 16;
 
-    /** The bytes that the tasks of one member and their results may take at the caller. */
+    /** The maximum memory that the caller may use for one member's tasks and their results. */
     private static final double MAX_BYTES = 32 << 20;
 
     private double averageNanos;
     private double averageBytes;
 
-    /** How many tasks may wait at a member for each of its slots. */
+    /** The maximum number of tasks that may be queued on a member per slot. */
     private double maxAheadPerSlot = MAX_TASKS;
 
     void recordDuration(long nanos) {
@@ -41,7 +44,10 @@ final class CapacityEstimator {
         averageBytes = averaged(averageBytes, bytes);
     }
 
-    /** Limits the tasks that are sent in advance. The limit falls at once and rises slowly, because earlier tasks may still wait. */
+    /**
+     * Limits how many tasks are sent ahead of a free slot. The limit drops immediately but rises slowly, because earlier tasks may still be
+     * queued.
+     */
     void limitAhead(double perSlot) {
         maxAheadPerSlot = Math.min(perSlot, maxAheadPerSlot + (Math.min(perSlot, 2 * maxAheadPerSlot + 1) - maxAheadPerSlot) / MEMORY);
     }
@@ -51,17 +57,17 @@ final class CapacityEstimator {
         return averageNanos == 0 ? unknown : (long) averageNanos;
     }
 
-    /** Returns how many extra tasks may wait for a retry, for a member with {@code slots}. */
+    /** Returns how many extra tasks may be waiting to retry, for a member with the given number of slots. */
     long waitingRetriesFor(int slots) {
         return Math.clamp(affordableTasks() - slots, 0, WAITING_RETRIES_PER_SLOT * slots);
     }
 
-    /** Returns whether tasks are known to take less time than a request costs. */
+    /** Returns whether the average task is known to be shorter than the overhead of a request. */
     boolean areTasksTrivial() {
         return averageNanos > 0 && averageNanos < REQUEST_COST_NANOS;
     }
 
-    /** Returns how many elements of an iterator may be deferred for each member with {@code slots}. */
+    /** Returns how many elements of an iterator may be deferred for each member with the given number of slots. */
     long lookaheadFor(int slots) {
         return Math.min(LOOKAHEAD_PER_SLOT * slots, affordableTasks());
     }
@@ -76,12 +82,12 @@ final class CapacityEstimator {
         return average == 0 ? value : average + (value - average) / MEMORY;
     }
 
-    /** Returns how many tasks a member with {@code slots} should have. Before the first measurement that is one for each slot. */
+    /** Returns how many tasks to assign to a member with the given number of slots; one per slot before the first measurement. */
     long tasksFor(int slots) {
         return tasksFor(slots, AHEAD_NANOS);
     }
 
-    /** Returns the same for the end of a run, when a member with many tasks could be the last by far. */
+    /** Like {@link #tasksFor(int)}, but for the end of a run, when a member with a long queue could finish long after the others. */
     long minTasksFor(int slots) {
         return tasksFor(slots, MIN_AHEAD_NANOS);
     }

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so this bound keeps an
  * infinite iterator from exhausting memory.
  *
- * <p>Elements of a collection do not count while they are queued for a per-key slot, or one busy key would leave the members idle. They
- * have no thread, and are in memory anyway. Queued elements of an iterator are exempt only up to a <em>lookahead</em>. A queued task
- * resumes only if there is room, or in place of one that has finished, so the bound still holds.
+ * <p>Elements of a collection do not count toward the bound while they are queued for a per-key slot; otherwise one busy key would leave
+ * the members idle. They have no thread, and are in memory anyway. Queued elements of an iterator are exempt only up to a
+ * <em>lookahead</em>. A queued task resumes only if there is spare capacity, or in place of one that has finished, so the bound still
+ * holds.
  *
  * <p>Never {@linkplain Source#consumes consumes} tasks, even if the underlying source does: no member would run them after a cancellation.
  */
@@ -39,10 +40,10 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     /** How many tasks may be claimed but unfinished; written as members respond. */
     private volatile long capacity = 1;
 
-    /** How many queued elements of an iterator do not count toward the capacity; written with it. */
+    /** How many queued elements of an iterator do not count toward the capacity; written together with {@link #capacity}. */
     private volatile long lookahead;
 
-    /** The run that claims tasks here; written by its first claim. */
+    /** The run that claims tasks from this source; written by its first claim. */
     private volatile @Nullable EnclosingRun run;
 
     /** Creates a source that calls {@code begin} at least once before it hands out the first task. */
@@ -86,7 +87,8 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     }
 
     private long room() {
-        // A task is dequeued before its predecessor counts as ended. Reading in the opposite order never mistakes that for room.
+        // A queued task is dequeued before its predecessor is counted in `ended`. Reading `ended` before `queued` ensures that such a
+        // handoff is never mistaken for spare capacity.
         return capacity - tasks.claimed() + ended.get() + (inMemory ? queued.get() : Math.min(queued.get(), lookahead));
     }
 

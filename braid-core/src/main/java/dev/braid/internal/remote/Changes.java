@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What remains to be done after a change of the {@link Cluster}, without its lock. */
+/** Collects the side effects of a change to the {@link Cluster}, so that they can be applied after its lock is released. */
 final class Changes {
 
     final Set<MemberLink> touched = new LinkedHashSet<>();
@@ -15,17 +15,17 @@ final class Changes {
     final Set<RemoteRun> resized = new LinkedHashSet<>();
     final List<CapacitySource> deferring = new ArrayList<>(0);
 
-    /** A request to the member may be due. */
+    /** Records that a request may need to be sent to the member. */
     void touch(MemberLink link) {
         touched.add(link);
     }
 
-    /** The run may have another number of tasks at its members. */
+    /** Records that the run's capacity for in-flight tasks must be recomputed. */
     void resize(RemoteRun run) {
         resized.add(run);
     }
 
-    /** The owners of keys may have room for more of the run's deferred tasks. */
+    /** Records that the run's deferred tasks must be reconsidered, because the owners of their keys may now have capacity. */
     void resumeDeferred(RemoteRun run) {
         CapacitySource source = run.source();
         if (source != null && run.defersByOwner()) {

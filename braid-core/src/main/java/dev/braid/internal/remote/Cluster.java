@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster, as the runs of this process use them: discovers them, exchanges requests with them, and detects their loss.
+ * The caller's view of a cluster, shared by the runs in this process. It discovers members, sends requests to them, and detects their loss.
  *
  * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for {@link #REACH_NANOS}.
- * That is longer than the lease after which a member cancels the tasks of a caller, so a task hardly ever runs in two places.
+ * That timeout is longer than the lease after which a member cancels a caller's tasks, so a task almost never runs in two places at once.
  */
 public final class Cluster {
 
@@ -43,7 +43,7 @@ public final class Cluster {
     /** The interval for discovering members and resending lost requests. */
     private static final long TICK_NANOS = 100_000_000;
 
-    /** How many members, on average, a tick may ask for a fresh report of their load. */
+    /** The maximum number of members, on average, that one tick polls for their current load. */
     private static final int LOAD_POLLS = 8;
 
     private final Transport transport;
@@ -52,13 +52,13 @@ public final class Cluster {
     /** Identifies this cluster object to the members. */
     private final long id = host.random().nextLong();
 
-    // Used only while the lock is held, mostly in lambdas, where Error Prone cannot check it. No outside code is called under the lock: see
-    // Changes.
+    // These fields are guarded by this, but are mostly used in lambdas, where Error Prone cannot check that. External code is never called
+    // with the lock held; see change().
     private final AwakeClock clock = new AwakeClock(host);
     private final Membership members = new Membership(clock, host);
     private final Dispatcher dispatcher = new Dispatcher(members, clock, host);
     private List<String> listed = List.of(); // the engine's last list of members
-    private long reviewedVersion; // the version of the membership that the runs have been adjusted to
+    private long reviewedVersion; // the membership version that the runs were last updated for
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
     private int nextRun;
     private long nextSession;
@@ -68,7 +68,7 @@ public final class Cluster {
     /** Set by a tick while it lists the members, so that a blocked engine does not tie up one more thread with each tick. */
     private final AtomicBoolean refreshing = new AtomicBoolean();
 
-    /** Creates a cluster on the machine that the calling code runs on. */
+    /** Creates the local machine's view of the cluster. */
     public Cluster(Transport transport) {
         this.transport = transport;
     }
@@ -111,7 +111,10 @@ public final class Cluster {
 
     // Runs
 
-    /** Creates a run, which the caller must close. It starts with its first task, because a result stream may never be read. */
+    /**
+     * Creates a run, which the caller must close. The run does not start until it claims its first task, because a result stream may never
+     * be read.
+     */
     synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, Class<?> functionType) {
         OutlierDetector outliers = members.outliersOf(functionType, options.requirements().tags());
         return new RemoteRun(this, nextRun++, plan, options, settings, function, outliers);
@@ -147,8 +150,8 @@ public final class Cluster {
     }
 
     /**
-     * A member that was drained, unreachable or unsuitable may have recovered since the last run, and nobody asked it meanwhile. So such
-     * members are asked again, and the tasks whose keys they own wait for the response.
+     * If the run uses affinity, polls the members that were drained, unreachable or unsuitable. They may have recovered since the last run,
+     * and members are not polled between runs. Tasks whose keys they own wait for the response.
      */
     private void probeOwners(RemoteRun run, Changes changes) {
         if (run.options.affinity() == null) {
@@ -162,14 +165,20 @@ public final class Cluster {
                 });
     }
 
-    /** A member that gets no tasks may have been restarted, perhaps with other tags or classes, and would not report that unless polled. */
+    /**
+     * Polls a member that receives no tasks. It may have been restarted, perhaps with different tags or classes, and would not report that
+     * otherwise.
+     */
     private void askIfLeftOut(MemberLink link) {
         if (!link.isUsable() || (link.connection.isQuiet() && members.isExcludedFromRun(link))) {
             link.connection.ask();
         }
     }
 
-    /** A member that reported load gets fewer tasks, so without polling the caller might never learn that it is idle again. */
+    /**
+     * Occasionally polls a member that reported load from other callers. Such a member gets fewer tasks, so this caller might otherwise
+     * never learn that it is idle again.
+     */
     private void askIfLoadIsStale(MemberLink link) {
         if (link.connection.otherTasks() > 0 && link.connection.isQuiet() && host.random().nextInt(members.links().size()) < LOAD_POLLS) {
             link.connection.ask();
@@ -200,7 +209,7 @@ public final class Cluster {
             if (tick == null) {
                 return;
             }
-            tick.cancel(); // the timer may belong to a later run
+            tick.cancel(); // a later run may have scheduled a new timer in the meantime
             tick = host.schedule(TICK_NANOS, this::tick); // scheduled first, so that an exception cannot stop the ticks
         }
         SystemHost.runOffTimer(this::refresh); // the engine is user code
@@ -270,7 +279,7 @@ public final class Cluster {
         change(changes -> dispatcher.onTokensRenewed(task, changes));
     }
 
-    /** Resends a task that ran on {@code link} to another member. {@code reason} completes a sentence about the first member. */
+    /** Resends a task that ran on {@code link} to another member. {@code reason} is worded to follow the first member's name. */
     void sendElsewhere(SentTask task, MemberLink link, String reason) {
         change(changes -> dispatcher.onRefused(link, task, reason, changes));
     }
@@ -334,10 +343,12 @@ public final class Cluster {
         }
         Set<String> names = new HashSet<>(found);
         List<MemberLink> gone = members.links().stream().filter(link -> !names.contains(link.member)).toList();
-        gone.forEach(members::remove); // remove them all first, so that no lost member gets another's tasks
+        // Remove all lost members before reassigning their tasks, so that no task is moved to another lost member.
+        gone.forEach(members::remove);
         List<MemberLink> joined = found.stream().distinct().filter(member -> members.get(member) == null).map(this::newLink).toList();
         joined.forEach(members::put);
-        members.shuffled(joined).forEach(changes::touch); // the first to respond gets the first task
+        // Contact the new members in random order, because the first to respond gets the first task.
+        members.shuffled(joined).forEach(changes::touch);
         gone.forEach(link -> lose(link, changes));
         listed = found;
     }
@@ -358,7 +369,7 @@ public final class Cluster {
         return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now(), members::updateLoad);
     }
 
-    /** Starts a new session with the member of a link that is about to be lost. */
+    /** Replaces a link that is about to be declared lost with a new session to the same member. */
     private MemberLink replace(MemberLink link, Changes changes) {
         MemberLink next = newLink(link.member);
         next.defect = link.defect;
@@ -444,7 +455,7 @@ public final class Cluster {
 
     private void onFailed(MemberLink link, Outgoing request, Throwable reason) {
         String defect = reason instanceof IncompatibleException || reason instanceof EngineException ? SafeText.message(reason) : null;
-        String problem = SafeText.of(reason); // user code, so it runs outside the lock
+        String problem = SafeText.of(reason); // toString() is user code, so call it outside the lock
         change(changes -> {
             link.connection.fail(request);
             link.hasFailed = true;
@@ -477,7 +488,8 @@ public final class Cluster {
         }
         try {
             change(changes -> receive(link, request, response, changes));
-        } catch (RuntimeException | OutOfMemoryError e) { // events are lost, and their tasks would wait forever
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // The response's events are lost. Restart the session, because their tasks would otherwise wait forever.
             BraidLog.log(Level.WARNING, "could not process a response from the member " + link.member, e);
             change(changes -> restart(link, changes));
         }
@@ -518,7 +530,7 @@ public final class Cluster {
             return;
         }
         boolean grows;
-        synchronized (this) { // also held while setting the capacity, or a stale value could overwrite a newer one
+        synchronized (this) { // set the capacity under the lock, so that a stale value cannot overwrite a newer one
             grows = source.setCapacity(run.capacityWith(source.left()), run.lookahead());
         }
         if (grows) {
@@ -526,7 +538,10 @@ public final class Cluster {
         }
     }
 
-    /** Returns how many tasks of a run may be in flight for the keys of one owner. If it cannot run them, they may use all others. */
+    /**
+     * Returns how many of a run's tasks may be in flight for one owner's keys. There is no limit if the owner cannot run them, because they
+     * may then run on any other member.
+     */
     synchronized int capacityOf(String owner, RemoteRun run) {
         MemberLink link = members.get(owner);
         if (link != null && dispatcher.isUndecided(link, run)) {
@@ -536,7 +551,7 @@ public final class Cluster {
         return slots == 0 ? Integer.MAX_VALUE : run.capacityOf(owner, slots);
     }
 
-    /** Returns how many of a run's slots have no task: at {@code owner}, or at all members if that is null or gone. */
+    /** Returns how many of the run's slots are empty on {@code owner}, or on all members if {@code owner} is null or has left. */
     synchronized long emptySlots(@Nullable String owner, RemoteRun run) {
         MemberLink link = owner == null ? null : members.get(owner);
         return link == null ? run.slotCount() - run.tasksAtMembers : link.slots() - link.taskCount(run);

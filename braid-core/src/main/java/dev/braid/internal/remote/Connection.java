@@ -14,36 +14,38 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session with a member: decides when a request is due, and what it carries. Guarded by the {@link Cluster}.
+ * The caller's side of a session with one member. It decides when a request is due and what the request contains. Guarded by the
+ * {@link Cluster}.
  *
- * <p>While the caller waits for events, one request is always under way, which the member holds until there is something to say. A second one
- * carries urgent commands that have come meanwhile, and all others with them.
+ * <p>While the caller is waiting for events, one request is always in flight, and the member holds it until there is something to report.
+ * If urgent commands are added in the meantime, a second request carries them, along with all other unsent commands.
  *
- * <p>After {@link #OVERDUE_NANOS} of silence a further request follows, which repeats nothing: the earlier one may only be slow, and its
- * response counts whenever it comes. A request is lost if the engine says so, or if one that was sent that much later has been answered.
+ * <p>After {@link #OVERDUE_NANOS} of silence, another request is sent. It retransmits nothing, because the earlier request may just be
+ * slow, and its response is accepted whenever it arrives. A request is considered lost if the engine reports a failure, or if a request
+ * sent at least {@link #OVERDUE_NANOS} later has been answered.
  */
 final class Connection {
 
     private static final int MAX_REQUESTS = 2;
 
-    /** Members answer within a tenth of this. */
+    /** The time after which a response is overdue. Members normally respond within a tenth of this time. */
     private static final long OVERDUE_NANOS = 1_000_000_000;
 
-    /** How long a member that has not answered yet is left alone after a lost request: it may not run Braid. */
+    /** The delay before retrying a lost request to a member that has never responded, and so may not be running Braid. */
     private static final long UNKNOWN_PAUSE_NANOS = 500_000_000;
 
-    /** A greater delay is an outage, which says nothing about later responses. */
+    /** Caps each jitter sample. A longer delay is an outage, and does not predict the timing of later responses. */
     private static final long MAX_JITTER_NANOS = 100_000_000;
 
     private static final int JITTER_MEMORY = 16;
 
-    /** A request on its way. */
+    /** A request in flight. */
     static final class Outgoing {
 
         final Request request;
         private final long number;
         private final long time;
-        private final long firstTask; // the first task that no earlier request has carried
+        private final long firstTask; // the lowest task ID that was not included in an earlier request
 
         private Outgoing(Request request, long number, long time, long firstTask) {
             this.request = request;
@@ -59,34 +61,34 @@ final class Connection {
     private long token; // 0 before the first response
 
     private final Outbox commands = new Outbox();
-    private boolean hasUrgent; // whether an unsent command should not wait for a response
+    private boolean hasUrgent; // whether an unsent command should be sent without waiting for a response
     private long firstUnsentTask;
     private final Inbox<Event> events = new Inbox<>(Event.class);
-    private long confirmedEvents; // how many the last request has confirmed
+    private long confirmedEvents; // how many events the last request acknowledged
 
     private final List<Outgoing> underWay = new ArrayList<>();
-    private long lastSent; // the number of the newest request, from 1
+    private long lastSent; // the sequence number of the newest request, starting at 1
     private long lastSettled; // the number of the newest request that was answered, lost or overdue
     private boolean isGathering; // whether a thread is about to send the next request
     private boolean isAsked; // whether a request is due even without commands
-    private boolean isOverdue; // whether a request is due beside those under way
-    private boolean isMissingResponse; // since the last response, a request was lost or overdue
+    private boolean isOverdue; // whether a response is overdue, so that an additional request must be sent
+    private boolean isMissingResponse; // whether a request has been lost or overdue since the last response
     private boolean isFailing; // whether the next request must wait for a tick, because the last one was lost
     private long lastActivity; // when a request was last sent, answered or lost
     private long lastLoss; // when a request was last lost, on the clock that also runs while the caller is idle
 
-    /** When the member last answered or, if nothing was under way then, when the next request was sent. */
+    /** When the member last responded. If no request was in flight after that response, this is when the next request was sent. */
     private long lastContact;
 
-    /** The same on the clock of the member; never later than the truth. */
+    /** {@link #lastContact} on the member's clock. The estimate may be too early, but never too late. */
     private long contactThere;
 
-    private long newestResponse; // its time, on the clock of the member
-    private int slots; // by that response
-    private int otherTasks; // likewise
-    private int revision; // likewise
-    private long clockOffset; // what the member's clock is ahead, at least
-    private long roundTripNanos; // the shortest so far
+    private long newestResponse; // the timestamp of the newest response, on the member's clock
+    private int slots; // as reported in the newest response
+    private int otherTasks; // as reported in the newest response
+    private int revision; // as reported in the newest response
+    private long clockOffset; // a lower bound on how far the member's clock is ahead of ours
+    private long roundTripNanos; // the shortest round trip so far
     private long jitterNanos; // the average difference between the transit times of successive responses (RFC 3550)
 
     Connection(long caller, long session, AwakeClock clock) {
@@ -95,13 +97,13 @@ final class Connection {
         this.clock = clock;
     }
 
-    /** Adds a command, which is sent at once. */
+    /** Adds a command to be sent immediately. */
     void send(Command command) {
         commands.add(command);
         hasUrgent = true;
     }
 
-    /** Adds a command that is sent at once, and before those that have not been sent yet. */
+    /** Adds a command to be sent immediately, ahead of the unsent commands. */
     void sendFirst(Command command) {
         commands.addExpress(command);
         hasUrgent = true;
@@ -112,12 +114,12 @@ final class Connection {
         return commands.withdraw(isUnwanted);
     }
 
-    /** Returns whether the member has carried out all commands. */
+    /** Returns whether the member has acknowledged all commands. */
     boolean isConfirmed() {
         return commands.isEmpty();
     }
 
-    /** Adds a command that goes with the next request. */
+    /** Adds a command to be sent with the next request. */
     void enqueue(Command command) {
         commands.add(command);
         hasUrgent |= commands.isFull();
@@ -127,21 +129,22 @@ final class Connection {
         return commands.unsent();
     }
 
-    /** Makes a request due, unless one is under way. */
+    /** Arranges for the member to be polled, unless a request is already in flight. */
     void ask() {
         isAsked |= underWay.isEmpty();
     }
 
-    /** Makes a new request due, even after one that is under way. Returns its number, for {@link #isSettled}. */
+    /** Arranges for a new request, even if it has to follow a request in flight. Returns its sequence number, for {@link #isSettled}. */
     long probe() {
         isAsked = true;
         isFailing = false;
         return lastSent + 1;
     }
 
-    /** Makes a request due if the member still keeps events that have arrived. A member that drains waits for that. */
+    /** Arranges for a request if some received events have not been acknowledged yet. A draining member waits for the acknowledgment. */
     void confirmEvents() {
-        isAsked |= confirmedEvents < events.expected() && events.expected() > 1; // the first is the offer
+        // The first event is the member's offer, which needs no separate acknowledgment.
+        isAsked |= confirmedEvents < events.expected() && events.expected() > 1;
     }
 
     // Requests
@@ -153,11 +156,14 @@ final class Connection {
         if (underWay.isEmpty()) {
             return commands.unsent() > 0 || isMissingResponse || isAsked || token == 0;
         }
-        // With a gap no second request is sent: only one that is alone makes the member repeat events.
+        // Send no second request while an event is missing: the member retransmits events only if the request is the only one in flight.
         return isOverdue || (hasUrgent && commands.canSend() && underWay.size() < MAX_REQUESTS && !events.hasGap());
     }
 
-    /** Returns whether the calling thread should soon send the next request; false if none is due, or another thread is about to. */
+    /**
+     * Returns whether the calling thread is now responsible for sending the next request. Returns false if no request is due, or if another
+     * thread is about to send it.
+     */
     boolean beginGathering() {
         boolean begins = !isGathering && isDue();
         isGathering |= begins;
@@ -192,7 +198,7 @@ final class Connection {
         return outgoing;
     }
 
-    /** Takes a response, and returns its new events; null if the member has lost the session. */
+    /** Processes a response, and returns its new events; null if the member has lost the session. */
     @Nullable List<Event> receive(Outgoing request, Response response) {
         lastContact = lastActivity = clock.now();
         isMissingResponse = false;
@@ -201,8 +207,9 @@ final class Connection {
         lastSettled = Math.max(lastSettled, request.number);
         boolean hasOvertaken = underWay.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
         if (response.token() == 0 || (token != 0 && response.token() != token)) {
-            firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks that the request has carried have not begun
-            return underWay.isEmpty() ? null : List.of(); // the other response tells about its tasks
+            firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks in this request have not started
+            // If another request is in flight, wait for its response, which shows whether its tasks have started.
+            return underWay.isEmpty() ? null : List.of();
         }
         if (token == 0 || response.time() - newestResponse >= 0) {
             newestResponse = contactThere = response.time();
@@ -222,7 +229,7 @@ final class Connection {
         return events.receive(response.events());
     }
 
-    /** The engine has lost a request or its response. */
+    /** Called when the engine reports that a request or its response was lost. */
     void fail(Outgoing request) {
         if (underWay.remove(request)) {
             lastActivity = clock.now();
@@ -234,7 +241,7 @@ final class Connection {
         }
     }
 
-    /** Allows the next request after one that was lost or is overdue. */
+    /** Called periodically. Allows a new request if the previous request was lost or is overdue. */
     void tick() {
         isFailing &= token == 0 && clock.now() - lastActivity < UNKNOWN_PAUSE_NANOS;
         isOverdue = !underWay.isEmpty() && isQuiet();
@@ -243,9 +250,9 @@ final class Connection {
         confirmEvents();
     }
 
-    // The state
+    // Connection state
 
-    /** Returns the slots of the member; 0 if it takes no new tasks, or has not answered. */
+    /** Returns the member's slot count; 0 if it is not accepting tasks or has not responded yet. */
     int slots() {
         return slots;
     }
@@ -255,7 +262,7 @@ final class Connection {
         return Math.max(0, otherTasks);
     }
 
-    /** Estimates how long it takes to get the response to a command, which may first have to wait for a request that is under way. */
+    /** Estimates how long it takes to get the response to a command, which may first have to wait for a request in flight. */
     long latencyNanos() {
         return 2 * roundTripNanos + 8 * jitterNanos;
     }
@@ -295,7 +302,7 @@ final class Connection {
         return isMissingResponse;
     }
 
-    /** Returns whether the member is known not to answer right now: a request has just been lost, or is still missing its response. */
+    /** Returns whether the member is known to be unresponsive right now, because a request was lost recently or a response is overdue. */
     boolean isUnreachable() {
         return isMissingResponse && (!underWay.isEmpty() || clock.withGaps() - lastLoss < OVERDUE_NANOS);
     }
@@ -305,12 +312,12 @@ final class Connection {
         return lastSettled >= number;
     }
 
-    /** Returns when the member was last known to be there: now, if no response is awaited. */
+    /** Returns when the member was last known to be alive, or the current time if no response is outstanding. */
     long lastContact() {
         return isWaiting() ? lastContact : clock.now();
     }
 
-    /** Returns whether the member may have begun a task. */
+    /** Returns whether the member may have started the task. */
     boolean mayHaveBegun(long task) {
         return task < firstUnsentTask;
     }

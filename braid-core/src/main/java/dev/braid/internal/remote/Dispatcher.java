@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends tasks to the members that the {@link LoadBalancer} chooses, keeps those that must wait in {@link Backlog}s, and handles what
+ * Sends tasks to the members that the {@link LoadBalancer} chooses, queues the tasks that must wait in {@link Backlog}s, and handles what
  * members report about them. Used under the lock of the {@link Cluster}.
  *
- * <p>A response wakes only the backlogs that it concerns, and offers them only its own member. Everything rarer, such as a change of
- * membership or the passing of time, causes a {@link #review} of all backlogs.
+ * <p>A response triggers dispatch only for the backlogs that it affects, and only to the member that responded. Rarer events, such as a
+ * membership change or a timer tick, cause a {@link #review} of all backlogs.
  */
 final class Dispatcher {
 
-    /** How long tasks wait for a member if there is none. */
+    /** How long tasks wait before they fail, if no member is available. */
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private static final Comparator<Backlog> EARLIEST_FIRST = Comparator.comparingLong(backlog -> backlog.tasks.getFirst().index);
@@ -36,16 +36,16 @@ final class Dispatcher {
     private final SharedPermits permits;
     private final RateGate rates;
     private final Suspects suspects;
-    private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // none is empty
-    private int waitingCount; // the tasks in all backlogs
+    private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // contains no empty backlogs
+    private int waitingCount; // the total number of tasks in all backlogs
 
-    /** The tasks that cannot use a member: they wait for a permit, or their deadline is about to cancel them. */
+    /** Tasks that cannot be placed now, because they are waiting for a permit, or their deadline has passed and is about to cancel them. */
     private final Set<SentTask> parked = new LinkedHashSet<>();
 
-    /** Whether the response that is being handled affects more than its own tasks' runs. */
+    /** Whether the current response requires a review of all backlogs, because it affects more than the runs whose tasks it reports. */
     private boolean isReviewDue;
 
-    /** What the engine threw since the last response, for messages. */
+    /** Describes the engine's latest exception, for error messages; cleared by each response. */
     @Nullable String lastProblem;
 
     Dispatcher(Membership members, AwakeClock clock, Host host) {
@@ -57,9 +57,9 @@ final class Dispatcher {
         this.suspects = new Suspects(members, clock);
     }
 
-    // Placing
+    // Placement
 
-    /** Gives the task to a member, or has it wait for one. */
+    /** Sends the task to a member, or queues it until a member is available. */
     void place(SentTask task, Changes changes) {
         if (task.cancelled || task.run.cancelled) {
             complete(task, new Result.NotRun(null), changes);
@@ -81,7 +81,7 @@ final class Dispatcher {
         }
     }
 
-    /** Places a task that has waited for tokens, ahead of the others in its backlog. */
+    /** Places a task that has waited for rate limit tokens, ahead of the others in its backlog. */
     void onTokensRenewed(SentTask task, Changes changes) {
         SentReservation resources = rates.leave(task);
         Backlog backlog = enqueue(task);
@@ -95,7 +95,7 @@ final class Dispatcher {
         }
     }
 
-    /** Places the tasks again whose tokens would grow old while a member is not responding. */
+    /** Called when a member stops responding. Reassigns its unsent rate-limited tasks, whose tokens would otherwise go stale. */
     void onSilent(MemberLink link, Changes changes) {
         link.withdrawRateLimited().forEach(task -> place(task, changes));
     }
@@ -128,8 +128,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns false if {@link #dispatch} would do nothing but choose a member, as it does for most tasks. Creating and discarding a backlog
-     * for each of them would prolong the critical section.
+     * Returns whether the task has to go through a backlog. For most tasks, {@link #dispatch} would only choose a member, and creating and
+     * discarding a backlog for each of them would prolong the critical section.
      */
     private boolean needsBacklog(SentTask task) {
         boolean isConstrained = task.owner != null || task.run.needsReservations() || task.retry.isRetry() || task.isSuspect();
@@ -154,12 +154,15 @@ final class Dispatcher {
         return Backlog.Constraints.of(task, isBound ? owner : null);
     }
 
-    /** Returns whether a response is about to tell if the owner of a key can run tasks. */
+    /** Returns whether we are still waiting for the response that will show if {@code owner} can run tasks. */
     boolean isUndecided(MemberLink owner, RemoteRun run) {
         return members.newcomers().contains(owner) || !owner.connection.isSettled(run.probes.getOrDefault(owner, 0L));
     }
 
-    /** Returns the set in which responses look for the backlog. */
+    /**
+     * Returns the set through which {@link #onResponse} finds the backlog: that set belongs to its target member, if any, or else to its
+     * run.
+     */
     private static Set<Backlog> indexOf(Backlog backlog) {
         MemberLink target = backlog.constraints.target();
         return target == null ? backlog.constraints.run().backlogs : target.backlogs;
@@ -169,7 +172,10 @@ final class Dispatcher {
         dispatch(backlog, backlog.constraints.target(), changes);
     }
 
-    /** Sends as many tasks as possible, to {@code only} unless that is null. For tasks that need resources, it reserves those instead. */
+    /**
+     * Sends as many of the backlog's tasks as possible, to the member {@code only}, or to any member if {@code only} is null. If the tasks
+     * need resources, reserves the resources instead.
+     */
     private void dispatch(Backlog backlog, @Nullable MemberLink only, Changes changes) {
         for (SentTask task = nextTask(backlog, changes); task != null; task = nextTask(backlog, changes)) {
             if (task.run.needsResources()) {
@@ -185,7 +191,10 @@ final class Dispatcher {
         }
     }
 
-    /** A retry that has waited for something else, such as a permit, may find room both at tried and at untried members. */
+    /**
+     * Chooses a member, preferring members on which the task has not failed yet. A retry that has waited for something else, such as a
+     * permit, may find capacity on both tried and untried members.
+     */
     private @Nullable MemberLink choose(SentTask task, Backlog backlog) {
         Set<String> tried = task.retry.tried();
         MemberLink untried =
@@ -193,7 +202,10 @@ final class Dispatcher {
         return untried != null ? untried : balancer.choose(task.run, backlog::accepts);
     }
 
-    /** Returns the first task that lacks nothing but room at a member, after moving or failing those ahead of it; null if there is none. */
+    /**
+     * Returns the first task that is waiting only for capacity on a member; null if there is none. Any tasks ahead of it are moved
+     * elsewhere or failed.
+     */
     private @Nullable SentTask nextTask(Backlog backlog, Changes changes) {
         MemberLink target = backlog.constraints.target();
         while (!backlog.tasks.isEmpty()) {
@@ -213,7 +225,7 @@ final class Dispatcher {
                     return null;
                 }
             } else if ((backlog.fit == Fit.TRIED || backlog.fit == Fit.RESTING) && !members.newcomers().isEmpty()) {
-                return null; // a broken member may be the first to respond
+                return null; // wait for the new members, because the first member to respond may be a broken one
             } else if (permits.acquire(task, changes)) {
                 return task;
             } else {
@@ -224,7 +236,10 @@ final class Dispatcher {
         return null;
     }
 
-    /** Each member that is about to respond for the first time should get as many tasks as {@code link} has. */
+    /**
+     * Returns whether the waiting tasks are reserved for members whose first response is still pending. Each of those members should get as
+     * many tasks as {@code link} has.
+     */
     private boolean isKeptForNewcomers(Backlog backlog, MemberLink link) {
         return backlog.fit != Fit.OWNER && waitingCount <= members.newcomers().size() * link.taskCount();
     }
@@ -270,13 +285,13 @@ final class Dispatcher {
     private boolean failIfHopeless(SentTask task, Changes changes) {
         String reason = reasonAgainst(task);
         if (reason != null) {
-            task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
+            task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // the problem is this task, not the members
             complete(task, new Result.NotRun(reason), changes);
         }
         return reason != null;
     }
 
-    /** Returns why no member will run the task, if none can now; null if one may. */
+    /** Returns the reason for failing a task that no member can run right now; null if it should keep waiting for a member. */
     private @Nullable String reasonAgainst(SentTask task) {
         List<String> reasons = new ArrayList<>();
         boolean isFinal = !members.links().isEmpty();
@@ -285,8 +300,10 @@ final class Dispatcher {
             if (reason != null) {
                 reasons.add(link.member + " " + reason);
             }
-            boolean isDefective = link.defect != null && link.failedAt >= task.run.lastUsable; // not only in an earlier call
-            // A member with other tags or resources is no reason to hurry if no other has tried: the right one may be restarting.
+            // A defect that was seen only in an earlier call does not count.
+            boolean isDefective = link.defect != null && link.failedAt >= task.run.lastUsable;
+            // A member that lacks the tags or resources justifies failing early only if another member has refused the task. Otherwise a
+            // suitable member may just be restarting.
             boolean isUnfit = link.defect == null && reason != null && !task.refusals.isEmpty();
             isFinal &= task.run.refusals.containsKey(link) || isDefective || isUnfit;
         }
@@ -302,7 +319,7 @@ final class Dispatcher {
 
     // Responses
 
-    /** Handles the events of a response, and then uses the slots and grants that it has brought. */
+    /** Handles a response's events, and then dispatches waiting tasks to the freed slots and granted reservations. */
     void onResponse(MemberLink link, List<Event> events, Changes changes) {
         Set<RemoteRun> withRoom = new LinkedHashSet<>();
         LongFunction<SentTask> remove = id -> {
@@ -310,7 +327,7 @@ final class Dispatcher {
             withRoom.add(task.run);
             return task;
         };
-        List<Long> grants = new ArrayList<>(); // used last, because a later event may revoke them
+        List<Long> grants = new ArrayList<>(); // processed last, because a later event may revoke a grant
         for (Event event : events) {
             switch (event) {
                 case Event.Returned(long id, _, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
@@ -371,10 +388,10 @@ final class Dispatcher {
         }
     }
 
-    // Ends
+    // Task completion
 
     void complete(SentTask task, Result result, Changes changes) {
-        if (task.link == null) { // otherwise it may still run
+        if (task.link == null) { // a task that is still on a member may be running, and keeps its permit
             permits.release(task, changes);
         }
         isReviewDue |= suspects.onCompleted(task, result);
@@ -386,7 +403,7 @@ final class Dispatcher {
         }
     }
 
-    /** Marks a task as cancelled, and ends it if no member has it. */
+    /** Marks a task as cancelled, and completes it immediately if it is still waiting on the caller. */
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
         if (task.backlog != null || parked.contains(task) || rates.cancelWait(task, changes)) {
@@ -394,7 +411,7 @@ final class Dispatcher {
         }
     }
 
-    /** A member has ended a task with a result or an exception. */
+    /** Called when a member reports that a task has returned or thrown. */
     private void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
         RemoteRun run = task.run;
         if (nanos != Event.Threw.CANCELLATION) {
@@ -408,18 +425,19 @@ final class Dispatcher {
 
     private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
         RemoteRun run = task.run;
-        boolean isAtOwner = link.member.equals(task.owner); // then a failure may be due to the member's data
+        boolean isAtOwner = link.member.equals(task.owner); // on the key's owner, a failure may be due to the data
         long memberCount = run.memberCount() + members.newcomers().size();
         if (!task.cancelled && !run.cancelled && !isAtOwner) {
             isReviewDue |= run.outliers.onEnded(link, task, event, memberCount, changes);
         }
-        // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance.
+        // Ignore the fast failures of a broken member. They would make all tasks look short, and that member would be sent hundreds of
+        // tasks in advance.
         if (event instanceof Event.Returned || isAtOwner || run.outliers.failsEverywhere(memberCount)) {
             run.capacity.recordDuration(nanos);
         }
     }
 
-    /** A member has returned a task. */
+    /** Called when a member hands a task back unfinished. */
     private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
         if (event.begun()) {
             task.unfinished++;
@@ -436,7 +454,7 @@ final class Dispatcher {
         place(task, changes);
     }
 
-    /** A task cannot run at a member, for a reason that continues a sentence about that member. */
+    /** Called when a task cannot run on a member. {@code reason} is worded to follow the member's name. */
     void onRefused(MemberLink link, SentTask task, String reason, Changes changes) {
         task.refusals.put(link, reason);
         if (task.run.doubt(link, task)) {
@@ -445,7 +463,7 @@ final class Dispatcher {
         place(task, changes);
     }
 
-    /** The tasks of a member that is lost run elsewhere. Returns those that may have begun. */
+    /** Reassigns the tasks of a lost member, and returns the tasks that may have started on it. */
     List<SentTask> onLost(MemberLink link, Changes changes) {
         List<SentTask> tasks = link.removeAll();
         List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();

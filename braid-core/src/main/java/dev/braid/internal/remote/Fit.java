@@ -3,23 +3,25 @@ package dev.braid.internal.remote;
 /** How well a member suits a task, best first. A task waits for a slot among the members that fit best rather than use a worse one. */
 enum Fit {
 
-    /** It has the task's data. */
+    /** The member owns the task's data. */
     OWNER,
     GOOD,
 
-    /** It is running the other attempt of a hedged task. */
+    /** The member is running the other attempt of a hedged task. */
     BESIDE,
 
-    /** The task failed there, or the member was lost with it; see {@link RetryPlacement} and {@link Suspects}. */
+    /** The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and {@link Suspects}. */
     TRIED,
 
-    /** It may be lost. */
+    /** The member is not responding, and may be lost. */
     SILENT,
 
-    /** It could not read an element like this one, or the caller could not read its result. */
+    /**
+     * The member could not deserialize an element of the same class, or the caller could not deserialize the result for such an element.
+     */
     DOUBTFUL,
 
-    /** It fails far more tasks than the others; see {@link OutlierDetector}. */
+    /** The member fails far more tasks than the others; see {@link OutlierDetector}. */
     RESTING,
     NONE;
 
@@ -50,7 +52,7 @@ enum Fit {
         return compareTo(other) < 0;
     }
 
-    /** Returns whether a member has room for a task, and fits it at least this well. */
+    /** Returns whether a member has capacity for a task, and its fit is at least as good as this one. */
     boolean isAvailableAt(MemberLink link, SentTask task) {
         return this != NONE && link.hasRoomFor(task) && !isBetterThan(of(link, task));
     }

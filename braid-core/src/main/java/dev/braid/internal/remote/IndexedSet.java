@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A set that adds, removes, and finds an element by position in constant time. Not thread-safe. */
+/** A set with constant-time insertion, removal and access by position. Not thread-safe. */
 final class IndexedSet<E> {
 
     private final List<E> elements = new ArrayList<>();

@@ -8,17 +8,23 @@ import org.jspecify.annotations.Nullable;
  * Chooses a member for a task by the power of two choices (Mitzenmacher, 2001). Used under the lock of the {@link Cluster}.
  *
  * <p>The first candidate is the member with the least load from this caller, which the caller knows exactly. So a lone caller spreads its
- * tasks evenly, and finds the last free slot. The second candidate is random, and wins if it is less busy counting the load that members
- * report for other callers. Always taking the lowest reported load would be worse: reports lag, so all callers would rush to one member.
+ * tasks evenly, and finds the last free slot. The second candidate is random, and wins if it is less busy once the reported load from other
+ * callers is included. Always taking the lowest reported load would be worse: reports lag, so all callers would rush to one member.
  *
  * <p>The scans stop at the first good member, which is normally the first in the group.
  */
 final class LoadBalancer {
 
-    /** A member that fails fast looks idle to every caller, so a failure rate that is this much higher outweighs a lower load. */
+    /**
+     * A less loaded member is passed over if its failure rate is higher by more than this margin, because a member that fails fast looks
+     * idle to every caller.
+     */
     private static final double FAILURE_MARGIN = 0.1;
 
-    /** How many full members are considered for a task that is sent in advance. Any others get it with their next response. */
+    /**
+     * How many members without a free slot are considered when a task is sent in advance. The remaining members are considered when they
+     * next respond.
+     */
     private static final int MAX_FULL_CANDIDATES = 16;
 
     /** Bounds the imbalance if the tasks of a batch turn out to be slow. */
@@ -43,13 +49,13 @@ final class LoadBalancer {
         return best;
     }
 
-    /** Returns a member that has room for a task and fits it best; null if there is none. */
+    /** Returns a member that has capacity for a task and fits it best; null if there is none. */
     @Nullable MemberLink chooseBestFit(SentTask task) {
         Fit best = bestFit(task);
         return choose(task.run, link -> best.isAvailableAt(link, task));
     }
 
-    /** Returns an eligible member, if possible one at which the run has a free slot; null if none is eligible. */
+    /** Returns an eligible member, preferably one on which the run has a free slot; null if none is eligible. */
     @Nullable MemberLink choose(RemoteRun run, Predicate<MemberLink> isEligible) {
         MemberLink last = run.lastLink;
         if (last != null && isWorthBatching(last, run) && run.group.slotsOf(last) > 0 && isEligible.test(last)) {
@@ -73,15 +79,21 @@ final class LoadBalancer {
         return host.random().nextInt();
     }
 
-    /** Tasks that are cheaper than a request join one that is about to be sent. In a large cluster, each would otherwise travel alone. */
+    /**
+     * Returns whether a task is so short that it should join the request that is about to be sent to {@code link}. In a large cluster, each
+     * task would otherwise need its own request.
+     */
     private static boolean isWorthBatching(MemberLink link, RemoteRun run) {
         int unsent = link.connection.unsent();
         return run.capacity.areTasksTrivial() && !run.needsResources() && unsent > 0 && unsent < MAX_BATCH;
     }
 
-    /** Each run has all slots of a member to itself, so a busier member may be the one with a free slot. */
+    /**
+     * Returns the least loaded eligible member, preferring members on which the run has a free slot. Slots are counted per run, so a busier
+     * member may be the one with a free slot.
+     */
     private static @Nullable MemberLink leastLoaded(RemoteRun run, Predicate<MemberLink> isEligible) {
-        int withFreeSlot = run.group.size() - run.full.size(); // among the members that the scan has yet to see
+        int withFreeSlot = run.group.size() - run.full.size(); // counts only the members that the scan has not visited yet
         int candidates = 0;
         MemberLink fallback = null;
         for (MemberLink link : run.group.byLoad()) {

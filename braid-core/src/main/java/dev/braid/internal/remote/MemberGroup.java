@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  */
 final class MemberGroup {
 
-    /** A member's place in the index. Equal loads are ordered by {@code turn}, which makes idle members take turns. */
+    /** A member's sort key in the index. Ties in load are broken by {@code turn}, so idle members are used round-robin. */
     private record Rank(double load, long turn, int slots) implements Comparable<Rank> {
 
         @Override
@@ -109,7 +109,7 @@ final class MemberGroup {
         return all.at(position);
     }
 
-    /** Returns the cluster's other members. */
+    /** Returns the members of the cluster that are not in this group. */
     Set<MemberLink> excluded() {
         return excluded;
     }
@@ -120,7 +120,7 @@ final class MemberGroup {
         return rank == null ? 0 : rank.slots;
     }
 
-    /** Sums a function of the usable slots over all members. */
+    /** Applies {@code ofSlots} to each member's usable slot count, and returns the sum. */
     long sum(IntToLongFunction ofSlots) {
         long sum = 0;
         for (Map.Entry<Integer, Integer> members : countBySlots.entrySet()) {

@@ -21,29 +21,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller's side of one member: what it offers, and the tasks and reservations there. A member that was lost and answers again has a new
- * link. Guarded by the {@link Cluster}.
+ * The caller's view of one member: its tags and resources, and the tasks and reservations sent to it. A member that responds again after
+ * being lost gets a new link. Guarded by the {@link Cluster}.
  */
 final class MemberLink {
 
-    /** New tasks become urgent when there is one for each {@value} that wait for a slot at the member. */
+    /**
+     * New tasks are batched until there is one unsent task for every {@value} tasks queued on the member, and are then sent immediately.
+     */
     private static final int URGENT_PART = 4;
 
     final String member;
     final Connection connection;
     final StartDeadlines startDeadlines;
 
-    /** When the link was made, on the {@link AwakeClock}. */
+    /** When the link was created, on the {@link AwakeClock}. */
     final long since;
 
-    /** The waiting tasks whose keys this member owns. */
+    /** The backlogs of waiting tasks whose keys this member owns. */
     final Set<Backlog> backlogs = new LinkedHashSet<>();
 
     private final Consumer<MemberLink> onLoadChanged;
 
-    private Event.@Nullable Offer offer; // null until the member has answered
+    private Event.@Nullable Offer offer; // null until the member has responded
 
-    /** Whether the member is not expected to answer soon, because a request failed, or the link before this one was silent. */
+    /** Whether the member is unlikely to respond soon, because a request failed or the previous link to it timed out. */
     boolean hasFailed;
 
     /** See {@link Membership#generation}. */
@@ -58,17 +60,17 @@ final class MemberLink {
     /** When a request last failed, on the {@link AwakeClock}. */
     long failedAt;
 
-    /** Why the member can run no task at all, by its last response; continues a sentence that begins with the member. */
+    /** Why the member cannot run any tasks, according to its last response; null if it can. Worded to follow the member's name. */
     @Nullable String defect;
 
     private final Map<Long, SentTask> tasks = new HashMap<>();
-    private final Map<RemoteRun, Integer> runs = new HashMap<>(); // those that the member knows, with how many of their tasks it has
+    private final Map<RemoteRun, Integer> runs = new HashMap<>(); // the runs that are open on the member, and their task counts
     private long nextTask;
 
-    private final Map<Long, SentReservation> reservations = new HashMap<>(); // those that belong to no task at the member
-    private final Set<SentReservation> queuedForResources = new HashSet<>(); // each of these will become a task
+    private final Map<Long, SentReservation> reservations = new HashMap<>(); // reservations not yet passed to a task on the member
+    private final Set<SentReservation> queuedForResources = new HashSet<>(); // counted as load, as each will become a task
     private long nextReservation = 1;
-    private boolean hasReleased; // since all commands were last confirmed
+    private boolean hasReleased; // whether a Release command was added since the member last acknowledged all commands
 
     MemberLink(String member, Connection connection, long since, Consumer<MemberLink> onLoadChanged) {
         this.onLoadChanged = onLoadChanged;
@@ -78,13 +80,13 @@ final class MemberLink {
         this.since = since;
     }
 
-    // The member
+    // Member state
 
     boolean isUsable() {
         return offer != null && slots() > 0;
     }
 
-    /** Returns whether the member has not answered yet. */
+    /** Returns whether the member has not responded yet. */
     boolean isUnknown() {
         return offer == null;
     }
@@ -93,12 +95,12 @@ final class MemberLink {
         return connection.slots();
     }
 
-    /** Returns whether the member takes tasks, and has what those of {@code run} need. */
+    /** Returns whether the member is accepting tasks and meets the requirements of {@code run}. */
     boolean serves(RemoteRun run) {
         return isUsable() && reasonAgainst(run) == null;
     }
 
-    /** Returns why the member can run no task of {@code run}, as the rest of a sentence that begins with it; null if no reason is known. */
+    /** Returns why the member cannot run the tasks of {@code run}, worded to follow the member's name; null if no reason is known. */
     @Nullable String reasonAgainst(RemoteRun run) {
         String reason = reasonAgainst(run.options.requirements());
         return reason == null ? run.refusals.get(this) : reason;
@@ -117,7 +119,7 @@ final class MemberLink {
         return (int) usable;
     }
 
-    /** Takes a response, and returns its new events; null if the member has lost the session. */
+    /** Processes a response, and returns its new events; null if the member has lost the session. */
     @Nullable List<Event> receive(Outgoing request, Response response) {
         hasFailed = false;
         defect = null;
@@ -134,19 +136,22 @@ final class MemberLink {
         return events;
     }
 
-    /** Returns whether the caller waits for events. */
+    /** Returns whether the caller is waiting for events from this member. */
     boolean isAwaited() {
         return !tasks.isEmpty() || !reservations.isEmpty();
     }
 
-    /** Returns whether lost requests must be repeated even without a run, because others may wait for what this caller holds. */
+    /**
+     * Returns whether the member may still hold tasks or reservations for this caller. If so, lost requests must be resent even when no run
+     * is active, because other callers may be waiting for the same resources.
+     */
     boolean hasDebts() {
         return isAwaited() || hasReleased;
     }
 
     // Tasks
 
-    /** Returns the run with this id, if it is still open at the member. */
+    /** Returns the run with the given ID, if it is still open on the member. */
     Optional<RemoteRun> run(int id) {
         return runs.keySet().stream().filter(run -> run.id == id).findAny();
     }
@@ -163,7 +168,7 @@ final class MemberLink {
         return tasks.values().stream().filter(SentTask::isSuspect).toList();
     }
 
-    /** Returns how busy this caller would keep the member with one more task: 1 if each slot had one. */
+    /** Returns this caller's load on the member, in tasks per slot, if one more task were added. */
     double ownLoad() {
         return (tasks.size() + queuedForResources.size() + 1.0) / slots();
     }
@@ -177,14 +182,15 @@ final class MemberLink {
     boolean hasRoomFor(SentTask task) {
         RemoteRun run = task.run;
         if (task.pacing != null && connection.isMissingResponse()) {
-            return false; // all tasks that are sent meanwhile would start together
+            return false; // Rate-limited tasks that are sent to an unresponsive member would all start together when it recovers.
         }
-        // A member returns the tasks that wait behind slow ones. A task with a key would then be sent to its owner again and again.
+        // A member hands back tasks that are queued behind slow ones. A task with an affinity key would then bounce between the caller and
+        // the key's owner.
         boolean wouldComeBack = run.stalled.contains(this) || (task.owner != null && run.hasStalled);
         return !isFull(run) || (!wouldComeBack && taskCount(run) < run.capacity.tasksFor(slots()));
     }
 
-    /** Returns whether {@code run} has a task here for each slot. */
+    /** Returns whether {@code run} has at least one task per slot on this member. */
     boolean isFull(RemoteRun run) {
         return taskCount(run) >= slots();
     }
@@ -222,7 +228,7 @@ final class MemberLink {
         }
     }
 
-    /** Cancels a task. Returns it if it had not been sent, and so is no longer here. */
+    /** Cancels a task. If it has not been sent yet, removes it from this link and returns it; otherwise returns an empty list. */
     List<SentTask> cancel(SentTask task) {
         List<SentTask> unsent = withdraw(command -> command instanceof Command.Begin begin && begin.task() == task.id);
         if (unsent.isEmpty()) {
@@ -231,7 +237,7 @@ final class MemberLink {
         return unsent;
     }
 
-    /** Ends a run. Returns its tasks that had not been sent, and so are no longer here. */
+    /** Closes a run on the member. Removes and returns the run's tasks that have not been sent yet. */
     List<SentTask> end(RemoteRun run) {
         if (runs.remove(run) == null) {
             return List.of();
@@ -244,7 +250,7 @@ final class MemberLink {
         });
     }
 
-    /** Removes and returns the unsent tasks with a rate limit. Large ones stay, or their transfer might restart forever. */
+    /** Removes and returns the unsent rate-limited tasks. Large tasks are kept, because their transfer might otherwise restart forever. */
     List<SentTask> withdrawRateLimited() {
         return withdraw(command -> command instanceof Command.Begin begin
                 && !Outbox.isLarge(begin)
@@ -264,7 +270,7 @@ final class MemberLink {
         return unsent;
     }
 
-    /** The member has a task no more. */
+    /** Removes and returns a task that is no longer assigned to the member. */
     SentTask remove(long id) {
         SentTask task = tasks.remove(id);
         if (task == null) {
@@ -279,7 +285,7 @@ final class MemberLink {
         return task;
     }
 
-    /** The member is lost. Returns its tasks. */
+    /** Removes and returns all tasks. Called when the member is lost. */
     List<SentTask> removeAll() {
         List<SentTask> lost = new ArrayList<>(tasks.values());
         lost.forEach(MemberLink::detach);
@@ -295,14 +301,14 @@ final class MemberLink {
 
     // Reservations
 
-    /** Queues for the resources of one task. */
+    /** Requests the resources for one task by joining the member's reservation queue. */
     SentReservation reserveResources(Backlog backlog) {
         var reservation = new SentReservation(this, nextReservation++, backlog);
         queuedForResources.add(reservation);
         return reserve(reservation, new Command.Reserve(reservation.id, needsOf(backlog), false));
     }
 
-    /** Asks for the resources of one task without blocking others, if the member's version of Braid allows that. */
+    /** Requests the resources for one task without blocking later reservations, if the member's version of Braid supports that. */
     SentReservation reserveStandby(Backlog backlog) {
         if (!connection.supportsStandby()) {
             return reserveResources(backlog);
@@ -315,7 +321,9 @@ final class MemberLink {
         return backlog.constraints.run().options.requirements().needsIn(Objects.requireNonNull(offer));
     }
 
-    /** Asks for the permit of a shared limit; a task that is at a member has it already. */
+    /**
+     * Requests a permit from a shared limit. If the task is already on a member, the permit is reported as in use and granted immediately.
+     */
     SentReservation reservePermit(Need permit, SentTask task) {
         var reservation = new SentReservation(this, nextReservation++, task);
         return reserve(reservation, new Command.Reserve(reservation.id, List.of(permit), task.link != null));
@@ -346,7 +354,9 @@ final class MemberLink {
         onLoadChanged.accept(this);
     }
 
-    /** The lease has ended. The member may have reservations that arrived after that, so all are released. */
+    /**
+     * Called when the lease has expired. Explicitly releases all reservations, because some may have reached the member after it expired.
+     */
     void onExpired() {
         List.copyOf(reservations.values()).forEach(this::release);
     }

@@ -16,13 +16,15 @@ import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The current link to each member, and the indexes that spare calls a scan of all links. Used under the lock of the {@link Cluster}. */
+/**
+ * Holds the current link to each member, and indexes that let calls avoid scanning all links. Used under the lock of the {@link Cluster}.
+ */
 final class Membership {
 
-    /** How long tasks are kept for a member that has not responded yet. The first response of a JVM may take a second. */
+    /** How long tasks are reserved for a member that has not responded yet. A JVM may need a second for its first response. */
     private static final long FIRST_RESPONSE_NANOS = 2_000_000_000;
 
-    /** How many groups without a run are kept up to date for later calls. */
+    /** The maximum number of unused groups that are kept up to date for later calls. */
     private static final int MAX_IDLE_GROUPS = 8;
 
     /** The part of a link's state that decides which tasks it may get. */
@@ -59,7 +61,7 @@ final class Membership {
         return availability.containsKey(link);
     }
 
-    /** Returns a number that changes whenever a member comes, goes, or changes its availability. */
+    /** Returns a number that changes whenever a member joins, leaves, or changes its availability. */
     long version() {
         return version;
     }
@@ -69,7 +71,7 @@ final class Membership {
         return generation;
     }
 
-    /** Returns whether a member has joined or come back in this generation or a later one. */
+    /** Returns whether a member has joined or rejoined in generation {@code first} or later. */
     boolean hasGainedMemberSince(long first) {
         return newestUsable >= first;
     }
@@ -79,17 +81,17 @@ final class Membership {
         return newcomers;
     }
 
-    /** Returns the members that accept no tasks or are missing a response. */
+    /** Returns the members that are not accepting tasks or are not responding. */
     Set<MemberLink> unavailable() {
         return unavailable;
     }
 
-    /** Returns whether any link {@linkplain MemberLink#hasDebts has debts}. */
+    /** Returns whether any member {@linkplain MemberLink#hasDebts may still hold tasks or reservations} for this caller. */
     boolean hasDebts() {
         return !indebted.isEmpty();
     }
 
-    /** Returns whether a started run cannot use the member because of its requirements. */
+    /** Returns whether the member fails to meet the requirements of some active run. */
     boolean isExcludedFromRun(MemberLink link) {
         for (MemberGroup group : groups.values()) {
             if (group.runCount > 0 && group.excluded().contains(link)) {
@@ -122,14 +124,14 @@ final class Membership {
         return outliers.computeIfAbsent(function, _ -> new HashMap<>()).computeIfAbsent(tags, _ -> new OutlierDetector(clock));
     }
 
-    /** All callers list the members in the same order, and would otherwise all start with the oldest. */
+    /** Returns a shuffled copy. All callers see the members in the same order, and would otherwise all start with the oldest member. */
     <E> List<E> shuffled(Collection<E> members) {
         List<E> copy = new ArrayList<>(members);
         Collections.shuffle(copy, host.random());
         return copy;
     }
 
-    /** Adds a link, in place of any earlier link to the same member. */
+    /** Adds a link, replacing any earlier link to the same member. */
     void put(MemberLink link) {
         MemberLink old = links.put(link.member, link);
         if (old != null) {
@@ -168,7 +170,7 @@ final class Membership {
         }
     }
 
-    /** Called when the tasks or reservations at a member have changed. */
+    /** Called when the tasks or reservations on a member have changed. */
     void updateLoad(MemberLink link) {
         if (contains(link)) {
             index(indebted, link, MemberLink::hasDebts);

@@ -6,46 +6,49 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Rests members at which one function fails far more often than at the others. A member that fails fast always has a free slot, and would
- * otherwise get most of the tasks. Used under the lock of the {@link Cluster}.
+ * Detects members on which a function fails far more often than on the others, and <em>rests</em> them: they temporarily receive almost no
+ * tasks. A member that fails fast always has a free slot, and would otherwise get most of the tasks. Used under the lock of the
+ * {@link Cluster}.
  *
- * <p><b>Detection</b> is a CUSUM test (Page, 1954) against the mean failure rate of the other members. If they have no failures, six in a
- * row are enough; the more they fail, the more it takes. Each member counts once in that mean, or two broken members would vouch for each
- * other by sheer volume. A member whose first tasks are still running counts as healthy, because a broken one can fail a whole run before
- * any task succeeds.
+ * <p><b>Detection</b> is a CUSUM test (Page, 1954) against the mean failure rate of the other members. If they have no failures, six
+ * consecutive failures are enough; the higher their failure rate, the more failures are needed. Each member has equal weight in that mean;
+ * otherwise two broken members would make each other look normal through sheer volume. A member whose first tasks are still running counts
+ * as healthy, because a broken member can fail a whole run before any task succeeds.
  *
- * <p><b>Confirmation.</b> So the evidence may be misleading: a stretch of bad input or a general outage reaches one member first. The rest
- * therefore starts silently, and is lifted as soon as the others fail too. It is logged only if later tasks succeed elsewhere while
- * <em>probes</em>, single tasks sent to the resting member, keep failing.
+ * <p><b>Confirmation.</b> The evidence can be misleading, because a stretch of bad input or a general outage reaches one member first. A
+ * rest period therefore starts silently, and ends as soon as the other members fail too. It is logged only if later tasks succeed elsewhere
+ * while <em>probes</em>, single tasks sent to the resting member, keep failing.
  *
- * <p>Probes back off exponentially. Each failed probe costs a task, so the longest backoff grows with the duration of the tasks.
+ * <p>Probes back off exponentially. Each failed probe costs a task, so the maximum backoff grows with the duration of the tasks.
  */
 final class OutlierDetector {
 
-    /** The log-likelihood ratio at which a member is rested. A healthy member reaches it about once in e<sup>14</sup> tasks. */
+    /**
+     * The log-likelihood ratio at which a member is treated as an outlier. A healthy member reaches it about once in e<sup>14</sup> tasks.
+     */
     private static final double THRESHOLD = 14;
 
     /** The failure rate that is considered normal even if the other members have no failures. */
     private static final double MIN_BASELINE = 0.05;
 
-    // By how much a member's failure rate must exceed the others' for its rest to start, and to continue.
+    // How far a member's failure rate must exceed the other members' mean for it to become an outlier, and to remain one.
     private static final double MARGIN_TO_START = 0.3;
     private static final double MARGIN_TO_CONTINUE = 0.15;
 
-    // The weight of an outcome in the moving average: one in this many. Probes are rare, so they count more.
+    // Each outcome has a weight of 1/N in the moving average, where N is one of these values. Probes are rare, so they weigh more.
     private static final int MEMORY = 16;
     private static final int PROBE_MEMORY = 2;
 
-    /** A rest is confirmed if a healthy member would fail that many probes in a row with less than this probability. */
+    /** An outlier is confirmed once the probability that a healthy member would fail as many consecutive probes drops below this value. */
     private static final double SIGNIFICANCE = 0.005;
 
-    /** A member that fails only some tasks may rest again and again. It is logged at most once in this interval. */
+    /** The minimum interval between warnings about one member. A member that fails only some tasks may become an outlier repeatedly. */
     private static final long LOG_INTERVAL_NANOS = 3_600_000_000_000L;
 
     private static final long MIN_BACKOFF_NANOS = 1_000_000_000;
     private static final long MAX_BACKOFF_NANOS = 30_000_000_000L;
 
-    /** The recent outcomes at one member. */
+    /** Statistics about the recent outcomes on one member. */
     private static final class TrackRecord {
         long outcomes;
         double failureRate;
@@ -53,13 +56,13 @@ final class OutlierDetector {
         long nextLogAt; // on the AwakeClock
     }
 
-    /** The state of a resting member. Tasks are identified by {@link SentTask#sequence}. */
+    /** The state of a member that is resting, that is, receiving only probes. Tasks are identified by {@link SentTask#sequence}. */
     private static final class Rest {
-        long firstTask; // the first task sent to any member after the rest started
+        long firstTask; // the first task sent to any member after this member started resting
         long lastProbe;
         long nextProbeAt;
         long backoffNanos = MIN_BACKOFF_NANOS;
-        int failedProbes; // in a row
+        int failedProbes; // the number of consecutive failed probes
         boolean othersSucceed;
         boolean isConfirmed;
     }
@@ -81,13 +84,13 @@ final class OutlierDetector {
         return rest != null && (task.retry.isRetry() || clock.withGaps() - rest.nextProbeAt < 0);
     }
 
-    /** Returns the share of recent tasks that failed at a member. */
+    /** Returns the fraction of recent tasks that failed on a member. */
     double failureRate(MemberLink link) {
         TrackRecord record = records.get(link);
         return record == null ? 0 : record.failureRate;
     }
 
-    /** Returns whether tasks fail at all of {@code memberCount} members. */
+    /** Returns whether tasks are failing on all {@code memberCount} members. */
     boolean failsEverywhere(long memberCount) {
         return sumOfRates > memberCount - 0.5;
     }
@@ -186,7 +189,10 @@ final class OutlierDetector {
         }
     }
 
-    /** Makes the next probe due after a successful one, and after each success elsewhere while a rest is unconfirmed. */
+    /**
+     * Makes a resting member's next probe due immediately if its own probe has succeeded, or if a task has succeeded elsewhere and the
+     * member is not yet a confirmed outlier. Returns whether a probe became due.
+     */
     private boolean onSuccess(MemberLink link, SentTask task) {
         boolean isProbeDue = false;
         for (Map.Entry<MemberLink, Rest> entry : resting.entrySet()) {

@@ -1,8 +1,8 @@
 package dev.braid.internal.remote;
 
 /**
- * Suppressed in the exception of a task that has no result after losing three or more members. {@code braid run} recognizes this class by
- * its name, to distinguish such a task from one that failed in an outage.
+ * Added as a suppressed exception when a task has no result and three or more members were lost while running it. {@code braid run}
+ * recognizes this class by its name, to distinguish such a task from one that failed in an outage.
  */
 final class PoisonTaskNote extends Throwable {
 

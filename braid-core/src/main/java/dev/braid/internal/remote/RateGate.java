@@ -10,36 +10,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes rates hold for the moments at which functions start on members. Used under the lock of the {@link Cluster}.
+ * Enforces rate limits on the times at which tasks actually start on members. Used under the lock of the {@link Cluster}.
  *
- * <p>A task takes its tokens before it looks for a member. In the opposite order, tasks would occupy resources and shared permits while
- * they queue for the rate. If it is delayed by more than {@link #JITTER_NANOS} after that, or is rerun, it must {@linkplain RemoteTokens
- * renew} them at the moment when it is sent. If none are available, its own thread waits for them, and then has it placed again.
+ * <p>A task acquires its tokens before it looks for a member. In the opposite order, tasks would occupy resources and shared permits while
+ * waiting for the rate limit. If the task is then delayed by more than {@link #JITTER_NANOS}, or is rerun, it must
+ * {@linkplain RemoteTokens renew} its tokens when it is sent. If no tokens are available, the task's own thread waits for them, and then
+ * resubmits the task for placement.
  *
- * <p>Meanwhile the task keeps its resources and its permit, or it could starve between two busy limits. It gives them up after
- * {@link #HOLD_NANOS}, which doubles each time.
+ * <p>While it waits, the task keeps its resources and its permit, because it could otherwise starve between two contended limits. It
+ * releases them after {@link #HOLD_NANOS}, a timeout that doubles each time it expires.
  *
- * <p>Tasks that wait at a member cannot be renewed, so only as many are sent in advance as the rates allow within the jitter and the
- * network's latency. That is enough to sustain the rates. A member returns a task that misses its {@linkplain StartDeadlines deadline}.
+ * <p>Tokens cannot be renewed for tasks that are queued on a member. The number of tasks sent in advance is therefore limited to what the
+ * rate limits allow within the jitter plus the network latency, which is enough to sustain the rate. A member hands back any task that
+ * misses its {@linkplain StartDeadlines start deadline}.
  */
 final class RateGate {
 
-    /** The time that it may take to send a task that does not have to wait. */
+    /** The normal time for sending a task. Delays up to this length are ignored. */
     private static final long PROMPT_NANOS = 1_000_000;
 
-    /** The delay that counts as network jitter. */
+    /** The longest delay that is tolerated as network jitter. */
     private static final long JITTER_NANOS = 20_000_000;
 
     private static final long HOLD_NANOS = 1_000_000_000;
 
-    /** The tokens of one task, and what has happened to it at the gate. */
+    /** One task's rate limit tokens, and its state in the {@link RateGate}. */
     static final class Pacing {
 
         final RemoteTokens tokens;
         private boolean isWaiting;
         private boolean hasWaited;
-        private boolean isSentAhead; // whether it may have had to wait at its member
-        private long latencyNanos; // of the connection to that member
+        private boolean isSentAhead; // whether the task was sent to a member without a free slot, and may have been queued there
+        private long latencyNanos; // the latency of the connection to the task's member
         private int expiredHolds;
 
         Pacing(RemoteTokens tokens) {
@@ -47,14 +49,17 @@ final class RateGate {
         }
     }
 
-    /** What a task keeps while it waits for tokens, besides its permit. */
+    /** The resources that a task keeps while it waits for tokens, and the time at which it must release them and its permit. */
     private record Hold(@Nullable SentReservation resources, long until) {}
 
     private final SharedPermits permits;
     private final AwakeClock clock;
     private final Map<SentTask, Hold> holds = new LinkedHashMap<>();
 
-    /** The runs that have filled a member. They share the allowance for tasks in advance, because they may share their rates. */
+    /**
+     * The runs that have filled all slots of some member. They split the allowance for sending tasks in advance, because they may share the
+     * same rate limits.
+     */
     private final Set<RemoteRun> sendingAhead = new HashSet<>();
 
     RateGate(SharedPermits permits, AwakeClock clock) {
@@ -108,7 +113,7 @@ final class RateGate {
         return true;
     }
 
-    /** Ends a task's wait for tokens. Returns the resources that it still has, which the caller must use or release. */
+    /** Ends a task's wait for tokens. Returns the resources that it still holds, which the caller must use or release. */
     @Nullable SentReservation leave(SentTask task) {
         Objects.requireNonNull(task.pacing).isWaiting = false;
         Hold hold = holds.remove(task);
@@ -131,7 +136,10 @@ final class RateGate {
         });
     }
 
-    /** Corrects the charge of a task that may have waited at its member. Called by the task's thread, without the lock. */
+    /**
+     * Corrects the time at which the rate limit was charged for a task that may have been queued on its member. Called by the task's
+     * thread, without the lock.
+     */
     static void onResult(SentTask task, Event outcome) {
         Pacing pacing = task.pacing;
         if (pacing != null && pacing.isSentAhead) {
@@ -148,8 +156,9 @@ final class RateGate {
     }
 
     /**
-     * The round trips for reservations do not count: they delay every task alike, which does not change the rate. The tokens of an
-     * enclosing local task may have paid for other work too, so only an outage makes them late.
+     * Returns how long a task has been delayed since it acquired its tokens. Round trips for reservations are excluded, because they delay
+     * all tasks equally and so do not change the rate. An enclosing local task may have used its tokens for other work too, so their age
+     * counts only if there has been an outage.
      */
     private long delayNanos(RemoteRun run, Pacing pacing, MemberLink link) {
         long age = pacing.tokens.ageNanos();

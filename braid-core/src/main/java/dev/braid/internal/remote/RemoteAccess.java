@@ -7,7 +7,7 @@ import dev.braid.internal.context.InternalAccess;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Gives Braid's packages the hidden constructor and the hidden part of the public {@link RemoteFanOut}. */
+/** Gives Braid's internal packages access to the non-public constructor and implementation of {@link RemoteFanOut}. */
 public final class RemoteAccess {
 
     public static final InternalAccess<BiFunction<FanOut, Engine, RemoteFanOut>> FAN_OUT = new InternalAccess<>(RemoteFanOut.class);

@@ -31,7 +31,10 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** The number of unreadable results after which a task fails. Each one costs a full execution of the task. */
     private static final int MAX_UNREADABLE = 3;
 
-    /** A local task that makes its remote call later than this has probably used its tokens for something else. */
+    /**
+     * If a local task makes its remote call more than this long after acquiring its rate limit tokens, it has probably used them for
+     * something else.
+     */
     private static final long FIRST_ACTION_NANOS = 50_000_000;
 
     private final RemoteRun run;
@@ -40,7 +43,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** The local task that makes this call, if it has a retry policy. */
     private final @Nullable TaskWorker retriedCaller;
 
-    /** The tokens of that task, if it has a rate limit and starts with this call. */
+    /** The tokens of the calling local task, if it has a rate limit and this call is its first action. */
     private final @Nullable AttemptTokens callerTokens;
 
     RemoteCall(RemoteRun run, @Nullable TaskWorker caller) {
@@ -52,7 +55,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // the member returns what the function has returned there
+    @SuppressWarnings({"unchecked", "NullAway"}) // the member sends back the function's result, which is an R
     public R apply(Object element) throws InterruptedException {
         TaskWorker worker = TaskWorker.requireCurrent();
         HedgeSource hedge = worker.run().source() instanceof HedgeSource source ? source : null;
@@ -79,13 +82,19 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
     }
 
-    /** Returns the task whose retry repeats this attempt: the remote task, or a local one whose call has only this task. Null if none. */
+    /**
+     * Returns the task whose retry policy would repeat this attempt; null if there is none. That is the remote task itself or, if the
+     * remote call has only one task, the local task that made the call.
+     */
     private @Nullable TaskWorker retriedTask(TaskWorker worker) {
         TaskWorker own = RetryLayer.retriedTask(worker);
         return own == null && hasOneTask() ? retriedCaller : own;
     }
 
-    /** Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if none matter. */
+    /**
+     * Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if there are no tokens
+     * to track.
+     */
     private @Nullable Pacing pacingOf(TaskWorker worker) {
         AttemptTokens own = worker.tokens();
         if (own == null) {
@@ -110,7 +119,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** Waits for the result. If its class version differs, the task is resent to another member, which may have the caller's version. */
     private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
         Throwable unreadable = null;
-        String member = ""; // where the last result came from
+        String member = ""; // the member that returned the last result
         int tries = 0;
         for (SentTask task = first; ; ) {
             switch (await(worker, task, hedged)) {
@@ -171,7 +180,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         if (observation != null) {
             observation.ranAt(ended.link().member);
         }
-        // The task's own retry policy may also reject a result. A local task may make many successful calls in one attempt.
+        // Record the member, so that a retry avoids it. For a remote task, do so even after a success, because its retry policy may reject
+        // the result. For a local task, record only failures, because it may make many successful calls in one attempt.
         TaskWorker retried = retriedTask(worker);
         boolean failed = ended.event() instanceof Event.Threw threw && threw.nanos() != Event.Threw.CANCELLATION;
         if (retried != null && (retried != retriedCaller || failed)) {
@@ -211,7 +221,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         throw Exceptions.<RuntimeException>sneakyThrow(thrown);
     }
 
-    /** Identifies the member on which an exception was thrown. Suppressed in that exception, whose stack trace is the member's. */
+    /**
+     * A suppressed exception that identifies the member on which the enclosing exception was thrown, and to which its stack trace refers.
+     */
     private static final class MemberNote extends Throwable {
 
         private static final long serialVersionUID = 1;

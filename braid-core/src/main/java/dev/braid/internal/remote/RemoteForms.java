@@ -32,10 +32,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
+/**
+ * Implements the forms of a {@code FanOut} on a cluster. Each runs the corresponding local form with a function that sends the task to a
+ * member.
+ */
 public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
 
-    /** A local form, with the tasks and the function of a run on a cluster. */
+    /** Runs a local form, such as {@code map}, with the plan, tasks and function of a clustered run. */
     @FunctionalInterface
     public interface LocalForm<T, R extends @Nullable Object, A extends @Nullable Object> {
         A run(RunPlan plan, TaskInput<T> tasks, TaskFunction<Object, R, RuntimeException> function) throws InterruptedException;
@@ -44,7 +47,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     /**
      * Runs a form.
      *
-     * @param sent the elements that are sent, as far as they are known
+     * @param sent the elements to send, if they are known in advance
      * @throws EngineException if something cannot be sent
      */
     public <T, R extends @Nullable Object, A extends @Nullable Object> A run(
@@ -63,7 +66,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         try {
             return form.run(run.callerPlan(), limited(tasks, run).closingFirst(run::close), run.call());
         } catch (InterruptedException e) {
-            throw new AssertionError(e); // nothing runs yet
+            throw new AssertionError(e); // preparing a form runs no tasks, so it cannot be interrupted
         }
     }
 
@@ -105,7 +108,10 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()), function.getClass());
     }
 
-    /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so they cannot deadlock. */
+    /**
+     * Returns a description of the run, this one or an enclosing one, that holds resources or shared permits while these tasks run. To
+     * prevent deadlock, at most one of the nested runs may hold any.
+     */
     private String holder() {
         String around = ResourceContext.enclosingHolder(CurrentContext.node());
         if (options.held().isEmpty()) {

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options that a policy has only on a cluster.
+ * The policy options that apply only on a cluster.
  *
- * @param scopedValues return the scoped values that go along to tasks
- * @param sharedLimit the permit that a task holds; null if none
- * @param affinity returns the key whose owner runs a task; null if none
- * @param joinTimeoutNanos how long the end of a cancelled task is awaited; negative for as long as its member is not lost
+ * @param scopedValues supply the scoped values that are propagated to tasks
+ * @param sharedLimit the permit that each task must hold; null if none
+ * @param affinity returns an element's key, whose owner runs the task; null if none
+ * @param joinTimeoutNanos how long to wait for a cancelled task to finish; negative to wait until it finishes or its member is lost
  */
 public record RemoteOptions(
         List<Supplier<? extends ScopedValue<?>>> scopedValues,
@@ -53,12 +53,12 @@ public record RemoteOptions(
         return Stream.concat(list.stream(), Stream.of(element)).toList();
     }
 
-    /** Returns how many tasks of a run can be at members at once. */
+    /** Returns the maximum number of a run's tasks that can be on members at the same time. */
     long maxTasks() {
         return sharedLimit == null ? Long.MAX_VALUE : sharedLimit.total();
     }
 
-    /** Returns the names of the resources and the limit that a task holds. */
+    /** Returns the names of the resources and the shared limit that a task holds. */
     List<String> held() {
         List<String> names = new ArrayList<>(requirements.resourceNames());
         if (sharedLimit != null) {

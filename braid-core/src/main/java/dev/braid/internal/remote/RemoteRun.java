@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** A run whose tasks run on the members of a cluster. */
 public final class RemoteRun implements SourceLimit, AutoCloseable {
 
-    /** The default window without a concurrency limit. Results arrive in batches, so many of them wait for an earlier one. */
+    /**
+     * The default window for a run without a concurrency limit. It is large because results arrive in batches, so many of them have to wait
+     * for an earlier result.
+     */
     private static final int UNLIMITED_WINDOW = 8_192;
 
     private final Cluster cluster;
@@ -59,30 +62,36 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final Affinity affinity = new Affinity(this);
     final RetrySlots retrySlots = new RetrySlots(this);
 
-    /** Whether the last task waited for longer than its tokens count; written by the {@link RateGate}, read by starting tasks. */
+    /**
+     * Whether the last task waited so long that its rate limit tokens went stale; written by the {@link RateGate}, read by starting tasks.
+     */
     volatile boolean expectsLateTasks;
 
-    /** Written by each task before it is sent, because a pipeline stage finds its handler only when it starts. */
+    /**
+     * Whether the policy has a handler for discarded results. Written by each task before it is sent, because a pipeline stage's handler is
+     * not known until the stage starts.
+     */
     volatile boolean hasDiscardHandler;
 
-    // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
-    MemberGroup group; // the members that meet its requirements
+    // These fields are guarded by the cluster's lock. Other classes acquire that lock, so Error Prone cannot check this.
+    MemberGroup group; // the members that meet this run's requirements
     final OutlierDetector outliers;
-    final Set<MemberLink> links = new LinkedHashSet<>(); // the members at which it is open
-    final Set<MemberLink> full = new HashSet<>(); // the members of its group at which it has a task for each slot
-    final Set<Backlog> backlogs = new LinkedHashSet<>(); // its waiting tasks, except those bound to the owner of their key
-    @Nullable MemberLink lastLink; // the member that got its latest task
+    final Set<MemberLink> links = new LinkedHashSet<>(); // the members on which this run is open
+    final Set<MemberLink> full = new HashSet<>(); // the members of the group on which this run has no free slot
+    final Set<Backlog> backlogs = new LinkedHashSet<>(); // waiting tasks, except those bound to the owner of their key
+    @Nullable MemberLink lastLink; // the member that received this run's latest task
     int tasksAtMembers;
-    long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
+    long lastUsable; // when a member was last known to accept this run's tasks; matters only while no member does
     boolean cancelled; // if set, no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
-    final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
-    final Map<MemberLink, Long> probes = new HashMap<>(); // by member, the request that tells whether it can take tasks again
-    final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not finished one since
+    final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // the members that refused this run, and their reasons
+    // For each probed member, the sequence number of the request whose response shows whether it accepts tasks again.
+    final Map<MemberLink, Long> probes = new HashMap<>();
+    final Set<MemberLink> stalled = new HashSet<>(); // members that handed tasks back and have not finished a task since
     boolean hasStalled; // whether any member has ever stalled
-    final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited anymore, for the log
+    final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks whose join timeout expired, to be logged
     private final Set<Pairing> doubted = new HashSet<>();
-    private final Set<Pairing> logged = new HashSet<>(); // all that were ever doubted
+    private final Set<Pairing> logged = new HashSet<>(); // the pairings for which a warning has been logged
 
     /** A member, and the class of elements that it could not run. */
     private record Pairing(MemberLink link, Class<?> type) {}
@@ -103,7 +112,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         }
     }
 
-    /** Called when the run starts. The group is looked up again, because only a started run keeps it from being discarded. */
+    /** Called when the run starts. Looks up the group again, because it may have been evicted while no started run was using it. */
     void joinGroup() {
         group = cluster.groupFor(options.requirements());
         group.runCount++;
@@ -131,12 +140,15 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return sumOverMembers(slots -> slots);
     }
 
-    /** Returns how many members serve this run. */
+    /** Returns how many members can run this run's tasks. */
     long memberCount() {
         return sumOverMembers(_ -> 1);
     }
 
-    /** Returns how many tasks may be in flight. The number shrinks toward the end, so that no member has many while others have none. */
+    /**
+     * Returns how many tasks may be in flight. The number shrinks toward the end of the run, so that no member has a long queue while
+     * others are idle.
+     */
     long capacityWith(long tasksLeft) {
         long minTasks = sumOverMembers(capacity::minTasksFor);
         long wanted = sumOverMembers(capacity::tasksFor);
@@ -145,7 +157,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return Math.clamp(Math.max(minTasks, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
     }
 
-    /** Returns how many tasks may be in flight for the keys of an owner with {@code slots}. */
+    /** Returns how many tasks may be in flight for the keys of an owner with the given number of slots. */
     int capacityOf(String owner, int slots) {
         return (int) (capacity.tasksFor(slots) + Math.min(retrySlots.lentAt(owner), capacity.waitingRetriesFor(slots)));
     }
@@ -160,7 +172,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return defersByOwner() ? sumOverMembers(capacity::lookaheadFor) : 0;
     }
 
-    /** Sums a function of the usable slots over the members that serve this run. */
+    /** Applies {@code ofSlots} to the usable slot count of each member that accepts this run, and returns the sum. */
     private long sumOverMembers(IntToLongFunction ofSlots) {
         long sum = group.sum(ofSlots);
         for (MemberLink refusing : refusals.keySet()) {
@@ -178,7 +190,10 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return cluster;
     }
 
-    /** Returns the plan of the caller-side run, whose own threads only wait. The members apply the other options. */
+    /**
+     * Returns the plan for the caller-side run, whose threads only wait for results. Options that the plan omits are applied by the
+     * members.
+     */
     public RunPlan callerPlan() {
         return RunPlan.basedOn(plan)
                 .with(plan.run())
@@ -189,7 +204,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
                 .with(plan.threads().forWaiting().with(propagationAtCaller()));
     }
 
-    /** Only retry listeners need the propagated values at the caller. */
+    /** Returns the values to propagate to caller-side threads, where only retry listeners need them. */
     private Propagation propagationAtCaller() {
         Retry retry = plan.attempts().retry();
         if (retry == null || AttemptAccess.RETRY.get().apply(retry).listeners().isEmpty()) {
@@ -200,7 +215,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     }
 
     /**
-     * Returns whether tasks are deferred while the owner of their key is full, so that input sorted by key keeps all members busy. A
+     * Returns whether tasks are deferred while the owner of their key is at capacity, so that input sorted by key keeps all members busy. A
      * deferred task holds no thread, permit or token. A run has only one per-key limit, and the user's takes precedence.
      */
     boolean defersByOwner() {
@@ -236,7 +251,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return source;
     }
 
-    /** Returns the state that observers have set for the function of the calling task, such as its span, as bytes; empty if none. */
+    /** Returns the serialized state that observers have installed for the current task, such as its span; empty if there is none. */
     Payload captureObservers() {
         if (!plan.hasObservers()) {
             return lastObserved.bytes;
@@ -268,7 +283,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return logged.add(new Pairing(link, task.type));
     }
 
-    /** Clears a {@link #doubt}. */
+    /** Undoes {@link #doubt}, so that similar tasks no longer avoid the member. */
     void trust(MemberLink link, SentTask task) {
         doubted.remove(new Pairing(link, task.type));
     }

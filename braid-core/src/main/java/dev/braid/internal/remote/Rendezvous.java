@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * Rendezvous hashing (Thaler and Ravishankar, 1998): all callers find the same member for a key, and a key moves only if its member leaves, or
- * to one that joins.
+ * Rendezvous hashing (Thaler and Ravishankar, 1998). All callers choose the same member for a key, and a key moves only when its member
+ * leaves or a new member takes it over.
  */
 public final class Rendezvous {
 
@@ -16,7 +16,8 @@ public final class Rendezvous {
 
     /** Returns the member for {@code key}; empty if there is none. */
     public static <M> Optional<M> choose(Object key, Collection<M> members, Function<M, String> name) {
-        long hash = (long) (key instanceof Enum<?> constant ? constant.name() : key).hashCode() << 32; // that of a constant differs by JVM
+        // Hash an enum constant by its name, because its own hash code differs between JVMs.
+        long hash = (long) (key instanceof Enum<?> constant ? constant.name() : key).hashCode() << 32;
         return members.stream().max(Comparator.comparingLong(member -> new SplittableRandom(hash + name.apply(member).hashCode()).nextLong()));
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member must offer to run the tasks of a run.
+ * The tags and resources that a member must offer to execute a run's tasks.
  *
  * @param resources how much of each resource a task holds
  */
@@ -37,14 +37,14 @@ public record Requirements(List<String> tags, SortedMap<String, Long> resources)
         return "the resource " + name;
     }
 
-    /** Returns the resources of a task at a member that lacks none. */
+    /** Returns the resources that one task must reserve on a member. The member's offer must meet these requirements. */
     List<Need> needsIn(Event.Offer offer) {
         return resources.entrySet().stream()
                 .map(need -> new Need(resourceName(need.getKey()), need.getValue(), offer.resources().getOrDefault(need.getKey(), 0L)))
                 .toList();
     }
 
-    /** Returns what a member lacks, as the rest of a sentence that begins with it; null if nothing. */
+    /** Describes what a member lacks, worded to follow the member's name; null if it meets all requirements. */
     @Nullable String missingIn(Event.Offer offer) {
         if (tags.isEmpty() && resources.isEmpty()) {
             return null;

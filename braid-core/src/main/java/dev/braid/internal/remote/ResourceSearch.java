@@ -7,14 +7,14 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * The reservations by which the tasks of a {@link Backlog} find resources. Used under the lock of the {@link Cluster}.
+ * Finds resources for the tasks of a {@link Backlog} by placing reservations on members. Used under the lock of the {@link Cluster}.
  *
- * <p>A <em>queued</em> reservation is sure to be granted, but blocks smaller ones meanwhile, which leaves resources idle. So there is one
- * for each waiting task, and no more. <em>Standby</em> reservations block nobody, and find resources that become free at other members
- * first. A member has at most one reservation of a backlog, so runs take turns.
+ * <p>A <em>queued</em> reservation is guaranteed to be granted, but blocks smaller reservations while it waits, which leaves resources
+ * idle. There is therefore only one per waiting task. <em>Standby</em> reservations block nothing, and pick up resources that become free
+ * sooner on other members. A backlog has at most one reservation on each member, so runs take turns.
  *
- * <p>A queued reservation may be stuck behind a very long task. If nothing is granted for {@link #PATIENCE_NANOS}, one more is queued, and
- * moves to another member each time the wait has doubled.
+ * <p>A queued reservation may be stuck behind a very long task. If nothing is granted for {@link #PATIENCE_NANOS}, an extra reservation is
+ * queued, and is moved to another member each time the wait has doubled.
  */
 final class ResourceSearch {
 
@@ -32,7 +32,7 @@ final class ResourceSearch {
     private final SequencedMap<MemberLink, SentReservation> queued = new LinkedHashMap<>();
     private final SequencedMap<MemberLink, SentReservation> standby = new LinkedHashMap<>();
     private int cursor; // the position in the group for the next standby reservation
-    private int unsuitable; // how many members a scan has rejected since the last review, which saves scanning for them again
+    private int unsuitable; // how many members were rejected since the last review; avoids repeating the scan
     private long lastGrant;
     private long patienceNanos = PATIENCE_NANOS;
 
@@ -45,7 +45,7 @@ final class ResourceSearch {
         this.lastGrant = clock.now();
     }
 
-    /** Adds and releases reservations to match the number of waiting tasks. */
+    /** Adds or releases reservations to match the number of waiting tasks. */
     void adjust(Changes changes) {
         MemberLink target = backlog.constraints.target();
         if (target != null) {

@@ -9,11 +9,11 @@ import java.util.Set;
 /**
  * Decides how long a retry waits for a member that has not run its task yet.
  *
- * <p>It waits indefinitely if it needs all its remaining attempts to reach those members. Otherwise it waits only as long as another failed
- * attempt and its backoff would take, or all retries would queue for a small or slow member. Not waiting at all would waste the spare
- * attempts, because the member at which the task has just failed is usually the only one with a free slot.
+ * <p>The retry waits indefinitely if the task needs all its remaining attempts to cover the untried members. Otherwise it waits only as
+ * long as another failed attempt and its backoff would take, so that retries do not all queue for a small or slow member. Not waiting at
+ * all would waste the spare attempts, because the member on which the task has just failed is usually the only one with a free slot.
  *
- * @param tried the members at which earlier attempts failed
+ * @param tried the members on which earlier attempts failed
  * @param retriesLeft how many attempts may follow this one; -1 if it is not a retry
  * @param since when this attempt started, on the host's clock
  */
@@ -21,10 +21,10 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
 
     static final RetryPlacement FIRST_ATTEMPT = new RetryPlacement(Set.of(), -1, 0, 0);
 
-    /** Long enough for a busy member to report its free slots. */
+    /** The minimum wait, which is long enough for a busy member to report its free slots. */
     private static final long MIN_WAIT_NANOS = 20_000_000;
 
-    /** The wait while the duration of tasks is unknown. */
+    /** The wait that applies until a task duration has been measured. */
     private static final long DEFAULT_WAIT_NANOS = 1_000_000_000;
 
     /** Returns the placement for the current attempt of a task with a retry policy. */
@@ -41,7 +41,7 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
         return !tried.isEmpty();
     }
 
-    /** Returns the members that the attempt does not use yet if there are others. Called under the lock of the {@link Cluster}. */
+    /** Returns the members that the attempt should avoid for now if other members exist. Called under the lock of the {@link Cluster}. */
     Set<String> avoided(RemoteRun run, Membership members, AwakeClock clock) {
         if (!isRetry()) {
             return tried;

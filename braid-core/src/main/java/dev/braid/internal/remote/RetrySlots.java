@@ -12,26 +12,30 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends the slots of tasks that wait for their next attempt to other tasks of the run. Thread-safe, and takes no other lock under its own.
+ * Lends the slots of tasks in retry backoff (the <em>lenders</em>) to other tasks of the run. Thread-safe, and never acquires another lock
+ * while holding its own.
  *
- * <p>During an outage of the called service, each additional task would only use up its attempts too. A failure rate shows that too late.
- * So each slot is lent only after proof that the service still works: the success of an attempt that was sent after the failed one. Tasks
- * with affinity are judged separately for each owner, because one shard may be down alone.
+ * <p>During an outage of the called service, each additional task would just use up its attempts too, and a failure rate would reveal the
+ * outage too late. A slot is therefore lent only after proof that the service still works: the success of an attempt that was sent after
+ * the failed one. Tasks with affinity are tracked separately for each owner, because a single shard may be down.
  *
- * <p>A lender's retry is an additional attempt, which an unavailable or overloaded service would reject. So once a retry has failed, or
- * while failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, the
- * oldest lender retries from time to time, because the other tasks may depend on it.
+ * <p>A lender's retry is additional load, which an unavailable or overloaded service would reject. So once a retry has failed, or while
+ * failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, the oldest
+ * lender retries from time to time (a <em>probe</em>), because the other tasks may depend on it.
  */
 final class RetrySlots implements RetryListener {
 
     private static final Runnable NOTHING = () -> {};
 
-    /** The tasks with one owner, or those without any. Attempts are identified by {@link SentTask#sequence}. */
+    /**
+     * The lending state of the tasks whose keys have the same owner, or of the tasks without an owner. Attempts are identified by
+     * {@link SentTask#sequence}.
+     */
     private static final class OwnerSlots {
         final @Nullable String owner;
         final NavigableSet<Long> idle = new TreeSet<>();
         final NavigableSet<Long> lent = new TreeSet<>();
-        final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // how to wake them, by task index
+        final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // wake-up actions, by task index
         final ServiceHealth health;
 
         OwnerSlots(@Nullable String owner, ServiceHealth health) {
@@ -39,17 +43,22 @@ final class RetrySlots implements RetryListener {
             this.health = health;
         }
 
-        /** Each probe may fail a task, so it withholds a lent slot from new tasks to compensate. */
+        /**
+         * Returns how many lent slots new tasks may use. Each probe risks failing a task, so one slot is withheld per probe to compensate.
+         */
         int usableLoans() {
             return Math.max(0, lent.size() - health.probes());
         }
 
-        /** Returns whether a slot is, or will be, available: tasks in backoff and probes do not account for all the {@code emptySlots}. */
+        /**
+         * Returns whether a slot is or will be available, that is, whether some of the {@code emptySlots} are not accounted for by probes
+         * and tasks in backoff.
+         */
         boolean hasUnusedSlot(long emptySlots) {
             return idle.isEmpty() || idle.size() + health.probes() < emptySlots;
         }
 
-        /** Lets the oldest lender retry without a slot if a probe is due. */
+        /** Returns whether {@code lender} may retry without a slot, because it is the oldest lender and a probe is due. */
         boolean tryProbe(LastAttempt lender) {
             return lender.sequence == lent.first() && health.tryProbe();
         }
@@ -81,14 +90,17 @@ final class RetrySlots implements RetryListener {
         return slots == null ? 0 : slots.usableLoans();
     }
 
-    /** Called before the listener methods for an attempt that ran. Until one may be retried, nothing is recorded or locked. */
+    /**
+     * Called for each attempt that ran, before the {@link RetryListener} methods. Records nothing and takes no lock until the first attempt
+     * that might be retried.
+     */
     void onResult(SentTask task, Event outcome) {
         if (isRecording || outcome instanceof Event.Threw || run.retriesResults()) {
             record(task);
         }
     }
 
-    /** Records that a retry occupies a slot again. Returns whether its task had lent one. */
+    /** Records that a retry occupies a slot again. Returns whether its task had lent out its slot. */
     synchronized boolean onSent(SentTask retry) {
         return takeBack(byIndex.remove(retry.index));
     }
@@ -137,7 +149,7 @@ final class RetrySlots implements RetryListener {
         byIndex.put(task.index, new LastAttempt(slots, task.index, task.sequence, task.retry));
     }
 
-    /** Returns the task's last attempt if its slot is lent. */
+    /** Returns the task's last attempt if its slot is lent to another task; otherwise null. */
     private synchronized @Nullable LastAttempt loanOf(long index) {
         LastAttempt failed = byIndex.get(index);
         return failed != null && failed.slots.lent.contains(failed.sequence) ? failed : null;
@@ -155,7 +167,9 @@ final class RetrySlots implements RetryListener {
         return false;
     }
 
-    /** After a success, returns a slot to a waiting lender or lends an idle one. Returns what remains to be done without the lock. */
+    /**
+     * After a success, gives a slot back to a waiting lender or lends out an idle slot. Returns an action to run after releasing the lock.
+     */
     private synchronized Runnable passOnSlot(long index) {
         LastAttempt success = byIndex.remove(index);
         if (success == null) {

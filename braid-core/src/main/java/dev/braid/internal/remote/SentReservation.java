@@ -1,9 +1,9 @@
 package dev.braid.internal.remote;
 
-/** A place in the queue for resources or for a shared limit at a member. Guarded by the {@link Cluster}. */
+/** The caller's record of a reservation on a member, for resources or for a shared permit. Guarded by the {@link Cluster}. */
 final class SentReservation {
 
-    /** What waits for a grant: a task for its permit, or a backlog for resources. */
+    /** The party that is waiting for a grant: either a task that needs a permit, or a backlog that needs resources. */
     sealed interface Claimant permits SentTask, Backlog {}
 
     final MemberLink link;

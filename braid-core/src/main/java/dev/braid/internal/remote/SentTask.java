@@ -14,27 +14,27 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt of a task that a member runs. Its thread waits here for the result. */
+/** The caller's record of one attempt of a remote task. The task's caller-side thread waits on it for the result. */
 final class SentTask implements SentReservation.Claimant {
 
-    /** How a task ended. */
+    /** The outcome of a remote task. */
     sealed interface Result {
 
         /** A member has returned a result or an exception. */
         record Ended(Event event, MemberLink link) implements Result {}
 
-        /** No member will run the task; {@code reason} is null if it was cancelled, and otherwise continues a sentence that begins with the task. */
+        /** No member will run the task. {@code reason} is worded to follow the task's name, or is null if the task was cancelled. */
         record NotRun(@Nullable String reason) implements Result {}
     }
 
     final RemoteRun run;
     final long index;
-    final Class<?> type; // of the element
-    final @Nullable String owner; // the member that has its data
+    final Class<?> type; // the element's class
+    final @Nullable String owner; // the member that owns the task's data
     final RetryPlacement retry;
     final @Nullable Pacing pacing; // null without a rate limit
     final Payload argument;
-    final Payload observed; // what observers have captured for the function
+    final Payload observed; // the serialized state that observers captured for the function
     private final ContextNode context = CurrentContext.node();
 
     /** Signaled when the task has its result or needs new tokens; replaced by the task's thread in the second case. */
@@ -43,19 +43,19 @@ final class SentTask implements SentReservation.Claimant {
     /** Written once, before {@link #waiter} is signaled. */
     private volatile @Nullable Result result;
 
-    // All guarded by the cluster; the volatile one is also read by reports.
+    // These fields are guarded by the cluster. The volatile field is also read without the lock, for diagnostics.
     @Nullable SentTask sibling; // the other attempt of a hedged task, which runs elsewhere if possible
-    @Nullable MemberLink link; // the member that has the task
-    volatile @Nullable String member; // the same, or the member that had it when its deadline passed
-    long id; // at that member
-    long sequence; // orders the sent tasks of a function, for its OutlierDetector
-    @Nullable Backlog backlog; // where it waits for a member
+    @Nullable MemberLink link; // the member that the task is assigned to
+    volatile @Nullable String member; // the name of that member; retained if the task's deadline passes there
+    long id; // identifies the task on its member
+    long sequence; // the position in send order among the function's tasks; used by OutlierDetector
+    @Nullable Backlog backlog; // the backlog in which the task is waiting for a member
     boolean cancelled;
     boolean isCompleted;
-    final Map<MemberLink, String> refusals = new HashMap<>(0); // why members cannot run it
-    Set<String> avoided = Set.of(); // the members that it uses only if there are no others
+    final Map<MemberLink, String> refusals = new HashMap<>(0); // the members that refused the task, and their reasons
+    Set<String> avoided = Set.of(); // members to use only if there are no others
     Suspects.Losses losses = Suspects.Losses.NONE;
-    int unfinished; // how many others have begun the task without an end that counts
+    int unfinished; // how many times a member started the task without a usable outcome, excluding lost members
 
     /** Creates an attempt of the calling task. */
     SentTask(
@@ -77,7 +77,7 @@ final class SentTask implements SentReservation.Claimant {
         return next;
     }
 
-    /** Returns the next attempt of a task that has ended with a result that cannot be used. */
+    /** Returns a new attempt to replace this one, whose result could not be used. */
     SentTask again() {
         var next = new SentTask(run, index, type, owner, retry, pacing, argument, observed);
         next.sibling = sibling;
@@ -99,7 +99,10 @@ final class SentTask implements SentReservation.Claimant {
         return sibling == null ? null : sibling.link;
     }
 
-    /** A retry prefers a doubtful member to one where it has failed, since a refusal costs no attempt, until it has run in vain once. */
+    /**
+     * Returns whether the task avoids members that refused similar tasks. A retry would rather use such a member than one on which it has
+     * failed, because a refusal does not cost an attempt. That changes once the task has run without producing a usable outcome.
+     */
     boolean heedsDoubts() {
         return !retry.isRetry() || unfinished > 0;
     }
@@ -117,7 +120,7 @@ final class SentTask implements SentReservation.Claimant {
         return run.label() + "/" + index;
     }
 
-    /** Returns how many members may have begun the task, the next one included. */
+    /** Returns how many members may have started the task, including the member that it is about to be sent to. */
     int nextAttempt() {
         return losses.members().size() + unfinished + 1;
     }
@@ -129,7 +132,7 @@ final class SentTask implements SentReservation.Claimant {
                 : Math.max(0, context.deadlineNanos() - context.host().nanoTime());
     }
 
-    /** Ends the wait. Does not block. */
+    /** Sets the result and wakes the waiting thread. Does not block. */
     void complete(Result ended) {
         result = ended;
         wake();
@@ -141,11 +144,11 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     /**
-     * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called, and the wait goes on until the member has
-     * confirmed that the task has ended, or the join timeout has passed.
+     * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called, and the wait continues until the member has
+     * confirmed that the task has finished, or the join timeout has expired.
      *
-     * @throws InterruptedException if the task was cancelled by an interrupt before it began
-     * @throws dev.braid.CancelledException if the task was cancelled otherwise before it began
+     * @throws InterruptedException if the task was cancelled by an interrupt before it started
+     * @throws dev.braid.CancelledException if the task was cancelled in another way before it started
      */
     Result await(Runnable cancel) throws InterruptedException {
         try {
@@ -184,7 +187,7 @@ final class SentTask implements SentReservation.Claimant {
         Result ended;
         while ((ended = result) == null) {
             LockSupport.park(waiter);
-            boolean _ = Thread.interrupted(); // repeated by Braid while the task is cancelled
+            boolean _ = Thread.interrupted(); // safe to clear, because Braid interrupts a cancelled task repeatedly
         }
         return ended;
     }

@@ -3,13 +3,13 @@ package dev.braid.internal.remote;
 /** Estimates from the outcomes of attempts whether the called service can take more load. Used under the lock of {@link RetrySlots}. */
 final class ServiceHealth {
 
-    /** No slot is lent while more than this share of attempts fail. */
+    /** No slot is lent while more than this fraction of attempts fail. */
     private static final double MAX_FAILURE_RATE = 0.5;
 
     /** No slot is lent while the failure rate exceeds the run's average by this factor, because the service will probably recover. */
     private static final double MAX_RISE = 1.5;
 
-    /** The weight of an attempt in the failure rate: one in this many. */
+    /** Each attempt has a weight of 1/N in the moving failure rate, where N is this value. */
     private static final int MEMORY = 16;
 
     // A failed retry suggests that the service is overloaded, and needs the relief that backoff provides. Lending then stops for this many
@@ -17,7 +17,10 @@ final class ServiceHealth {
     private static final int COOLDOWN_AFTER_RETRY = 8;
     private static final int COOLDOWN_AFTER_LAST_RETRY = 100;
 
-    /** A lender retries after this many consecutive failures, and another whenever their number has grown by this factor. */
+    /**
+     * The first probe (a retry by a task that has lent its slot) is allowed after this many consecutive failures. Another is allowed each
+     * time the number of failures has grown by this factor.
+     */
     private static final int PROBE_FACTOR = 4;
 
     private long successes;
@@ -26,7 +29,7 @@ final class ServiceHealth {
     private int cooldown;
     private boolean hasFailedRetry;
 
-    // Since the last success.
+    // These fields are reset by each success.
     private long consecutiveFailures;
     private long nextProbeAt = PROBE_FACTOR;
     private int probes;

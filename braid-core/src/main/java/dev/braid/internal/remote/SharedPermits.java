@@ -12,12 +12,13 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permits of limits that several callers share. One member keeps each limit, found by its name, and a task has a reservation there from
- * before it is placed until it has ended. Guarded by the {@link Cluster}.
+ * Manages permits for concurrency limits that several callers share. Each limit is enforced by one member, its <em>keeper</em>, which is
+ * chosen by hashing the limit's name. A task reserves a permit on the keeper before it is placed, and holds it until it finishes. Guarded
+ * by the {@link Cluster}.
  *
- * <p>When members come or go, a limit may get another keeper. Running tasks then report their permits to it, and new tasks wait for {@link
- * #HANDOVER_NANOS}, so that other callers can report theirs too. A running task also keeps its permit at the previous keeper, which
- * would otherwise grant it to a caller that has not noticed the change yet.
+ * <p>When members join or leave, a limit may move to a new keeper. Running tasks then report their permits to the new keeper, and new tasks
+ * wait for {@link #HANDOVER_NANOS}, so that other callers can report their permits too. A running task also retains its permit on the
+ * previous keeper, which would otherwise grant it to a caller that has not noticed the change yet.
  */
 final class SharedPermits {
 
@@ -27,12 +28,12 @@ final class SharedPermits {
     private final AwakeClock clock;
     private final Map<SentTask, SentReservation> permits = new LinkedHashMap<>();
     private final Map<SentTask, SentReservation> previousPermits = new HashMap<>();
-    private List<MemberLink> keepers = List.of(); // the members that may keep a limit, when last looked at
-    private long keepersVersion; // the version of the membership at that time
-    private final Map<Need, Optional<MemberLink>> keeperByLimit = new WeakHashMap<>(); // a cache: finding a keeper scans all members
+    private List<MemberLink> keepers = List.of(); // the members eligible to enforce a limit, as of the last update
+    private long keepersVersion; // the membership version at the last update
+    private final Map<Need, Optional<MemberLink>> keeperByLimit = new WeakHashMap<>(); // cached, because finding a keeper scans all members
     private final Deque<FormerKeepers> former = new ArrayDeque<>();
 
-    /** The members that could keep a limit until a change, and the end of the handover from them. */
+    /** The members that were eligible to enforce limits before a membership change, and the time at which the handover period ends. */
     private record FormerKeepers(List<MemberLink> links, long until) {}
 
     SharedPermits(Membership members, AwakeClock clock) {
@@ -40,7 +41,7 @@ final class SharedPermits {
         this.clock = clock;
     }
 
-    /** Returns whether a task has its permit, or needs none; asks for it otherwise. */
+    /** Returns true if the task holds its permit or needs none. Otherwise requests the permit if possible, and returns false. */
     boolean acquire(SentTask task, Changes changes) {
         Need limit = task.run.options.sharedLimit();
         if (limit == null) {
@@ -71,7 +72,10 @@ final class SharedPermits {
         return Rendezvous.choose(limit.name(), candidates, link -> link.member).orElse(null);
     }
 
-    /** A member that has not answered yet counts, because other callers use it. */
+    /**
+     * Updates the list of members that are eligible to enforce limits. A member that has not responded to this caller yet is included,
+     * because other callers are using it.
+     */
     private void updateKeepers() {
         long now = clock.now();
         former.removeIf(earlier -> earlier.until <= now);
@@ -88,7 +92,7 @@ final class SharedPermits {
         keepers = current;
     }
 
-    /** Moves the permits of running tasks to the keepers of now. */
+    /** Moves the permits of running tasks to the members that now enforce their limits. */
     void follow(Changes changes) {
         permits.keySet().stream().filter(task -> task.link != null).toList().forEach(task -> acquire(task, changes));
     }

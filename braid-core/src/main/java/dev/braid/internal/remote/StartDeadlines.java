@@ -3,20 +3,20 @@ package dev.braid.internal.remote;
 import dev.braid.internal.wire.Command;
 
 /**
- * Decides by when a member must start a task with a rate limit. Without a deadline, the tasks that are in transit while the member or the
- * network hangs would start together afterward. Used under the lock of the {@link Cluster}.
+ * Computes the deadline by which a member must start a rate-limited task. Without a deadline, the tasks that are in transit while the
+ * member or the network hangs would start together afterward. Used under the lock of the {@link Cluster}.
  *
- * <p>The allowance doubles whenever it was too short, so that tasks still start on a link that stays slow.
+ * <p>The time allowed doubles whenever a deadline is missed, so that tasks still start on a link that stays slow.
  */
 final class StartDeadlines {
 
-    /** Covers the time for which a task that is sent in advance normally waits at the member. */
+    /** The base time allowed, which covers the normal queueing delay on a member for a task that is sent in advance. */
     private static final long BASE_NANOS = 200_000_000;
 
-    /** Allows for a link with 1 Mbit/s. */
+    /** The transfer time allowed per byte, which is enough for a 1 Mbit/s link. */
     private static final long NANOS_PER_BYTE = 8_000;
 
-    /** The allowance is halved again after this long without a change. */
+    /** After this long without a change, one doubling of the allowed time is undone. */
     private static final long DECAY_NANOS = 60_000_000_000L;
 
     private final Connection connection;

@@ -9,31 +9,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies <em>poison tasks</em>, which crash each member that runs them, among the innocent tasks that are lost with them. Used under
- * the lock of the {@link Cluster}, for all its runs.
+ * Identifies <em>poison tasks</em>, which crash every member that runs them, among the innocent tasks that are lost along with them. Shared
+ * by all runs of a {@link Cluster}, and used under its lock.
  *
- * <p>A task that was lost twice is a suspect. At first a member runs one suspect at a time, and then one more for each suspect that has
- * finished anywhere, so the cluster returns to full speed exponentially. A loss with several suspects proves nothing, and they start over.
+ * <p>A task becomes a suspect once it has been on a lost member twice. At first a member runs one suspect at a time. It may run one more
+ * for each suspect that has finished anywhere, so the cluster returns to full speed exponentially. Losing a member that was running several
+ * suspects proves nothing, so the ramp-up starts over for those tasks.
  *
- * <p>A task is abandoned only if it was its member's only suspect, and only if that is unlikely to be a coincidence: few suspects are left,
- * or it has happened before. If all its losses were at one member, that member is the likelier cause, so the task gets a chance elsewhere.
+ * <p>A task is abandoned only if it was the lost member's only suspect, and only if that is unlikely to be a coincidence: either few
+ * suspects are left, or it has happened before. If the same member was lost each time, that member is the likelier cause, so the task gets
+ * a chance elsewhere.
  *
- * <p>Each further chance may cost a member. So there is none after {@link #MAX_LOSSES}, and none in a cluster that does not replace its
- * members, which a few poison tasks could use up. There, suspects run one at a time, unless only one member is left anyway.
+ * <p>Each further chance may cost a member. A task therefore gets no further chance after {@link #MAX_LOSSES}, or in a cluster that does
+ * not replace its members, where a few poison tasks could crash them all. In such a cluster, suspects run one at a time, unless only one
+ * member is left anyway.
  */
 final class Suspects {
 
     private static final int SUSPECT_LOSSES = 2;
     private static final int MAX_LOSSES = 6;
 
-    /** With this many suspects or fewer, running them one at a time is cheap, and each of them may well be poison. */
+    /** With this many suspects or fewer, running them one at a time is cheap, and each of them may well be a poison task. */
     private static final int FEW = 4;
 
-    /** How long a suspect waits for another member than the one that was lost with it each time. */
+    /** How long a suspect waits for a different member, if the same member was lost each time the task ran. */
     private static final long AVOID_NANOS = 1_000_000_000;
 
     /**
-     * The members that were lost while they had a task.
+     * The members that were lost while running a particular task.
      *
      * @param wasAlone whether the task was the only suspect in the last loss
      * @param generation the {@linkplain Membership#generation generation} of the members at the first loss
@@ -48,7 +51,10 @@ final class Suspects {
             return members.size() >= SUSPECT_LOSSES;
         }
 
-        /** Also true for a task that was never abandoned, because the last member was lost before it could be singled out. */
+        /**
+         * Returns whether enough members were lost to suggest a poison task. This can be true even for a task that was never abandoned, if
+         * the last member was lost before the task could be singled out.
+         */
         boolean suggestPoison() {
             return members.size() > SUSPECT_LOSSES;
         }
@@ -68,7 +74,7 @@ final class Suspects {
         this.clock = clock;
     }
 
-    /** Returns whether a task may run next to the suspects that a member has. */
+    /** Returns whether a task may run alongside the suspected poison tasks that are already on the member. */
     boolean admits(MemberLink link, SentTask task) {
         if (!task.isSuspect()) {
             return true;
@@ -78,7 +84,7 @@ final class Suspects {
                 || (others.size() <= finished - task.losses.finished && !runsAlone(task) && others.stream().noneMatch(this::runsAlone));
     }
 
-    /** Returns the member that a task does not use yet if there are others; null if there is none. */
+    /** Returns the member that a task should avoid for now if other members exist; null if there is none. */
     @Nullable String avoidedBy(SentTask task) {
         Losses losses = task.losses;
         boolean avoids = task.isSuspect() && (losses.wasAlone || (losses.areAtOneMember() && clock.now() - losses.time < AVOID_NANOS));
@@ -101,7 +107,7 @@ final class Suspects {
         return isPoison ? alone : null;
     }
 
-    /** Records that a task has its result. Returns whether other suspects may start now. */
+    /** Records that a task has completed. Returns whether other suspects may start now. */
     boolean onCompleted(SentTask task, Result result) {
         if (!task.isSuspect()) {
             return false;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The way to the members of a cluster. */
+/** Lists the members of a cluster, and sends requests to them. */
 public interface Transport {
 
-    /** Returns the names of the members that are there now. Quick. */
+    /** Returns the names of the current members. Must return quickly. */
     List<String> members();
 
     /** Sends a request to a member and returns its response. Does not block. */

@@ -23,7 +23,7 @@ public final class Durations {
         return duration.compareTo(MAX) < 0 ? duration.toNanos() : MAX_NANOS;
     }
 
-    /** Returns the duration if it is positive; throws otherwise. {@code name} and {@code method} are for the message. */
+    /** Returns the duration if it is positive; throws otherwise. {@code name} and {@code method} are used in the exception message. */
     public static Duration requirePositive(Duration duration, String name, String method) {
         if (!Objects.requireNonNull(duration, name).isPositive()) {
             throw new IllegalArgumentException(method + "(" + duration + "): the " + name + " must be positive");
@@ -43,7 +43,7 @@ public final class Durations {
         return duration.compareTo(MILLI) < 0 ? MILLI : duration;
     }
 
-    /** Formats the time in the unit that reads best: {@code 30 s}, {@code 12.4 s}, {@code 250 ms}. */
+    /** Formats a duration in the most readable unit: {@code 30 s}, {@code 12.4 s}, {@code 250 ms}. */
     public static String text(long nanos) {
         if (nanos >= 1_000_000_000L) {
             return number(nanos / 1e9) + " s";

@@ -31,17 +31,20 @@ public final class ElementText {
 
     private ElementText() {}
 
-    /** Returns false if the system property {@value #PROPERTY} turns element text off. Any value but {@code true} does, to be safe. */
+    /**
+     * Returns whether the system property {@value #PROPERTY} allows element text. To be safe, any value other than {@code true} disables
+     * it.
+     */
     public static boolean isEnabled() {
         return Boolean.parseBoolean(System.getProperty(PROPERTY, "true"));
     }
 
     /**
-     * Returns the text of an element, or of its key if it is a map entry. Only values of well-known classes have one, because the text of
-     * another object may hold secrets. For the same reason, strings and URIs are stripped of anything that looks like a {@linkplain Secrets
-     * secret}.
+     * Returns the text of an element, or of its key if it is a map entry. Only values of well-known classes are described, because the
+     * {@code toString()} of other objects may contain secrets. For the same reason, strings and URIs are stripped of anything that looks
+     * like a {@linkplain Secrets secret}.
      *
-     * @return an empty string if there is none
+     * @return an empty string if the element is not described
      */
     public static String of(@Nullable Object element) {
         return of(element, MAX_LENGTH);
@@ -72,7 +75,8 @@ public final class ElementText {
         boolean isValue = element instanceof Number || element instanceof Path || element instanceof URI || element instanceof UUID
                 || element instanceof TemporalAccessor || element instanceof TemporalAmount || element instanceof File;
         boolean isOfJdk = element.getClass().getClassLoader() == null;
-        return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable); // atomic numbers are not comparable
+        // Comparable excludes mutable numbers, such as AtomicLong.
+        return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable);
     }
 
     /** Returns the text of a name that the user chose. It is not masked, but a URL in it loses its user information and query. */
@@ -99,7 +103,7 @@ public final class ElementText {
     private static String printable(int character) {
         boolean escaped = switch (Character.getType(character)) {
             case Character.CONTROL, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> true;
-            case Character.FORMAT -> character != ZERO_WIDTH_JOINER; // some of these reverse what follows
+            case Character.FORMAT -> character != ZERO_WIDTH_JOINER; // some format characters reverse the text direction
             default -> false;
         };
         return switch (character) {

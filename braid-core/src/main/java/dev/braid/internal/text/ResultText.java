@@ -4,7 +4,10 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a result that a retry rule has rejected. Runs no {@code toString} of a user's, and quotes nothing that could be a secret. */
+/**
+ * Describes a result that a retry rule has rejected. Never calls a user-defined {@code toString}, and includes nothing that could be a
+ * secret.
+ */
 public final class ResultText {
 
     private static final boolean HAS_HTTP = ModuleLayer.boot().findModule("java.net.http").isPresent();

@@ -3,10 +3,10 @@ package dev.braid.internal.text;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Gets texts and causes from users' objects, whose methods may throw, for messages that must not fail. */
+/** Obtains strings and causes from user objects, whose methods may throw, so that building a message never fails. */
 public final class SafeText {
 
-    /** The most characters that {@link #brief} returns. */
+    /** The maximum length of a string that {@link #brief} returns. */
     private static final int BRIEF = 100;
 
     private SafeText() {}
@@ -20,14 +20,14 @@ public final class SafeText {
         return text == null ? object.getClass().getName() : text;
     }
 
-    /** Returns the first line of {@link #of}, shortened to {@value #BRIEF} characters: for messages that contain several texts. */
+    /** Returns the first line of {@link #of}, shortened to {@value #BRIEF} characters, for messages that describe several objects. */
     public static String brief(@Nullable Object object) {
         String text = of(object);
         String line = text.lines().findFirst().orElse("");
         return line.length() == text.length() ? shorten(line, BRIEF) : shorten(line + "…", BRIEF);
     }
 
-    /** Returns the text, or its beginning with an ellipsis if it has more than {@code maxLength} characters. */
+    /** Returns the text, truncated with an ellipsis if it is longer than {@code maxLength} characters. */
     static String shorten(String text, int maxLength) {
         if (text.length() <= maxLength) {
             return text;
@@ -37,17 +37,17 @@ public final class SafeText {
         return text.substring(0, splitsCharacter ? end - 1 : end) + "…";
     }
 
-    /** Returns the message; null if there is none or the exception's method throws. */
+    /** Returns the message; null if there is none or {@code getMessage()} throws. */
     public static @Nullable String message(Throwable thrown) {
         return callSafely(thrown, Throwable::getMessage);
     }
 
-    /** Returns the cause; null if there is none or the exception's method throws. */
+    /** Returns the cause; null if there is none or {@code getCause()} throws. */
     public static @Nullable Throwable cause(Throwable thrown) {
         return callSafely(thrown, Throwable::getCause);
     }
 
-    /** Returns the stack; empty if the exception's method throws or returns null. */
+    /** Returns the stack trace; empty if {@code getStackTrace()} throws or returns null. */
     public static StackTraceElement[] stack(Throwable thrown) {
         StackTraceElement[] stack = callSafely(thrown, Throwable::getStackTrace);
         return stack == null ? new StackTraceElement[0] : stack;

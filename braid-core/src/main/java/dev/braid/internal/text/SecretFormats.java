@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 /** Distinguishes tokens and card numbers from the identifiers, names and timestamps that resemble them. */
 final class SecretFormats {
 
-    /** A UUID, a hash, a word or a ULID. A ULID starts with its timestamp; the lowercase form is stricter, as session IDs look alike. */
+    /**
+     * Matches strings that are not tokens: UUIDs, hashes, words and ULIDs. A ULID starts with its timestamp. The pattern for lowercase
+     * ULIDs is stricter, because session IDs look similar.
+     */
     private static final Pattern NO_TOKEN = Pattern.compile(
             "(?:0x)?[\\p{XDigit}-]++|\\p{Alpha}++|0[\\dA-HJKMNP-TV-Z]{25}|01[\\da-hjkmnp-tv-z]{24}");
 
@@ -28,7 +31,10 @@ final class SecretFormats {
         return !NO_TOKEN.matcher(text).matches() && !isName(text);
     }
 
-    /** In a name, most letters belong to words, the parts are long, and vowels are common. Random text seldom has all three traits. */
+    /**
+     * Returns whether the text looks like a camel-case name. In a name, most letters belong to words, the parts are long, and vowels are
+     * common. Random text seldom has all three traits.
+     */
     private static boolean isName(String text) {
         int parts = 0;
         int inWords = 0;

@@ -14,7 +14,7 @@ final class Secrets {
 
     /**
      * Name suffixes that suggest a secret. The strongest words may be followed by others, as in "password_confirmation". Short words count
-     * only by themselves or at a camel-case boundary, so that "bypass" and "spin" do not.
+     * only by themselves or at a camel-case boundary, so that "bypass" and "spin" do not match.
      */
     private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)s?(?:(?:[-_.]|" + CAMEL_HUMP + ")\\p{Alpha}++){0,3}"
             + "|pwd|token(?:[-_.]?value)?|credentials?|authorization|cookie|signature"
@@ -24,7 +24,7 @@ final class Secrets {
     /** A quoted value, or one that extends to whitespace or to the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
             + "|\\\\\".*?(?:(?<!\\\\)\\\\\"|$)" // JSON inside a JSON string
-            + "|(?<=cookie: ).++" // the header lists several values
+            + "|(?<=cookie: ).++" // a Cookie header lists several values, so mask the rest of the line
             + "|(?:(?:Bearer|Basic|Token|Digest|Negotiate|ApiKey)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
 
     /** What follows a name: closing quotes or brackets, if any, and an operator. */
@@ -63,7 +63,7 @@ final class Secrets {
         var masked = new StringBuilder();
         Matcher named = NAMED_VALUE.matcher(text).useTransparentBounds(true);
         Matcher identifier = IDENTIFIER_OR_CARD.matcher(text).useTransparentBounds(true);
-        int value = -1; // where the value of the last secret name starts
+        int value = -1; // the start index of the most recently found secret value
         int copied = 0;
         for (int at = 0; at < Math.min(end, text.length()) && masked.length() <= length; at++) {
             if (at > value && mayStartSecret(text, at) && named.region(at, text.length()).lookingAt()) {
@@ -80,7 +80,7 @@ final class Secrets {
         return SafeText.shorten(masked.append(copied < text.length() ? "…" : "").toString(), length);
     }
 
-    /** Rules out most positions, because even a failed match is slow by comparison. */
+    /** A cheap check that rules out most positions, because even a failed regex match is slow by comparison. */
     private static boolean mayStartSecret(String text, int at) {
         char first = text.charAt(at);
         if (isAsciiLetter(first)) {
@@ -97,7 +97,8 @@ final class Secrets {
     private static int appendNext(String text, int at, int end, Matcher identifier, StringBuilder masked) {
         if (mayStartSecret(text, at) && identifier.region(at, end).lookingAt()) {
             String shown = maskIfSecret(identifier);
-            if (identifier.group("card") == null || shown.startsWith(MASK)) { // otherwise a card number may start at the next group
+            // If these digits are not a card number, advance by only one character, because a card number may start at the next group.
+            if (identifier.group("card") == null || shown.startsWith(MASK)) {
                 masked.append(shown);
                 return identifier.end();
             }
@@ -112,7 +113,7 @@ final class Secrets {
         if (card == null) {
             return SecretFormats.isToken(found.group()) ? MASK : found.group();
         }
-        String more = Objects.requireNonNullElse(found.group("more"), ""); // the fifth group of a long number, or something else
+        String more = Objects.requireNonNullElse(found.group("more"), ""); // may be the fifth group of a long card number
         if (SecretFormats.isCardNumber(card + more)) {
             return MASK;
         }

@@ -38,7 +38,10 @@ final class UrlSecrets {
 
     private UrlSecrets() {}
 
-    /** Returns about {@code length} characters of the stripped text. Cutting it off earlier could hide the end of a password. */
+    /**
+     * Removes user information and queries, and returns about {@code length} characters of the result. Truncating the text first could cut
+     * off the {@code @} that marks the end of a password.
+     */
     static String strip(String text, int length) {
         String shown = stripUsers(text, length);
         if (shown.startsWith("jdbc:")) {
@@ -82,7 +85,10 @@ final class UrlSecrets {
         return index < 0 ? index : index + part.length();
     }
 
-    /** Returns where the text continues after the user information at {@code start}, if any. Appends a mask if that is in doubt. */
+    /**
+     * Returns the index after the user information at {@code start}, if any. Appends a mask if it is unclear where the user information
+     * ends.
+     */
     private static int skipUser(String text, int start, StringBuilder shown) {
         boolean hasColon = false;
         boolean inDoubt = false;

@@ -8,19 +8,19 @@ import java.util.List;
 /**
  * The messages of one request or response.
  *
- * @param first the number of the first
+ * @param first the sequence number of the first message
  */
 public record Batch(long first, List<Message> messages) {
 
     static final Batch EMPTY = new Batch(0, List.of());
 
-    /** Reads the rest of a command or an event. */
+    /** Reads a command or an event whose kind byte has already been read. */
     @FunctionalInterface
     interface MessageReader {
         Message read(byte kind, DataInput in) throws IOException;
     }
 
-    /** Returns whether the sender can send no more until these messages are confirmed. */
+    /** Returns whether these messages fill the send window, so that the sender must wait until they are acknowledged. */
     public boolean fillsWindow() {
         return messages.stream().mapToLong(Message::size).sum() >= Outbox.WINDOW_BYTES;
     }

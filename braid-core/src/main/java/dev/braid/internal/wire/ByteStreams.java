@@ -4,8 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 
 /**
- * In-memory streams for a single thread. The JDK's take a lock in every call, and frames and serialized objects are read and written a few
- * bytes at a time. These skip the lock in the common case, and leave growth and the end of the stream to their superclasses.
+ * In-memory streams for a single thread. The JDK's byte array streams take a lock in every call, and frames and serialized objects are read
+ * and written a few bytes at a time. These subclasses skip the lock in the common case, and leave growth and the end of the stream to their
+ * superclasses.
  */
 @SuppressWarnings("UnsynchronizedOverridesSynchronized")
 final class ByteStreams {

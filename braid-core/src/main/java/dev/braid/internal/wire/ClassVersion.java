@@ -8,11 +8,11 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of a class whose lambdas are sent, or of an anonymous or local class. The compiler numbers them, so the same name may stand
- * for another one in another version.
+ * Identifies the version of a class whose lambdas are sent, or of an anonymous or local class. The compiler generates numbered names for
+ * these, so the same name may refer to different code in another version.
  *
  * @param name the name of the class
- * @param hash a hash of its class file; 0 if only the class itself must be there, because it is sent by names that the user chose
+ * @param hash a hash of the class file; 0 if any version will do, because only user-chosen names are sent, as in a method reference
  */
 public record ClassVersion(String name, long hash) {
 
@@ -27,7 +27,7 @@ public record ClassVersion(String name, long hash) {
         return new ClassVersion(type.getName(), HASHES.get(type));
     }
 
-    /** Returns what is wrong with the class that {@code loader} finds; null if nothing is. */
+    /** Describes the problem if {@code loader} cannot find the class or finds a different version; otherwise returns null. */
     public @Nullable String problemIn(@Nullable ClassLoader loader) {
         try {
             Class<?> found = Class.forName(name, false, loader);
@@ -44,13 +44,14 @@ public record ClassVersion(String name, long hash) {
         String file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
         try (InputStream in = type.getResourceAsStream(file)) {
             if (in == null) {
-                return 1; // a class that was made at runtime
+                return 1; // the class was generated at runtime, and has no class file
             }
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(in.readAllBytes())).getLong() | 1; // not 0
+            // Set the lowest bit, because a hash of 0 means "any version".
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(in.readAllBytes())).getLong() | 1;
         } catch (IOException e) {
             return 1;
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError(e); // each JVM has it
+            throw new AssertionError(e); // every JVM supports SHA-256
         }
     }
 }

@@ -5,13 +5,14 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 
-/** What a caller tells a member. A member carries out the commands of one caller in order, each once. */
+/** A message from a caller to a member. A member executes each caller's commands in order, exactly once. */
 public sealed interface Command extends Message {
 
     /**
-     * Opens a run, before the first of its tasks.
+     * Opens a run. Sent before the run's first task.
      *
-     * @param function the function and its {@link SentContext} as a {@linkplain Payload#pair pair}; the second is empty if nothing goes along
+     * @param function the function and its {@link SentContext} as a {@linkplain Payload#pair pair}; the context is empty if nothing is
+     *     propagated
      * @param remainingNanos the time until the deadline; negative if there is none
      */
     record Open(int run, RunSettings settings, Payload function, long remainingNanos) implements Command {
@@ -30,17 +31,17 @@ public sealed interface Command extends Message {
     /**
      * Runs a task.
      *
-     * @param task identifies the task among those of this caller at this member
+     * @param task the task's ID, unique among this caller's tasks on this member
      * @param index the index of the task in its run
-     * @param attempt how many members have begun this task, this one included
-     * @param reservation has the resources of the task, and ends with it; 0 if the task needs none
-     * @param observed what observers have captured for the function: a {@link SentContext} as bytes; empty if nothing
+     * @param attempt how many members have started this task, including this member
+     * @param reservation the reservation that holds the task's resources until the task finishes; 0 if the task needs none
+     * @param observed the state that observers captured for the function, as a serialized {@link SentContext}; empty if there is none
      * @param startBy the time on the member's clock after which it reports the task as {@link Event.Late}, or {@link #ANY_TIME}
      */
     record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy)
             implements Command {
 
-        /** The only value that members before {@linkplain Response#REVISION revision} 1 can read. */
+        /** Means that there is no start deadline. Members older than {@linkplain Response#REVISION revision} 1 support only this value. */
         public static final long ANY_TIME = Long.MAX_VALUE;
 
         @Override
@@ -62,24 +63,27 @@ public sealed interface Command extends Message {
     /** Cancels a task. */
     record Cancel(long task) implements Command {}
 
-    /** Ends a run. Cancels its tasks, if it has any. */
+    /** Closes a run, and cancels any remaining tasks. */
     record End(int run) implements Command {}
 
-    /** Asks for a run's large results even after a cancellation, because the caller has to undo them. Needs revision 2 of the member. */
+    /**
+     * Asks the member to send a run's large results even after cancellation, because the caller's discard handler needs them. Requires
+     * protocol revision 2 on the member.
+     */
     record KeepResults(int run) implements Command {}
 
     /**
-     * Asks for all of {@code needs} at once. {@link Event.Granted} follows when it is this reservation's turn.
+     * Requests all of {@code needs} atomically. The member sends {@link Event.Granted} when it grants the reservation.
      *
-     * @param reservation identifies it among those of this caller at this member; from 1 on
-     * @param isInUse whether a running task has the needs already, from another member, so that they count at once
+     * @param reservation the reservation's ID, unique among this caller's reservations on this member; starts at 1
+     * @param isInUse whether another member has already granted these needs to a running task, so that they must be counted immediately
      */
     record Reserve(long reservation, List<Need> needs, boolean isInUse) implements Command {}
 
-    /** Like {@link Reserve}, but does not block later reservations, so it is granted only if its needs happen to be free. */
+    /** Like {@link Reserve}, but does not block later reservations, so it is granted only if the resources happen to be free. */
     record Standby(long reservation, List<Need> needs) implements Command {}
 
-    /** Ends a reservation, granted or not. */
+    /** Releases a reservation, whether granted or waiting. */
     record Release(long reservation) implements Command {}
 
     @Override

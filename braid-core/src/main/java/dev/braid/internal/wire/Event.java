@@ -7,17 +7,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What a member tells a caller. A caller receives the events of one member once each, in order but for large ones. */
+/**
+ * A message from a member to a caller. A caller receives each event exactly once. A member's events arrive in order, except that large
+ * events may be overtaken.
+ */
 public sealed interface Event extends Message {
 
-    /** The first event of each session: the tags of the member, and how much it has of each resource. */
+    /** The first event of each session. It lists the member's tags, and its total amount of each resource. */
     record Offer(Set<String> tags, Map<String, Long> resources) implements Event {}
 
     /**
      * A task has returned.
      *
      * @param nanos how long the function took
-     * @param payload the result, as bytes of {@link ObjectCodec}
+     * @param payload the result, serialized by {@link ObjectCodec}
      */
     record Returned(long task, int run, long nanos, Payload payload) implements Event {
 
@@ -31,7 +34,7 @@ public sealed interface Event extends Message {
      * A task has thrown.
      *
      * @param nanos how long the function took, or {@link #CANCELLATION}
-     * @param payload the exception, as bytes of {@link ThrownCodec}
+     * @param payload the exception, serialized by {@link ThrownCodec}
      */
     record Threw(long task, long nanos, Payload payload) implements Event {
 
@@ -45,7 +48,7 @@ public sealed interface Event extends Message {
     }
 
     /**
-     * A task was cancelled before it began, or will not end at this member.
+     * A task was cancelled before it started, or will not finish on this member.
      *
      * @param begun whether its function was called
      */
@@ -55,26 +58,26 @@ public sealed interface Event extends Message {
     record Late(long task) implements Event {}
 
     /**
-     * The member cannot read the element of a task.
+     * The member cannot deserialize a task's element.
      *
-     * @param reason continues a sentence that begins with the member
+     * @param reason the explanation, worded to follow the member's name
      */
     record TaskRefused(long task, String reason) implements Event {}
 
     /**
-     * The member cannot read the function of a run. It returns the tasks that it has.
+     * The member cannot deserialize a run's function, and hands the run's tasks back to the caller.
      *
-     * @param reason continues a sentence that begins with the member
+     * @param reason the explanation, worded to follow the member's name
      */
     record RunRefused(int run, String reason) implements Event {}
 
-    /** A reservation has its needs. */
+    /** A reservation has been granted. */
     record Granted(long reservation) implements Event {}
 
-    /** The lease of the caller has ended, and with it the reservations that belong to no task. */
+    /** The caller's lease has expired, and the member has released the reservations that were not assigned to a task. */
     record Expired() implements Event {}
 
-    /** A line for the caller's log, about a mistake that only the member can see. */
+    /** A warning for the caller to log, about a mistake that only the member can detect. */
     record Warning(String text) implements Event {}
 
     @Override

@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes bytes of messages and back. Each begins with the version of the protocol. */
+/** Encodes and decodes the frames that carry messages. Each frame starts with the protocol version. */
 final class Frames {
 
     /**
-     * Peers with different versions refuse each other, so raising it breaks rolling upgrades. Append fields to a frame instead, which older
-     * readers ignore, and send new kinds of messages only to peers whose frames have those fields.
+     * The protocol version. Peers with different versions reject each other, so incrementing it breaks rolling upgrades. Append fields to a
+     * frame instead, which older readers ignore, and send new kinds of messages only to peers whose frames have those fields.
      */
     static final byte VERSION = 2;
 
@@ -44,7 +44,7 @@ final class Frames {
             content.write(out);
             return bytes.toByteArray();
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // impossible in memory
+            throw new UncheckedIOException(e); // cannot happen with an in-memory stream
         }
     }
 
@@ -65,7 +65,10 @@ final class Frames {
         }
     }
 
-    /** Reads an appended field of the frame that {@link #read} is reading; returns {@code absent} if an older peer wrote the frame. */
+    /**
+     * Reads a field that a later revision appended to the frame; returns {@code absent} if an older peer wrote the frame. {@code in} must
+     * be the stream that {@link #read} supplied.
+     */
     static int readAppendedInt(DataInput in, int absent) throws IOException {
         return hasMore(in) ? in.readInt() : absent;
     }
@@ -89,7 +92,7 @@ final class Frames {
         return bytes;
     }
 
-    /** Writes a text of any length, unlike {@link DataOutput#writeUTF}. */
+    /** Writes a string of any length, unlike {@link DataOutput#writeUTF}. */
     static void writeText(DataOutput out, String text) throws IOException {
         writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
     }

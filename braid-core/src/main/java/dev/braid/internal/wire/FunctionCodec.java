@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes bytes of users' functions, and lists the classes that hold their lambdas. {@link ObjectCodec} reads them. */
+/** Serializes user functions, and lists the classes that declare their lambdas. {@link ObjectCodec} deserializes the functions. */
 public final class FunctionCodec {
 
     /**
-     * A function as bytes.
+     * A serialized function.
      *
-     * @param classes those that members need in order to read it
+     * @param classes the classes that a member needs in order to deserialize it
      */
     public record FunctionBytes(Payload bytes, List<ClassVersion> classes) {}
 
     private FunctionCodec() {}
 
     /**
-     * Makes bytes of a function.
+     * Serializes a function.
      *
-     * @param subject what the function belongs to, for the message
-     * @throws EngineException if the function cannot be sent, with the class and the field that prevent it
+     * @param subject describes the function in error messages
+     * @throws EngineException if the function cannot be serialized; the message names the offending class and field
      */
     public static FunctionBytes write(String subject, Object function) {
         var bytes = new ByteArrayOutputStream(512);

@@ -6,33 +6,36 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the batches of an {@link Outbox}, which may be repeated or overtake each other, and gives each message once. Not thread-safe. */
+/**
+ * Receives batches from an {@link Outbox}, which may arrive duplicated or out of order, and delivers each message once, in order. Not
+ * thread-safe.
+ */
 public final class Inbox<M extends Message> {
 
     private final Class<M> type;
-    private final Map<Long, Message> early = new HashMap<>(); // messages that have overtaken others, by their number
+    private final Map<Long, Message> early = new HashMap<>(); // messages that arrived out of order, by sequence number
     private long expected;
 
-    // The large payload whose parts are arriving.
-    private int total; // 0 if there is none
+    // The state of the large payload that is being reassembled from its parts.
+    private int total; // the payload's size; 0 if no payload is being reassembled
     private int received;
-    private byte @Nullable [] bytes; // null also if the heap has no room for it
+    private byte @Nullable [] bytes; // null if there is no payload, or not enough memory for it
 
     public Inbox(Class<M> type) {
         this.type = type;
     }
 
-    /** Returns the number of the next message; all before it have arrived. */
+    /** Returns the next expected sequence number. All earlier messages have arrived. */
     public long expected() {
         return expected;
     }
 
-    /** Returns whether a message is missing, and later ones have arrived. */
+    /** Returns whether a message is missing although later messages have arrived. */
     public boolean hasGap() {
         return !early.isEmpty();
     }
 
-    /** Returns the messages whose turn has come, in order. */
+    /** Accepts a batch, and returns the messages that can now be delivered, in order. */
     public List<M> receive(Batch batch) {
         List<M> due = new ArrayList<>(batch.messages().size());
         long number = batch.first();
@@ -75,7 +78,10 @@ public final class Inbox<M extends Message> {
         received += part.length();
     }
 
-    /** Takes all the memory at once: parts that filled the heap one by one would let others fail instead. */
+    /**
+     * Allocates the whole payload at once; returns null if it does not fit. Filling the heap part by part would make unrelated allocations
+     * fail instead.
+     */
     private static byte @Nullable [] allocate(int size) {
         try {
             return new byte[size];

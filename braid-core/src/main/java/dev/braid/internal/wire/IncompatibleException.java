@@ -1,6 +1,6 @@
 package dev.braid.internal.wire;
 
-/** The other machine has another version of Braid. The message continues a sentence that begins with the machine. */
+/** Thrown if the peer runs an incompatible version of Braid. The message is worded to follow the peer's name. */
 public final class IncompatibleException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -5,7 +5,10 @@ import java.io.OutputStream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Says that the heap has no room for an object that travels. The texts continue a sentence about that object. */
+/**
+ * Builds the error text for an object that cannot be sent or received because the heap is too small. The text is appended to a message that
+ * names the object.
+ */
 public final class MemoryShortage {
 
     private MemoryShortage() {}
@@ -15,7 +18,7 @@ public final class MemoryShortage {
         return describe("its " + sizeText(payload.size()));
     }
 
-    /** Describes an object that could not be made a payload. */
+    /** Describes an object that could not be serialized. */
     static String ofObject(@Nullable Object object) {
         var counter = new ByteCounter();
         try (var out = new ObjectWriter(counter)) {

@@ -3,20 +3,20 @@ package dev.braid.internal.wire;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** An entry of an {@link Outbox}. Its bytes begin with one for its kind. */
+/** An entry in an {@link Outbox}. The first byte of its encoding identifies its kind. */
 public sealed interface Message permits Command, Event, Part {
 
-    /** Returns the user's object that may be large; empty if there is none. */
+    /** Returns the serialized user object in this message, which may be large; empty if there is none. */
     default Payload payload() {
         return Payload.EMPTY;
     }
 
-    /** Returns this message with another {@link #payload}. */
+    /** Returns a copy of this message with a different {@link #payload}. */
     default Message with(Payload payload) {
         return this;
     }
 
-    /** Returns about how many bytes it takes. */
+    /** Returns the approximate encoded size in bytes. */
     default long size() {
         return 32L + payload().size();
     }

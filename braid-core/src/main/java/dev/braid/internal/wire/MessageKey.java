@@ -84,7 +84,10 @@ public final class MessageKey {
         return hasKind(message, CHALLENGE) && verify(requestTag, message, 1 + NONCE_BYTES);
     }
 
-    /** Uses {@code SecureRandom}. The host's generator is predictable, and a nonce decides nothing that a test's seed must control. */
+    /**
+     * Returns a nonce from {@code SecureRandom}. The host's generator is predictable, and nonces affect nothing that a seeded test needs to
+     * reproduce.
+     */
     static UUID newNonce() {
         return UUID.randomUUID();
     }

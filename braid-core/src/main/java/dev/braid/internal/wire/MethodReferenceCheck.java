@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * Rejects a method reference that would not survive deserialization.
  *
  * <p>The code that javac generates to deserialize a class's method references ignores their type arguments (JDK-8208752). All references to
- * one method therefore come back as the first, which casts its arguments to its own types. To detect that for any compiler, each reference
- * is deserialized once at the sender, and the types are compared.
+ * one method therefore deserialize as the first such reference, which casts its arguments to its own types. To detect that for any
+ * compiler, each reference is deserialized once at the sender, and the types are compared.
  *
  * <p>The receiver cannot repair the reference soundly. {@code LambdaMetafactory} needs a full-privilege lookup, which Braid cannot get in
  * another module or class loader. A reflective stand-in would let a stream call methods by name, bypassing deserialization filters.
  */
 final class MethodReferenceCheck {
 
-    /** The references that have passed, by capturing class. Holds only JDK types, so it does not retain Braid's class loader. */
+    /** The references that have passed the check, by capturing class. Holds only JDK types, so it does not retain Braid's class loader. */
     private static final ClassValue<Set<List<String>>> PASSED = new ClassValue<>() {
         @Override
         protected Set<List<String>> computeValue(Class<?> type) {
@@ -77,7 +77,7 @@ final class MethodReferenceCheck {
                     ? "cannot be deserialized by Java for this type of receiver"
                     : null;
         } catch (IOException | ClassNotFoundException | RuntimeException e) {
-            return null; // no verdict: a filter factory may forbid the round trip here, although the receiver accepts the reference
+            return null; // Inconclusive: a filter factory may forbid the round trip here even though the receiver accepts the reference.
         }
     }
 
@@ -93,7 +93,7 @@ final class MethodReferenceCheck {
         }
     }
 
-    /** Omits the captured arguments, which may be large and whose serialization runs user code. */
+    /** Serializes a method reference without its captured arguments, which may be large and whose serialization runs user code. */
     private static final class ReferenceWriter extends ObjectOutputStream {
 
         private @Nullable SerializedLambda written;
@@ -120,7 +120,7 @@ final class MethodReferenceCheck {
         }
     }
 
-    /** Restores the original captured arguments. */
+    /** Deserializes a method reference, and substitutes the original captured arguments. */
     private static final class ReferenceReader extends ObjectInputStream {
 
         private final SerializedLambda sent;
@@ -131,7 +131,7 @@ final class MethodReferenceCheck {
             this.sent = sent;
             this.capturingClass = capturingClass;
             enableResolveObject(true);
-            setObjectInputFilter(_ -> ObjectInputFilter.Status.ALLOWED); // this thread has just written the bytes
+            setObjectInputFilter(_ -> ObjectInputFilter.Status.ALLOWED); // safe, because this thread has just written the bytes
         }
 
         @Override

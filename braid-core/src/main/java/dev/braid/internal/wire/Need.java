@@ -5,9 +5,10 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * An amount of something that the tasks of all callers share: a resource of a member, or a limit that the member keeps for the cluster.
+ * A required amount of something that the tasks of all callers share: either a member's resource, or a cluster-wide limit that the member
+ * enforces.
  *
- * @param total how much of it all reservations may hold together
+ * @param total the maximum amount that all reservations may hold together
  */
 public record Need(String name, long amount, long total) {
 

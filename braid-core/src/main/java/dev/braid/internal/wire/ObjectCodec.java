@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes bytes of users' objects and back: by Java's serialization, and directly for a few common types, which is many times faster. */
+/**
+ * Serializes and deserializes user objects. Uses Java serialization, except that a few common types are encoded directly, which is many
+ * times faster.
+ */
 public final class ObjectCodec {
 
     private static final byte NULL = 0;
@@ -28,7 +31,7 @@ public final class ObjectCodec {
     private final @Nullable ObjectInputFilter filter;
 
     /**
-     * Creates a codec that reads objects of the classes that {@code loader} finds.
+     * Creates a codec that resolves classes with {@code loader}.
      *
      * @param filter applies in addition to the JVM's filter; null for none
      */
@@ -54,7 +57,7 @@ public final class ObjectCodec {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return new String(bytes, StandardCharsets.UTF_8).equals(text)
                 ? tagged(STRING, bytes)
-                : writeObject(text, UnaryOperator.identity()); // it has half a surrogate pair, which UTF-8 does not keep
+                : writeObject(text, UnaryOperator.identity()); // UTF-8 cannot represent an unpaired surrogate
     }
 
     private static Payload tagged(byte tag, byte[] content) {
@@ -77,7 +80,7 @@ public final class ObjectCodec {
         return new Payload(bytes.toByteArray());
     }
 
-    /** Makes bytes of the result of {@code task}, and says in the exception which part of it cannot be serialized. */
+    /** Serializes the result of {@code task}. If that fails, the exception identifies the part that cannot be serialized. */
     public static Payload writeResult(Supplier<String> task, @Nullable Object result) {
         try {
             return write(result);
@@ -88,12 +91,12 @@ public final class ObjectCodec {
                     e);
         } catch (OutOfMemoryError e) {
             String text = "the result of " + task.get() + " cannot be sent to the caller: " + MemoryShortage.ofObject(result);
-            BraidLog.log(Level.WARNING, text, null); // the heap of this machine is the reason
+            BraidLog.log(Level.WARNING, text, null); // log it here too, because this machine's heap is the problem
             throw new EngineException(text, e);
         }
     }
 
-    /** Makes bytes of a task, and says in the exception which part of it cannot be serialized. */
+    /** Serializes a task's element. If that fails, the exception identifies the part that cannot be serialized. */
     public static Payload writeTask(Supplier<String> task, Object element) {
         try {
             return write(element);
@@ -108,7 +111,8 @@ public final class ObjectCodec {
     public @Nullable Object read(Payload payload) throws IOException, ClassNotFoundException {
         return switch (payload.tag()) {
             case NULL -> null;
-            case STRING -> new String(filtered(payload, null).content(), StandardCharsets.UTF_8); // streams do not report this class either
+            // Like ObjectInputStream, do not pass String.class to the filters.
+            case STRING -> new String(filtered(payload, null).content(), StandardCharsets.UTF_8);
             case BYTES -> filtered(payload, byte[].class).content();
             case INTEGER -> (int) readNumber(filtered(payload, Integer.class));
             case LONG -> readNumber(filtered(payload, Long.class));
@@ -118,7 +122,7 @@ public final class ObjectCodec {
         };
     }
 
-    /** Applies the filters to a class and its superclasses, as a stream would. */
+    /** Applies the filters to a class and its superclasses, as an {@code ObjectInputStream} would. */
     void checkClass(Class<?> type) throws RejectedObjectException {
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
             ObjectReader.checkValue(filter, each, -1, 0);

@@ -47,7 +47,7 @@ final class ObjectReader extends ObjectInputStream {
         this.engineFilter = engineFilter;
         this.substitute = substitute;
         enableResolveObject(true);
-        // Without an engine's filter, ours only improves the message, which is no reason to involve a custom factory.
+        // If the engine has no filter, our filter only improves the error message, which does not justify invoking a custom factory.
         if (engineFilter != null || (jvmFilter != null && !hasCustomFactory)) {
             setObjectInputFilter(this::checkBoth);
         }
@@ -69,7 +69,8 @@ final class ObjectReader extends ObjectInputStream {
             if (rejection != null) {
                 throw rejection;
             }
-            if (e instanceof InvalidClassException && String.valueOf(e.getMessage()).startsWith("filter status:")) { // a factory's filter
+            // A filter from a custom factory has rejected the object.
+            if (e instanceof InvalidClassException && String.valueOf(e.getMessage()).startsWith("filter status:")) {
                 throw new RejectedObjectException(JVM_FILTER + " rejects an object (last class read: " + lastClass + ")" + REMEDY, e);
             }
             throw e;
@@ -82,7 +83,7 @@ final class ObjectReader extends ObjectInputStream {
         return checkLoaded(primitive == null ? Class.forName(description.getName(), false, loader) : primitive);
     }
 
-    /** The stream passes the superclass, {@link Proxy}, to {@link #resolveClass}, but not the interfaces. */
+    /** Checks a proxy's interfaces explicitly, because the stream passes only the superclass, {@link Proxy}, to {@link #resolveClass}. */
     @Override
     protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
         Class<?> proxy = super.resolveProxyClass(interfaces);
@@ -106,14 +107,16 @@ final class ObjectReader extends ObjectInputStream {
     }
 
     private Status checkBoth(FilterInfo info) {
-        // The JDK also filters what readResolve returns. A path is sent as text, and no allowlist names the platform's class for it.
+        // The JDK also filters the object that readResolve returns. A path is sent as text and resolves to the platform's Path
+        // implementation, which allowlists do not include.
         if (info.serialClass() == PLATFORM_PATH) {
             return Status.ALLOWED;
         }
         try {
             Status ofJvm = check(JVM_FILTER, jvmFilter, info);
             Status ofEngine = check(ENGINE_FILTER, engineFilter, info);
-            return jvmFilter == null ? ofEngine : ofJvm; // a factory may reject what is undecided, and the engine must not overrule that
+            // A factory may reject objects that the JVM's filter leaves undecided, and the engine's filter must not overrule that.
+            return jvmFilter == null ? ofEngine : ofJvm;
         } catch (RejectedObjectException e) {
             rejection = e;
             return Status.REJECTED;
@@ -128,12 +131,12 @@ final class ObjectReader extends ObjectInputStream {
                 return status;
             }
         } catch (RuntimeException e) {
-            thrown = e; // a rejection, as in ObjectInputStream
+            thrown = e; // an exception counts as a rejection, as in ObjectInputStream
         }
         throw new RejectedObjectException(name + " rejects " + describe(info) + REMEDY, thrown);
     }
 
-    /** A filter does not say whether it objects to the class or to a size, so the description has both. */
+    /** Describes a rejected object. Includes both the class and the sizes, because a filter does not report which of them it rejected. */
     private static String describe(FilterInfo info) {
         Class<?> type = info.serialClass();
         return (type == null ? "an object" : type.getTypeName()) + (info.arrayLength() < 0 ? "" : " of length " + info.arrayLength())

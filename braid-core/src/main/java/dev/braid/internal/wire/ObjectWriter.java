@@ -23,8 +23,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes objects. Some common ones are not {@link Serializable}, though all that they contain may be: these are replaced by others that
- * become equal objects when they are read.
+ * Serializes objects. Some common types, such as {@code Optional} and {@code Path}, are not {@link Serializable} even if their contents
+ * are. They are replaced with serializable stand-ins that deserialize to equivalent objects.
  */
 class ObjectWriter extends ObjectOutputStream {
 
@@ -48,7 +48,7 @@ class ObjectWriter extends ObjectOutputStream {
         writeObject(root);
         for (SerializedLambda lambda : lambdas) {
             if (lambda.getImplMethodName().startsWith("lambda$")) {
-                continue; // a lambda has a method of its own
+                continue; // needs no check, because each lambda has its own synthetic method
             }
             String capturingClass = UnserializablePart.className(lambda.getCapturingClass());
             for (Class<?> type : classes) {
@@ -59,12 +59,12 @@ class ObjectWriter extends ObjectOutputStream {
         }
     }
 
-    /** Returns the lambdas and method references that were written, also those that a lambda has captured. */
+    /** Returns the lambdas and method references that were written, including those captured by other lambdas. */
     final List<SerializedLambda> lambdas() {
         return lambdas;
     }
 
-    /** Returns the anonymous and local classes whose objects were written: the compiler numbers them like lambdas. */
+    /** Returns the anonymous and local classes whose instances were written. Like lambdas, they have compiler-generated, numbered names. */
     final List<Class<?>> numberedClasses() {
         return classes.stream().filter(type -> type.isAnonymousClass() || type.isLocalClass()).toList();
     }
@@ -96,7 +96,10 @@ class ObjectWriter extends ObjectOutputStream {
         return object.getClass().getPackageName().equals("java.util");
     }
 
-    /** Returns false for a listed file whose name is not valid in the JVM's encoding. Its text would name another file. */
+    /**
+     * Returns whether the path survives conversion to a string. A directory listing can return a name that is invalid in the JVM's
+     * encoding, and its string form would refer to a different file.
+     */
     private static boolean hasExactText(Path path) {
         try {
             return Path.of(path.toString()).equals(path);
@@ -106,7 +109,7 @@ class ObjectWriter extends ObjectOutputStream {
     }
 
     /**
-     * A path of the default file system.
+     * The serialized form of a path on the default file system.
      *
      * @param uri the path with each byte escaped, as if it started at the root; null if the text is exact. Older versions ignore this field
      */

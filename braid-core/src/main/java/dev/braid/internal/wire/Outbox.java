@@ -7,28 +7,29 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The messages for the other side of a session. Each gets a number when it is first sent, from 0 on, and is kept until the {@link Inbox} there
- * has it. Not thread-safe.
+ * Buffers the outgoing messages of a session. Each message gets a sequence number, starting at 0, when it is first sent, and is kept until
+ * the peer's {@link Inbox} has received it. Not thread-safe.
  *
- * <p>A large payload goes in parts, and only a window of bytes is under way. So each request and response is soon over, also on a slow link:
- * both sides keep hearing from each other, a cancel need not wait, a loss repeats little, and engines never copy a whole payload.
+ * <p>A large payload is sent in parts, and the bytes in flight are limited to a window, so each request and response completes quickly even
+ * on a slow link. As a result, both sides keep hearing from each other, cancellation is not delayed, little has to be resent after a loss,
+ * and engines never copy a whole payload.
  */
 public final class Outbox {
 
     static final int WINDOW_BYTES = 256 << 10;
 
-    // The messages without a number.
+    // Messages that have not been assigned a sequence number yet.
     private final Deque<Message> express = new ArrayDeque<>();
     private final Deque<Message> queue = new ArrayDeque<>();
-    private int cut; // how many bytes of the first payload in the queue are in parts
+    private int cut; // how many bytes of the first queued payload have already been split into parts
 
     private final List<Message> numbered = new ArrayList<>();
-    private long first; // the number of the first
-    private int sent; // how many are under way
+    private long first; // the sequence number of the first message in `numbered`
+    private int sent; // how many of the numbered messages are in flight
     private long sentBytes;
     private long allBytes;
 
-    /** Returns whether a message travels in parts. */
+    /** Returns whether a message is so large that it is sent in parts. */
     public static boolean isLarge(Message message) {
         return message.payload().size() > WINDOW_BYTES;
     }
@@ -38,13 +39,13 @@ public final class Outbox {
         allBytes += message.size();
     }
 
-    /** Adds a message that is not large, and may overtake those of {@link #add}. */
+    /** Adds a message that may overtake the messages passed to {@link #add}. It must not be {@linkplain #isLarge large}. */
     public void addExpress(Message message) {
         express.add(message);
         allBytes += message.size();
     }
 
-    /** Removes and returns the messages of {@link #add} that {@code isUnwanted} accepts, unless they were sent in whole. */
+    /** Removes and returns the messages passed to {@link #add} that match {@code isUnwanted} and have not been sent completely. */
     public List<Message> withdraw(Predicate<Message> isUnwanted) {
         if (cut > 0 && isUnwanted.test(queue.getFirst())) {
             addExpress(Part.NONE);
@@ -57,7 +58,7 @@ public final class Outbox {
         return withdrawn;
     }
 
-    /** Returns whether all messages are confirmed. */
+    /** Returns whether the peer has acknowledged all messages. */
     public boolean isEmpty() {
         return numbered.isEmpty() && unsent() == 0;
     }
@@ -71,12 +72,12 @@ public final class Outbox {
         return unsent() > 0 && sentBytes < WINDOW_BYTES;
     }
 
-    /** Returns whether further messages would not go with the next batch. */
+    /** Returns whether the window is full, so that additional messages would not fit in the next batch. */
     public boolean isFull() {
         return allBytes >= WINDOW_BYTES;
     }
 
-    /** Returns the approximate size of the unconfirmed messages. */
+    /** Returns the approximate size of the unacknowledged messages. */
     public long bytes() {
         return allBytes;
     }
@@ -92,7 +93,10 @@ public final class Outbox {
         return new Batch(first + start, new ArrayList<>(numbered.subList(start, sent)));
     }
 
-    /** A message is removed last, so that it is not lost if the heap is full. */
+    /**
+     * Assigns a sequence number to the next message or part. The message is dequeued last, so that an {@code OutOfMemoryError} cannot lose
+     * it.
+     */
     private void numberNext() {
         Deque<Message> source = express.isEmpty() ? queue : express;
         Message next = source.getFirst();
@@ -113,7 +117,7 @@ public final class Outbox {
         }
     }
 
-    /** The other side has all messages before number {@code next}. */
+    /** Records that the peer has received all messages with a sequence number below {@code next}. */
     public void confirm(long next) {
         List<Message> confirmed = numbered.subList(0, (int) Math.max(0, next - first));
         for (Message message : confirmed) {
@@ -127,7 +131,7 @@ public final class Outbox {
         confirmed.clear();
     }
 
-    /** The messages that are not confirmed are lost. */
+    /** Treats all unacknowledged messages as lost, so that they are resent. */
     public void sendAgain() {
         sent = 0;
         sentBytes = 0;

@@ -5,17 +5,18 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * A piece of a large payload. The message that the payload belongs to follows its last piece at once; others may come between pieces.
+ * A fragment of a large payload. The message that owns the payload immediately follows the last fragment. Other messages may be sent
+ * between fragments.
  *
  * @param total the size of the whole payload
- * @param isFirst whether it begins a payload; the pieces of an incomplete one are then dropped
- * @param source has the bytes of the piece, from {@code offset} on
+ * @param isFirst whether this fragment starts a new payload, in which case any incomplete payload is discarded
+ * @param source contains the fragment's bytes, starting at {@code offset}
  */
 record Part(int total, boolean isFirst, Payload source, int offset, int length) implements Message {
 
     static final byte KIND = -1;
 
-    /** Drops an incomplete payload, and begins none. */
+    /** Tells the receiver to discard an incomplete payload, without starting a new one. */
     static final Part NONE = new Part(0, true, Payload.EMPTY, 0, 0);
 
     @Override

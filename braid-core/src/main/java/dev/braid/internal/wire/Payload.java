@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/** One of users' objects as bytes, which nobody changes. */
+/** A serialized user object. The bytes are never modified. */
 public final class Payload {
 
     public static final Payload EMPTY = new Payload(new byte[0]);
@@ -16,7 +16,7 @@ public final class Payload {
     private final byte[] bytes;
     private final int size;
 
-    /** Creates a payload of {@code bytes}, which must not change any more. */
+    /** Wraps {@code bytes}, which must not be modified afterward. */
     Payload(byte[] bytes) {
         this(bytes, bytes.length);
     }
@@ -26,12 +26,12 @@ public final class Payload {
         this.size = size;
     }
 
-    /** Returns a stand-in for a payload that the heap had no room for. Reading it throws an {@link OutOfMemoryError}. */
+    /** Returns a stand-in for a payload that did not fit in the heap. Reading it throws an {@link OutOfMemoryError}. */
     static Payload dropped(int size) {
         return new Payload(EMPTY.bytes, size);
     }
 
-    /** Returns one payload of two. */
+    /** Combines two payloads into one. */
     public static Payload pair(Payload first, Payload second) {
         ByteBuffer both = ByteBuffer.allocate(Integer.BYTES + first.size + second.size);
         return new Payload(both.putInt(first.size).put(first.bytes).put(second.bytes).array());

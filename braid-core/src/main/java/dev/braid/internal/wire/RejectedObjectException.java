@@ -3,7 +3,7 @@ package dev.braid.internal.wire;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Braid declines to write or read an object. The message has the reason and the remedy. */
+/** Thrown if Braid refuses to serialize or deserialize an object. The message gives the reason and the remedy. */
 public final class RejectedObjectException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -13,7 +13,7 @@ public final class RejectedObjectException extends IOException {
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // error messages quote it, and the name of this class would not help their readers
+    @SuppressWarnings("OverrideThrowableToString") // error messages include this text, and the class name would be noise
     public String toString() {
         return String.valueOf(getMessage());
     }

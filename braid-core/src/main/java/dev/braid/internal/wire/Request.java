@@ -1,20 +1,21 @@
 package dev.braid.internal.wire;
 
 /**
- * Goes from a caller to a member, which answers each with a {@link Response}. Either may be lost, late or repeated, so the commands and events
- * in them pass through an {@link Outbox} and an {@link Inbox}.
+ * A request from a caller to a member, which answers with a {@link Response}. Both may be lost, delayed or duplicated, so their commands
+ * and events pass through an {@link Outbox} and an {@link Inbox}.
  *
  * @param caller identifies the caller
- * @param session grows when the caller has given the member up, and its tasks run elsewhere. The member then cancels those that it has
- * @param token as in the responses of this session; 0 before the first, which asks the member to begin the session
- * @param contact since when the caller waits for a response, on the clock of the member. The lease counts from then
- * @param isAlone whether the caller waits for no other response, so that the events that it lacks are lost
- * @param expected the number of the next event; the caller has all before it
- * @param revision which compatible additions to the protocol the caller knows: 0 for none, or {@link #REVISION}
+ * @param session the session number. It increases when the caller has declared the member lost and moved its tasks elsewhere, and the
+ *     member then cancels the old session's tasks
+ * @param token the token from this session's responses; 0 before the first response, which asks the member to open the session
+ * @param contact when the caller started waiting for a response, on the member's clock. The lease is measured from this time
+ * @param isAlone whether the caller has no other request in flight, in which case any events that it has not received were lost
+ * @param expected the sequence number of the next event; the caller has received all earlier events
+ * @param revision which compatible protocol additions the caller supports: 0 for none, or {@link #REVISION}
  */
 public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands, int revision) {
 
-    /** Adds {@link Event.Warning}. */
+    /** The caller's protocol revision. Revision 1 adds support for {@link Event.Warning}. */
     public static final int REVISION = 1;
 
     public byte[] toBytes() {

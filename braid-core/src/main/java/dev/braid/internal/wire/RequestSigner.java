@@ -14,13 +14,17 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's side of authentication: signs requests and verifies their replies. {@link MessageKey} has the protocol. Thread-safe. */
+/**
+ * The caller's side of authentication: signs requests and verifies their replies. {@link MessageKey} describes the protocol. Thread-safe.
+ */
 public final class RequestSigner {
 
-    /** Bounds the memory for members that have left. Evicting a live member costs one round trip. */
+    /** Bounds the memory used for the nonces of members that have left. Evicting a live member's nonce costs one round trip. */
     private static final int MAX_MEMBERS = 16_384;
 
-    /** Enough for a challenge, a restart right after it, and the response. */
+    /**
+     * How often one request may be sent. Allows for a challenge, a second challenge if the member restarts right then, and the response.
+     */
     private static final int MAX_SENDS = 3;
 
     private static final UUID UNKNOWN = new UUID(0, 0);
@@ -35,7 +39,7 @@ public final class RequestSigner {
     /**
      * Creates a signer.
      *
-     * @param key null to send requests unchanged, and only explain refusals
+     * @param key null to send requests unsigned; the signer then only turns refusals into descriptive exceptions
      * @param isMember tells whether a name is known to belong to a current member
      */
     public RequestSigner(
@@ -81,7 +85,8 @@ public final class RequestSigner {
             if (MessageKey.hasKind(reply, MessageKey.OUT_OF_MEMORY)) {
                 throw new IllegalStateException("the member " + member + " is out of memory");
             }
-            // Anyone can forge a refusal, so one alone does not disqualify a member that has proved that it has the secret.
+            // Anyone can forge a refusal, so a single refusal does not disqualify a member that has already proved that it knows the
+            // secret.
             if (sendsLeft > 1 && !serverNonce.equals(UNKNOWN)) {
                 return sendSigned(key, member, serverNonce, body, sendsLeft - 1);
             }
@@ -93,7 +98,10 @@ public final class RequestSigner {
         return serverNonces.getOrDefault(member, UNKNOWN);
     }
 
-    /** Rejects the challenge to a misrouted request: signed again for the wrong member, the request could end a live session. */
+    /**
+     * Stores a member's nonce, or throws if the nonce belongs to another member. In that case the request was misrouted, and signing it for
+     * the wrong member could terminate a live session.
+     */
     private void adopt(String member, UUID serverNonce) {
         for (String other : membersWith(serverNonce)) {
             if (!other.equals(member) && isMember.test(other)) {

@@ -11,7 +11,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The member's side of authentication: verifies requests and signs their replies. {@link MessageKey} has the protocol. Thread-safe. */
+/**
+ * The member's side of authentication: verifies requests and signs their replies. {@link MessageKey} describes the protocol. Thread-safe.
+ */
 public final class RequestVerifier {
 
     private static final long LOG_INTERVAL_NANOS = 60_000_000_000L;

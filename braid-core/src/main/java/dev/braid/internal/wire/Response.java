@@ -3,29 +3,29 @@ package dev.braid.internal.wire;
 /**
  * A member's response to a {@link Request}.
  *
- * @param token tells this session from one with the same number that a late request has begun after a restart; positive. Otherwise that of
- *     {@link #NO_SESSION} or {@link #FAILED}
- * @param time the clock of the member
- * @param slots how many tasks of one run the member runs at once; 0 if it takes no new tasks
- * @param expected the number of the next command; the member has carried out all before it
- * @param otherTasks how many tasks of other callers the member has, or {@link #NOT_REPORTED}
- * @param revision which later additions to the protocol the member knows: from 0 for none to {@link #REVISION}
+ * @param token a positive number that identifies the session. It distinguishes this session from one with the same session number that a
+ *     delayed request opened after a restart. Only {@link #NO_SESSION} and {@link #FAILED} have tokens that are not positive
+ * @param time the current time on the member's clock
+ * @param slots the member's maximum number of concurrent tasks per run; 0 if it is not accepting tasks
+ * @param expected the sequence number of the next command; the member has executed all earlier commands
+ * @param otherTasks the number of tasks from other callers on the member, or {@link #NOT_REPORTED}
+ * @param revision which compatible protocol additions the member supports, from 0 for none to {@link #REVISION}
  */
 public record Response(long token, long time, int slots, long expected, Batch events, int otherTasks, int revision) {
 
-    /** Revision 1 adds {@link Command.Begin#startBy}, and revision 2 adds {@link Command.KeepResults}. */
+    /** The member's protocol revision. Revision 1 adds {@link Command.Begin#startBy}, and revision 2 adds {@link Command.KeepResults}. */
     public static final int REVISION = 2;
 
-    /** Marks a member with an older version of Braid, which neither reports its load nor knows {@link Command.Standby}. */
+    /** Marks a member with an older version of Braid, which neither reports its load nor supports {@link Command.Standby}. */
     public static final int NOT_REPORTED = -1;
 
     /** The member does not know the session, and has none of the caller's tasks. */
     public static final Response NO_SESSION = new Response(0, 0, 0, 0, Batch.EMPTY, 0, REVISION);
 
-    /** The member could not answer, for lack of memory. The request counts as lost. */
+    /** The member ran out of memory while responding. The caller treats the request as lost. */
     public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY, 0, REVISION);
 
-    /** Returns a response to a caller with another version of Braid: it can read the version of this one. */
+    /** Returns the response for a caller with an incompatible version of Braid. It contains only this member's protocol version. */
     public static byte[] ofOtherVersion() {
         return new byte[] {Frames.VERSION};
     }

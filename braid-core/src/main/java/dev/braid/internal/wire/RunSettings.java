@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The part of a run that its members need.
+ * The settings that members need in order to execute a run's tasks.
  *
  * @param label the name of the run
- * @param holder says which run holds resources or a shared limit while these tasks run, this one or one around it; empty if none does
+ * @param holder describes the run, this one or an enclosing one, that holds resources or shared permits while these tasks run; empty if
+ *     there is none
  * @param classes the classes whose lambdas the function needs
- * @param taskTimeoutNanos the timeout of each attempt; 0 for none
+ * @param taskTimeoutNanos the timeout for each attempt; 0 for none
  */
 public record RunSettings(
         String label,

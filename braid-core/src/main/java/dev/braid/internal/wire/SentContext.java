@@ -8,26 +8,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The captured state that tasks find at a member.
+ * The state that is captured on the caller and propagated to tasks on a member.
  *
  * @param scopedValues the values that were bound
- * @param snapshots what propagators captured, each serializable
+ * @param snapshots the propagators' snapshots, all of which are serializable
  */
 public record SentContext(List<SentValue> scopedValues, List<Propagator.Snapshot> snapshots) implements Serializable {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * A scoped value that was bound.
+     * A scoped value binding.
      *
-     * @param key returns the constant; a {@link ScopedValue} itself is known by its identity, which it loses on the way
+     * @param key supplies the {@link ScopedValue} constant. The constant itself cannot be sent, because it is compared by identity
      */
     public record SentValue(Supplier<? extends ScopedValue<?>> key, @Nullable Object value) implements Serializable {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** Returns the state, for the tasks of this machine. */
+    /** Converts this state to a snapshot that local tasks can install. */
     public ContextSnapshot toSnapshot() {
         ScopedValue.Carrier bound = null;
         for (SentValue sent : scopedValues) {
@@ -36,7 +36,7 @@ public record SentContext(List<SentValue> scopedValues, List<Propagator.Snapshot
         return ContextSnapshot.of(bound, snapshots);
     }
 
-    @SuppressWarnings("unchecked") // the value was bound to the same constant
+    @SuppressWarnings("unchecked") // the caller had bound this value to the same ScopedValue
     private static <V extends @Nullable Object> ScopedValue.Carrier bind(
             ScopedValue.@Nullable Carrier bound, ScopedValue<?> key, V value) {
         var typed = (ScopedValue<V>) key;

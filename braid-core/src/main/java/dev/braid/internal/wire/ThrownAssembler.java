@@ -51,7 +51,7 @@ final class ThrownAssembler {
                     return thrown;
                 }
                 problem = "its message or cause would have changed";
-            } catch (Throwable e) { // whatever the exception's own methods throw
+            } catch (Throwable e) { // the exception's own methods may throw anything
                 problem = SafeText.of(e);
             }
         }
@@ -67,7 +67,10 @@ final class ThrownAssembler {
         return read instanceof ThrownPart.Link(int index) ? get(index) : read;
     }
 
-    /** An exception may cast its cause, or derive its message from it. Either can go wrong if the cause is a stand-in. */
+    /**
+     * Returns whether the deserialized exception has kept its message and cause. An exception may cast its cause, or derive its message
+     * from it, and either can go wrong if the cause is a stand-in.
+     */
     private static boolean isIntact(Throwable thrown, ThrownPart part) {
         return part.text().matchesMessage(thrown) && (thrown.getCause() == null) == (part.cause() == ThrownPart.NO_CAUSE);
     }
@@ -91,7 +94,10 @@ final class ThrownAssembler {
         return part.text().standIn(problem, cause);
     }
 
-    /** The platform class loader also finds the classes of the application's named modules. */
+    /**
+     * Returns whether {@code type} is a JDK class other than {@code RuntimeException} and its superclasses. The loader must be checked,
+     * because the platform class loader also finds classes in the application's named modules.
+     */
     private static boolean isSpecificJdkType(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return (loader == null || loader == ClassLoader.getPlatformClassLoader()) && !type.isAssignableFrom(RuntimeException.class);
@@ -110,7 +116,10 @@ final class ThrownAssembler {
         return cause == null ? thrown : thrown.initCause(cause);
     }
 
-    /** Identifies the exception that a stand-in replaces. It is suppressed in the stand-in, which keeps the original's message. */
+    /**
+     * Identifies the original exception that a stand-in replaces. It is attached as a suppressed exception, so that the stand-in can keep
+     * the original message.
+     */
     private static final class ReplacementNote extends Throwable {
 
         private static final long serialVersionUID = 1;

@@ -20,18 +20,18 @@ import java.util.List;
  */
 public final class ThrownCodec {
 
-    /** A chain may be cyclic. */
+    /** Limits how many causes and suppressed exceptions are inspected, because they may form a cycle. */
     private static final int MAX_INSPECTED = 64;
 
     private ThrownCodec() {}
 
-    /** Never throws, whatever {@code thrown} is. */
+    /** Serializes an exception. Never throws, even if the exception's own methods do. */
     public static Payload write(Throwable thrown) {
         Payload object;
         String problem = "";
         try {
             object = ObjectCodec.write(thrown);
-        } catch (Throwable e) { // whatever the exception's own methods throw: without a response the caller would wait forever
+        } catch (Throwable e) { // The exception's own methods may throw anything, and without a response the caller would wait forever.
             object = Payload.EMPTY;
             problem = UnserializablePart.describe(thrown, e);
         }
@@ -50,7 +50,10 @@ public final class ThrownCodec {
         }));
     }
 
-    /** Parts are omitted if they would not help: the caller has the JDK's classes and Braid's. */
+    /**
+     * Returns whether the exception chain may contain a class that the caller lacks. The caller always has the JDK's and Braid's classes,
+     * so a chain of only those needs no parts.
+     */
     private static boolean mayBeUnknownToCaller(Throwable thrown) {
         List<Throwable> chain = new ArrayList<>(List.of(thrown));
         for (int i = 0; i < chain.size(); i++) {
@@ -81,14 +84,15 @@ public final class ThrownCodec {
                 if (!object.isEmpty() && codec.read(object) instanceof Throwable thrown) {
                     return thrown;
                 }
-            } catch (Throwable e) { // whatever the exception's own methods throw
+            } catch (Throwable e) { // the exception's own methods may throw anything
                 problem = SafeText.of(e);
             }
             ThrownText text = ThrownText.read(in);
             Payload parts = Frames.hasMore(in) ? Payload.read(in) : Payload.EMPTY;
             try {
                 return parts.isEmpty() ? text.standIn(problem, null) : ThrownAssembler.assemble(parts, text, codec);
-            } catch (IOException | StackOverflowError e) { // unreadable, too large for a filter, or too deep for this thread
+            } catch (IOException | StackOverflowError e) {
+                // The parts are unreadable, too large for a filter, or nested too deeply for this thread's stack.
                 return text.standIn(problem, null);
             }
         });

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * One exception, serialized without its cause and suppressed exceptions, which are parts of their own. Exceptions in its other fields stay
+ * One exception, serialized without its cause and suppressed exceptions, which are separate parts. Exceptions in its other fields stay
  * inside it, because a stand-in would corrupt a field such as a {@code List<HttpException>}.
  *
  * @param object empty if the exception cannot be serialized, in which case {@code problem} gives the reason
@@ -99,7 +99,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         String problem = "";
         try {
             object = ObjectCodec.writeObject(thrown, substitute);
-        } catch (Throwable e) { // whatever the exception's own methods throw
+        } catch (Throwable e) { // the exception's own methods may throw anything
             problem = UnserializablePart.describe(thrown, e, substitute);
         }
         object.write(out);

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an exception in a form that any caller can read, whatever its classes and filters. */
+/** Describes an exception in a form that any caller can read, regardless of its classes and deserialization filters. */
 record ThrownText(String type, @Nullable String message, List<StackTraceElement> stack) {
 
     private static final int MAX_FRAMES = 256;

@@ -13,12 +13,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out why an object cannot be serialized. The JDK's exception names only the class; this also finds the field that holds the object,
- * or the lambda that has captured it.
+ * Finds out why an object cannot be serialized. The JDK's exception names only the class; this class also finds the field that holds the
+ * object, or the lambda that has captured it.
  */
 final class UnserializablePart extends ObjectWriter {
 
-    /** The objects up to the one that cannot be serialized, in the order in which they were reached: each after the one that holds it. */
+    /**
+     * The objects visited so far, in order, ending with the unserializable object. Each object comes after the object that references it.
+     */
     private final List<Object> reached = new ArrayList<>();
 
     private UnserializablePart(UnaryOperator<Object> substitute) throws IOException {
@@ -35,7 +37,7 @@ final class UnserializablePart extends ObjectWriter {
         try (var stream = new UnserializablePart(substitute)) {
             reached = stream.reached;
             stream.writeObject(root);
-        } catch (Throwable e) { // the one that is to be explained, once more
+        } catch (Throwable e) { // expected: the original failure has been reproduced
             if (isFound(reached)) {
                 return describe(reached);
             }
@@ -53,7 +55,9 @@ final class UnserializablePart extends ObjectWriter {
         String name = part.getClass().getName() + " is not serializable";
         for (Object holder : reached.reversed()) {
             if (holder instanceof Object[] array && contains(array, held)) {
-                held = array; // a collection's elements, or what a lambda has captured: the next holder has a name
+                // The array holds a collection's elements or a lambda's captured arguments. It has no name, so look for the object that
+                // holds it.
+                held = array;
             } else if (holder instanceof SerializedLambda lambda && captures(lambda, held)) {
                 return name + "; the function in " + className(lambda.getCapturingClass()) + " captures it";
             } else {
@@ -109,7 +113,7 @@ final class UnserializablePart extends ObjectWriter {
 
     @Override
     protected Object replaceObject(Object object) {
-        if (!isFound(reached)) { // afterwards the stream writes its own exception
+        if (!isFound(reached)) { // stop recording after the culprit, because the stream then serializes its own exception
             reached.add(super.replaceObject(object));
         }
         return super.replaceObject(object);

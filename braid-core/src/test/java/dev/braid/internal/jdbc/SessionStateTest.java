@@ -21,7 +21,7 @@ class SessionStateTest {
             CREATE TEMPORARY TABLE t (a int)             | DROP TEMPORARY TABLE IF EXISTS t
             SET FOREIGN_KEY_CHECKS=0                     | set @@foreign_key_checks = @saved
             """)
-    void a_session_that_was_cut_short_is_evicted_until_its_resource_is_released(String acquire, String release) {
+    void after_a_cancellation_a_session_must_be_evicted_unless_it_releases_its_resource(String acquire, String release) {
         session.afterExecuted(new SqlText(acquire));
         assertThat(session.mustBeEvicted()).isFalse();
 
@@ -40,7 +40,7 @@ class SessionStateTest {
         "set local lock_timeout = 1", "set foreign_key_checks = 1",
         "insert into log values ('lock table t write')"
     })
-    void sql_that_leaves_nothing_to_release_keeps_the_session(String sql) {
+    void sql_that_acquires_no_session_resource_does_not_cause_an_eviction(String sql) {
         session.afterExecuted(new SqlText(sql));
         session.onCutShort();
 
@@ -56,7 +56,7 @@ class SessionStateTest {
             select set_config('search_path', ?, false) | DISCARD ALL
             USE acme                                   | use shop
             """)
-    void a_cancellation_abandons_the_schema_until_one_is_selected_again(String select, String reset) {
+    void after_a_cancellation_a_selected_schema_counts_as_abandoned_until_it_is_reset(String select, String reset) {
         session.afterExecuted(new SqlText(select));
         assertThat(session.isSchemaAbandoned()).isFalse();
 

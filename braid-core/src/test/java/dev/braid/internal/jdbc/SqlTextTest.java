@@ -17,7 +17,7 @@ class SqlTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/* commit", "-- select", "commit_order 7", "selection", "insert into t select 1", "/* end */ call f()"})
-    void only_a_whole_first_keyword_counts(String sql) {
+    void a_keyword_counts_only_if_it_is_the_whole_first_word_of_the_statement(String sql) {
         assertThat(new SqlText(sql).startsWith(SqlKind.QUERY)).isFalse();
         assertThat(new SqlText(sql).endsTransaction()).isFalse();
     }
@@ -77,7 +77,7 @@ class SqlTextTest {
             select a into archive from t                                                                                 | false
             select a from t where a in (1, 2) for update                                                                 | true
             """)
-    void a_query_only_reads_tables_if_it_calls_no_unknown_function(String sql, boolean expected) {
+    void onlyReadsTables_is_false_for_writes_scripts_and_calls_to_unknown_functions(String sql, boolean expected) {
         assertThat(new SqlText(sql).onlyReadsTables()).isEqualTo(expected);
     }
 

@@ -33,7 +33,7 @@ class ObserverWatchdogTest {
     private final CountDownLatch blocks = new CountDownLatch(1);
     private final CountDownLatch never = new CountDownLatch(1);
 
-    /** Checks twice, as the watchdog's timer does, once an observer blocks. */
+    /** Starts a thread that waits for an observer to block, and then runs two watchdog checks, as the timer would. */
     private Thread checkTwiceOnceBlocked() {
         return Thread.ofPlatform().daemon().start(() -> {
             try {
@@ -56,13 +56,13 @@ class ObserverWatchdogTest {
             interrupted = true;
         }
         if (interrupted) {
-            Thread.currentThread().interrupt(); // as users' code does
+            Thread.currentThread().interrupt(); // restore the interrupt status, as user code typically does
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void a_long_call_that_reports_its_progress_is_disabled_only_if_it_makes_none(int step) throws Exception {
+    void a_slow_observer_is_disabled_only_if_it_reports_no_progress(int step) throws Exception {
         var progress = new AtomicInteger(1);
         FanOut policy = FanOut.limit(1).withObserver(new Observer() {
             @Override
@@ -159,7 +159,7 @@ class ObserverWatchdogTest {
     }
 
     @Test
-    void a_disabled_observer_still_restores_what_it_has_set() throws Exception {
+    void a_disabled_observer_still_restores_its_thread_state() throws Exception {
         var value = ThreadLocal.withInitial(() -> "nothing");
         FanOut policy = FanOut.limit(1).withObserver(Observers.ofTasks(task -> new Observer.OfTask() {
             @Override
@@ -195,7 +195,7 @@ class ObserverWatchdogTest {
     }
 
     @Test
-    void an_observer_that_throws_is_logged_once_in_however_many_runs() throws Exception {
+    void an_observer_that_throws_is_logged_only_once_across_runs() throws Exception {
         FanOut policy = FanOut.limit(1).withObserver(new Observer() {
             @Override
             public void taskStarted(Task task) {
@@ -212,7 +212,7 @@ class ObserverWatchdogTest {
     }
 
     @Test
-    void the_watchdog_checks_periodically_while_it_has_callers() {
+    void the_watchdog_checks_periodically_while_callers_are_registered() {
         var host = new ManualHost();
         var watchdog = new ObserverWatchdog(host);
         var calls = new ObserverCaller(new GuardedObserver[0], "crawl") {
@@ -237,7 +237,7 @@ class ObserverWatchdogTest {
 
     // The watchdog itself survives broken observers
 
-    /** Returns a thread that blocks in a call of {@code observer}, which {@code watchdog} checks, until it is interrupted. */
+    /** Starts a thread that blocks in a call to {@code observer} until it is interrupted. The call is monitored by {@code watchdog}. */
     private Thread startBlocked(ObserverWatchdog watchdog, Observer observer) throws InterruptedException {
         var caller = new ObserverCaller(new GuardedObserver[] {new GuardedObserver(observer)}, "crawl");
         watchdog.add(caller);
@@ -250,7 +250,7 @@ class ObserverWatchdogTest {
     }
 
     @Test
-    void a_blocked_observer_whose_toString_throws_is_logged_by_its_class() throws Exception {
+    void a_blocked_observer_whose_toString_throws_is_logged_by_class_name() throws Exception {
         var host = new ManualHost();
         var watchdog = new ObserverWatchdog(host);
         Thread thread = startBlocked(watchdog, new NamelessObserver());
@@ -291,7 +291,10 @@ class ObserverWatchdogTest {
         }
     }
 
-    /** An observer's toString() may need the lock in which the observer blocks. The log waits for it, which must not hold up all timers. */
+    /**
+     * An observer's toString() may need a lock that its blocked call is using. Logging then blocks too, and must not stall the timer
+     * thread.
+     */
     @Test
     void a_blocked_observer_is_not_logged_on_the_timer_thread() throws Exception {
         var reports = new ArrayDeque<Runnable>();
@@ -313,10 +316,10 @@ class ObserverWatchdogTest {
         assertThat(reports).isEmpty();
     }
 
-    // The watchdog's interrupt and the caller's
+    // Distinguishing the watchdog's interrupt from the caller's own interrupt
 
     @Test
-    void an_earlier_interrupt_of_the_caller_is_kept() {
+    void an_interrupt_that_was_pending_before_the_watchdog_fired_is_preserved() {
         FanOut policy = FanOut.limit(1).withObserver(new Observer() {
             @Override
             public void runStarted(Run run) {
@@ -326,7 +329,7 @@ class ObserverWatchdogTest {
             }
         });
 
-        assertThatThrownBy(() -> policy.forEach(List.of(1), _ -> never.await())) // which ends when the caller is interrupted
+        assertThatThrownBy(() -> policy.forEach(List.of(1), _ -> never.await())) // blocks until the interrupt cancels the run
                 .isInstanceOf(InterruptedException.class);
         assertThat(logged.messages()).hasSize(1);
     }

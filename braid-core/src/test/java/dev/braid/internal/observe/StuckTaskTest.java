@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Observers of a stuck task that ends while they receive the report. The test moves the clock. */
+/** Tests what observers see if a stuck task finishes while it is being reported. The tests advance the clock manually. */
 class StuckTaskTest {
 
     @RegisterExtension
     private final LogRecorder logged = new LogRecorder();
 
-    /** The thread that reports the stuck task; written by the thread that moves the clock. */
+    /** The thread that reports the stuck task; written by the thread that advances the clock. */
     private volatile @Nullable Thread reporter;
 
     private final ManualHost host = new ManualHost() {
@@ -40,7 +40,9 @@ class StuckTaskTest {
     private final CountDownLatch stuckReported = new CountDownLatch(1);
     private final CountDownLatch observerMayReturn = new CountDownLatch(1);
 
-    /** Whether the task may end; written by the test. Until then the task spins, so its thread waits only after its end. */
+    /**
+     * Whether the task may finish; written by the test. The task spins until then, so its thread can be WAITING only after it has finished.
+     */
     private volatile boolean mayEnd;
 
     private volatile @Nullable Thread task;
@@ -67,7 +69,7 @@ class StuckTaskTest {
         };
     }
 
-    /** Starts a thread that calls a run of one task, which continues after its deadline. */
+    /** Starts a thread that runs a single task, which keeps running past its deadline. */
     private Thread startCall(FanOut policy) throws InterruptedException {
         FanOut crawl = policy.withName("crawl").withTimeout(ofSeconds(1)).withGrace(ofSeconds(1)).withoutInterrupts();
         Thread caller = Thread.ofVirtual().start(() -> {
@@ -115,7 +117,7 @@ class StuckTaskTest {
     }
 
     @Test
-    void a_task_that_ends_while_it_is_being_reported_is_not_reported_to_observers() throws Exception {
+    void a_task_that_finishes_while_the_warning_is_logged_is_not_reported_to_observers_as_stuck() throws Exception {
         logged.setListener(message -> {
             if (message.contains("was cancelled")) {
                 endTask();
@@ -132,7 +134,7 @@ class StuckTaskTest {
     }
 
     @Test
-    void the_end_of_a_task_is_reported_after_all_observers_have_returned_from_taskStuck() throws Exception {
+    void taskEnded_is_called_only_after_a_taskStuck_call_in_progress_has_returned() throws Exception {
         Thread caller = startCall(FanOut.limit(1)
                 .withObserver(observer("one", () -> {
                     endTask();
@@ -172,7 +174,7 @@ class StuckTaskTest {
     }
 
     @Test
-    void P4_the_end_of_a_task_does_not_wait_for_a_barred_observer_and_taskStuck_is_not_called_after_it() throws Exception {
+    void P4_taskEnded_does_not_wait_for_a_disabled_observer_and_no_taskStuck_call_starts_afterward() throws Exception {
         Thread caller = startCall(FanOut.limit(1)
                 .withObserver(observer("deaf", () -> {
                     stuckReported.countDown();

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts by which people recognize a task's element. */
+/** Tests the human-readable descriptions of task elements. */
 class ElementTextTest {
 
     private record Card(String number) {}
 
     @Test
-    void texts_numbers_dates_paths_and_constants_are_shown() {
+    void strings_numbers_dates_paths_and_enum_constants_are_shown() {
         assertThat(List.of("tea", 'x', 129, 1.5, new BigDecimal("9.90"), LocalDate.of(2026, 2, 28), Duration.ofSeconds(5), Path.of("a", "b.txt"),
                 new File("c.txt"), DayOfWeek.FRIDAY, new UUID(0, 1)))
                 .map(ElementText::of)
@@ -31,14 +31,14 @@ class ElementTextTest {
     }
 
     @Test
-    void another_object_has_no_text_because_that_may_hold_secrets() {
+    void objects_of_other_types_are_not_shown_because_they_may_contain_secrets() {
         assertThat(ElementText.of(new Card("4111 1111"))).isEmpty();
         assertThat(ElementText.of(List.of("a"))).isEmpty();
         assertThat(ElementText.of(null)).isEmpty();
     }
 
     @Test
-    void an_entry_of_a_map_has_the_text_of_its_key() {
+    void a_map_entry_is_described_by_its_key() {
         assertThat(ElementText.of(Map.entry("reviews", new Card("4111")))).isEqualTo("reviews");
         assertThat(ElementText.of(Map.entry(new Card("4111"), "reviews"))).isEmpty();
     }
@@ -54,7 +54,7 @@ class ElementTextTest {
         "//ada@shop.example/a, //shop.example/a",
         "/orders?token=s3cret, /orders",
     })
-    void a_uri_and_a_text_that_is_one_lose_user_and_query(String uri, String shown) {
+    void user_info_and_query_are_stripped_from_URIs_and_URI_strings(String uri, String shown) {
         assertThat(ElementText.of(uri)).isEqualTo(shown);
         assertThat(ElementText.of(URI.create(uri))).isEqualTo(shown);
     }
@@ -66,12 +66,12 @@ class ElementTextTest {
         "what?.txt, what?.txt",
         "GET https://a:b@shop.example/x?t=1 HTTP/1.1, GET https://shop.example/x",
     })
-    void other_texts_stay_whole(String text, String shown) {
+    void text_is_unchanged_unless_it_contains_a_url(String text, String shown) {
         assertThat(ElementText.of(text)).isEqualTo(shown);
     }
 
     @Test
-    void a_brief_text_has_at_most_eighty_characters_and_no_control_characters() {
+    void brief_truncates_to_80_characters_and_escapes_control_characters() {
         assertThat(ElementText.brief("x".repeat(80))).isEqualTo("x".repeat(80));
         assertThat(ElementText.brief("x".repeat(81))).isEqualTo("x".repeat(79) + "…");
         assertThat(ElementText.brief("a\nb\t\u001b[31m\u202ec")).isEqualTo("a\\nb\\t\\u001b[31m\\u202ec");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Texts of users' objects in messages. */
+/** Tests how user objects are described in messages. */
 class SafeTextTest {
 
     @Test
-    void a_brief_text_is_its_first_line_with_at_most_a_hundred_characters() {
+    void brief_returns_the_first_line_truncated_to_100_characters() {
         assertThat(SafeText.brief("x".repeat(100))).isEqualTo("x".repeat(100));
         assertThat(SafeText.brief("x".repeat(101))).isEqualTo("x".repeat(99) + "…");
         assertThat(SafeText.brief("one\ntwo")).isEqualTo("one…");
@@ -17,7 +17,7 @@ class SafeTextTest {
     }
 
     @Test
-    void a_brief_text_does_not_split_a_character() {
+    void brief_does_not_split_a_surrogate_pair() {
         assertThat(SafeText.brief("x".repeat(98) + "🧵🧵")).isEqualTo("x".repeat(98) + "…");
     }
 }

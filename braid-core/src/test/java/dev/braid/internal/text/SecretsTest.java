@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What masking hides and what it leaves readable, for many generated values and wherever the text is cut off. */
+/** Tests what masking hides and what it leaves readable, with many generated values and truncation points. */
 class SecretsTest {
 
     private static final String BASE_62 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
@@ -105,7 +105,7 @@ class SecretsTest {
     @ParameterizedTest
     @ValueSource(longs = {1_798_480_000_000L, 1_798_480_000_000_000L, 1_798_480_000_000_000_000L, 2026_12_28_10_30_00L})
     void timestamps_are_not_mistaken_for_card_numbers(long first) {
-        for (int lastDigit = 0; lastDigit < 10; lastDigit++) { // one of them passes the Luhn check
+        for (int lastDigit = 0; lastDigit < 10; lastDigit++) { // one of the ten numbers passes the Luhn check
             String file = "events-" + (first + lastDigit) + ".json part-" + first + "-00" + lastDigit;
 
             assertThat(NAMES.brief(file)).isEqualTo(file);
@@ -120,7 +120,7 @@ class SecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {BASE_62, "0123456789abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"})
-    void fewer_than_one_in_a_thousand_random_tokens_pass_for_a_name(String alphabet) {
+    void fewer_than_one_in_a_thousand_random_tokens_escape_masking(String alphabet) {
         Stream<String> tokens = Stream.generate(() -> randomText(alphabet, random.nextInt(24, 27)))
                 .filter(token -> token.chars().anyMatch(Character::isDigit));
 
@@ -140,10 +140,10 @@ class SecretsTest {
 
     @ParameterizedTest
     @MethodSource("secrets")
-    void the_start_of_a_secret_is_not_shown_wherever_the_text_is_cut_off(String secret) {
+    void the_start_of_a_secret_stays_hidden_no_matter_where_the_text_is_truncated(String secret) {
         for (int length = 1; length < 1_300; length += 3) {
             String filler = "x-".repeat(length).substring(0, length);
-            for (String before : List.of(filler, "pwd=" + filler, "ftp://" + filler + "@host")) { // the last two shrink
+            for (String before : List.of(filler, "pwd=" + filler, "ftp://" + filler + "@host")) { // Masking shortens the last two prefixes.
                 String element = before + " " + secret + " and more";
 
                 String text = NAMES.text(element);

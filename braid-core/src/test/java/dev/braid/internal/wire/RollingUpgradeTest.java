@@ -27,7 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The protocol stays compatible with its first release, which wrote the stored bytes. Never regenerate them. */
+/**
+ * Tests that the protocol stays compatible with its first release. That release produced the bytes stored here, so never regenerate them.
+ */
 public class RollingUpgradeTest {
 
     private static final byte[] REQUEST = Base64.getMimeDecoder().decode("""
@@ -73,38 +75,39 @@ public class RollingUpgradeTest {
     private final Set<Class<?>> sentKinds = ConcurrentHashMap.newKeySet();
     private final Set<Long> startDeadlines = ConcurrentHashMap.newKeySet();
 
-    @Test void a_request_only_extends_the_released_one() {
+    @Test void the_request_format_only_appends_fields_to_the_released_format() {
         var request = new Request(1, 2, 3, 4, true, 5, new Batch(6, COMMANDS), 0);
 
         assertThat(Request.of(REQUEST)).isEqualTo(request);
         assertThat(request.toBytes()).startsWith(REQUEST);
     }
 
-    @Test void a_response_only_extends_the_released_one() {
+    @Test void the_response_format_only_appends_fields_to_the_released_format() {
         var response = new Response(1, 2, 3, 4, new Batch(5, EVENTS), Response.NOT_REPORTED, 0);
 
         assertThat(Response.of(RESPONSE)).isEqualTo(response);
         assertThat(response.toBytes()).startsWith(RESPONSE);
     }
 
-    @Test void values_are_serialized_as_released_except_for_added_fields() throws Exception {
+    @Test void values_are_serialized_in_the_released_format_except_for_added_fields() throws Exception {
         var values = List.of(Path.of("a"), Optional.of("b"), new Outcome.Success<>("c", 2), new SentContext(List.of(), List.of()));
 
         assertThat(new ObjectCodec(RollingUpgradeTest.class.getClassLoader(), null).read(new Payload(VALUES))).isEqualTo(values);
-        // Deserialization skips a field that the reader's class lacks. A path has gained "uri", which is null here ("p").
+        // Deserialization skips fields that the reader's class lacks. Unlike the released format, a path has a "uri" field, which is null
+        // here (encoded as "p").
         String extended = new String(VALUES, StandardCharsets.ISO_8859_1)
                 .replace("\1L\0\4path", "\2L\0\4path")
                 .replace("String;xpt\0\1a", "String;L\0\3uriq\0~\0\3xpt\0\1ap");
         assertThat(ObjectCodec.write(values).all()).isEqualTo(extended.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    @Test void a_peer_without_the_appended_fields_gets_no_new_kind_of_message() throws Exception {
+    @Test void an_older_peer_is_sent_only_the_message_kinds_of_the_first_release() throws Exception {
         contend(Request.of(REQUEST).toBytes().length - REQUEST.length, Response.of(RESPONSE).toBytes().length - RESPONSE.length);
 
         assertThat(sentKinds).isSubsetOf(Stream.concat(COMMANDS.stream(), EVENTS.stream()).<Class<?>>map(Object::getClass).toList());
     }
 
-    @Test void a_current_peer_gets_the_new_kinds_in_the_same_situation() throws Exception {
+    @Test void a_current_peer_is_sent_the_newer_message_kinds_and_start_deadlines() throws Exception {
         contend(0, 0);
 
         assertThat(sentKinds).contains(Command.Standby.class, Event.Warning.class);
@@ -117,7 +120,7 @@ public class RollingUpgradeTest {
         assertThat(startDeadlines).containsExactly(Command.Begin.ANY_TIME);
     }
 
-    /** One caller holds all resources, while another waits for them with a different number for the same shared limit. */
+    /** Runs two callers: one holds all resources while the other waits for them. They specify different sizes for the same shared limit. */
     private void contend(int requestCut, int responseCut) throws Exception {
         try {
             var holder = new TruncatingEngine(requestCut, responseCut);
@@ -157,10 +160,10 @@ public class RollingUpgradeTest {
         return new TaskServer(MemberProfile.ofSlots(2).withResource("gpu", 1), RollingUpgradeTest.class.getClassLoader(), null);
     }
 
-    /** Cuts bytes off the end of each frame, so that each side takes the other for an older version. */
+    /** Cuts bytes off the end of each frame, so that each side treats the other as an older version. */
     private final class TruncatingEngine extends Engine {
 
-        /** Opens when each member was asked for its resource. */
+        /** Reaches zero once every member has received a request for its resource. */
         final CountDownLatch askedAll = new CountDownLatch(servers.size());
 
         private final Set<String> asked = ConcurrentHashMap.newKeySet();

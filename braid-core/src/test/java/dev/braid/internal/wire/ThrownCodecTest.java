@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
-/** Exceptions stay compatible with peers that neither write nor read their parts. */
+/** Tests that the exception format stays compatible with older peers, which do not write or read {@link ThrownPart}s. */
 class ThrownCodecTest {
 
     private static final StackTraceElement FRAME = new StackTraceElement("Crawler", "fetch", "Crawler.java", 7);

@@ -19,12 +19,12 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The Java agent propagates gRPC's context too, which must not tie independent work to the RPC again. */
+/** The Java agent also propagates gRPC's context. That must not subject independent work to the RPC's cancellation. */
 @Tag("slow")
 class GrpcUnderAgentTest {
 
     @Test
-    void executor_tasks_and_shields_get_only_the_keys() throws Exception {
+    void executor_tasks_and_shields_inherit_gRPC_context_values_but_not_cancellation() throws Exception {
         Process program = ChildJvm.shortLived()
                 .options(
                         "-javaagent:" + System.getProperty("braid.agent"),

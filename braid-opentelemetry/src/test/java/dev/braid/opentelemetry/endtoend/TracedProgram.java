@@ -17,12 +17,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A traced program. It uses the global OpenTelemetry, which is the SDK or the Java agent. */
+/** A traced program. It uses the global OpenTelemetry, which is provided by either the SDK or the Java agent. */
 final class TracedProgram {
 
     private TracedProgram() {}
 
-    /** Fetches an address from three tasks, and does nothing in 3,000 others. */
+    /** Runs three tasks that fetch the URL in {@code args[0]}, and then 3,000 empty tasks. */
     public static void main(String[] args) throws IOException, InterruptedException {
         OpenTelemetry openTelemetry = GlobalOpenTelemetry.get();
         Tracer tracer = openTelemetry.getTracer("program");

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs {@link TracedProgram} with the SDK and with the Java agent, and tests the trace that it exports by OTLP. */
+/** Runs {@link TracedProgram} with the SDK and with the Java agent, and tests the trace that it exports over OTLP. */
 @Tag("slow")
 class TracedProgramTest {
 
-    /** The implementation of OpenTelemetry in the program. */
+    /** The OpenTelemetry implementation that the program uses. */
     enum Implementation {
         SDK("-Dotel.java.global-autoconfigure.enabled=true"),
         AGENT("-javaagent:" + System.getProperty("braid.agent"));
@@ -37,7 +37,7 @@ class TracedProgramTest {
 
     @ParameterizedTest
     @EnumSource
-    void P11_each_span_is_exported_once_and_below_its_parent(Implementation implementation) throws Exception {
+    void P11_each_span_is_exported_once_with_the_correct_parent(Implementation implementation) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             HttpServer site = site();
             try {

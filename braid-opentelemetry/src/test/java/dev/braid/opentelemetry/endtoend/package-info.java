@@ -1,4 +1,4 @@
-/** Tests of a traced program in a JVM of its own, with its exported spans. */
+/** End-to-end tests that run a traced program in a separate JVM and check the spans that it exports. */
 @NullMarked
 package dev.braid.opentelemetry.endtoend;
 

@@ -78,10 +78,10 @@ class IncomingGrpcTest {
     private final CompletableFuture<Runnable> handler = new CompletableFuture<>();
     private final CompletableFuture<ServerCallStreamObserver<String>> response = new CompletableFuture<>();
 
-    /** The RPC's context as it is outside the interceptor. */
+    /** The RPC's original context, before Braid's interceptor replaces it. */
     private final CompletableFuture<io.grpc.Context> original = new CompletableFuture<>();
 
-    /** Runs when gRPC has marked the RPC's context as cancelled, but has not yet told the interceptor. */
+    /** Runs when gRPC has marked the RPC's context as cancelled, but has not yet notified the interceptor. */
     private volatile Runnable onOriginalCancelled = () -> {};
 
     private final String address = InProcessServerBuilder.generateName();
@@ -89,7 +89,7 @@ class IncomingGrpcTest {
     private final Channel outgoing = ClientInterceptors.intercept(channel, OutgoingGrpc.of(OpenTelemetry.noop()));
     private final io.grpc.Context.CancellableContext caller = io.grpc.Context.current().withCancellation();
 
-    /** The last interceptor runs first, so the user is added inside Braid's. */
+    /** The last interceptor runs first, so {@code authenticate} adds the user inside Braid's interceptor. */
     private final Server server = InProcessServerBuilder.forName(address)
             .addService(ServerServiceDefinition.builder("test")
                     .addMethod(FRONT, ServerCalls.asyncUnaryCall((_, observer) -> {
@@ -115,10 +115,10 @@ class IncomingGrpcTest {
         server.shutdownNow().awaitTermination();
     }
 
-    // Deadline and keys
+    // Deadline and context values
 
     @Test
-    void P11_tasks_and_nested_tasks_see_the_keys_and_the_deadline() throws Exception {
+    void P11_tasks_and_nested_tasks_see_the_gRPC_context_values_and_deadline() throws Exception {
         Future<List<String>> seen = handle(() -> CALLS.call(() -> List.of(describeContext(), CALLS.call(() -> describeContext()))));
 
         assertThat(seen.get()).containsExactly("ada, deadline, active", "ada, deadline, active");
@@ -147,7 +147,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void a_cluster_call_is_not_rejected_for_the_unserializable_context() throws Exception {
+    void the_unserializable_gRPC_context_does_not_prevent_a_cluster_call() throws Exception {
         assertThat(handle(() -> CALLS.on(TestCluster.of("a")).map(List.of("tea"), String::length)).get()).containsExactly(3);
     }
 
@@ -174,7 +174,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void P6_a_task_never_sees_gRPC_cancelled_before_Braid() throws Exception {
+    void P6_a_task_never_sees_the_gRPC_context_cancelled_before_the_Braid_context() throws Exception {
         var inWindow = new CountDownLatch(1);
         var seen = new CompletableFuture<String>();
         onOriginalCancelled = () -> {
@@ -207,7 +207,8 @@ class IncomingGrpcTest {
 
     @ParameterizedTest
     @MethodSource("independentWork")
-    void independent_work_gets_the_keys_without_the_deadline_or_cancellation(TaskCallable<String, Exception> work) throws Exception {
+    void independent_work_inherits_context_values_but_not_the_deadline_or_cancellation(
+            TaskCallable<String, Exception> work) throws Exception {
         Future<List<String>> seen = handle(() -> {
             cancelFromHandler();
             return List.of(work.call(), describeContext());
@@ -242,7 +243,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void a_chain_of_executor_tasks_does_not_deepen_the_context() throws Exception {
+    void a_task_submitted_by_an_executor_task_reuses_its_gRPC_context() throws Exception {
         ExecutorService executor = CALLS.executor();
         Callable<Boolean> sharesContext = () -> executor.submit(io.grpc.Context::current).get().equals(io.grpc.Context.current());
 
@@ -252,7 +253,7 @@ class IncomingGrpcTest {
     // Normal completion
 
     @Test
-    void completion_cancels_neither_running_nor_later_tasks_nor_their_calls() throws Exception {
+    void completing_the_RPC_does_not_cancel_background_tasks_or_their_calls() throws Exception {
         var handlersContext = new CompletableFuture<io.grpc.Context>();
         Context context = handle(() -> {
             handlersContext.complete(io.grpc.Context.current());
@@ -316,7 +317,7 @@ class IncomingGrpcTest {
     // Other contexts
 
     @Test
-    void tasks_follow_a_gRPC_context_that_the_handler_cancels_itself() throws Exception {
+    void tasks_see_the_cancellation_of_a_gRPC_context_that_the_handler_created() throws Exception {
         Future<String> seen = handle(() -> {
             var own = io.grpc.Context.current().withCancellation();
             return own.call(() -> CALLS.call(() -> own.cancel(new IOException()) + ": " + describeContext()));
@@ -379,7 +380,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void each_callback_of_a_streaming_handler_has_the_context() throws Exception {
+    void each_callback_of_a_streaming_handler_runs_with_the_RPC_deadline() throws Exception {
         List<Boolean> hasDeadline = new ArrayList<>();
         handle(() -> true).get();
 
@@ -391,7 +392,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void the_context_for_clients_is_available_without_gRPC() throws Throwable {
+    void contextForClients_works_without_gRPC_on_the_class_path() throws Throwable {
         URL[] path = Stream.of(Context.class, IncomingGrpc.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);

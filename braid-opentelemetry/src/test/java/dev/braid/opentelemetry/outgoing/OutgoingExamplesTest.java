@@ -26,7 +26,7 @@ class OutgoingExamplesTest {
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @Test
-    void the_code_on_the_page_is_compiled() throws IOException {
+    void the_documented_examples_match_the_compiled_source() throws IOException {
         String sources = normalized(Files.readString(
                 Path.of("src/test/java/dev/braid/opentelemetry/outgoing", OutgoingExamples.class.getSimpleName() + ".java")));
 
@@ -42,7 +42,7 @@ class OutgoingExamplesTest {
     }
 
     @Test
-    void pages_are_fetched() throws Exception {
+    void the_http_example_fetches_pages() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 2);
@@ -61,7 +61,7 @@ class OutgoingExamplesTest {
 
     @Test
     @InVirtualTime
-    void names_are_looked_up() throws Exception {
+    void the_jdbc_example_looks_up_names() throws Exception {
         JdbcDataSource database = new JdbcDataSource();
         database.setUrl("jdbc:h2:mem:names");
         try (Connection connection = database.getConnection()) {

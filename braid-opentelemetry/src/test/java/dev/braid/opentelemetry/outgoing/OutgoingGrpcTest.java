@@ -73,10 +73,10 @@ class OutgoingGrpcTest {
     private static final Metadata.Key<String> TRACEPARENT =
             Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Answers with the request. */
+    /** Echoes the request. */
     private static final MethodDescriptor<String, String> ECHO = TextMethods.of("echo", MethodType.UNARY);
 
-    /** Never answers. */
+    /** Never responds. */
     private static final MethodDescriptor<String, String> SILENT = TextMethods.of("silent", MethodType.BIDI_STREAMING);
 
     private static final MethodDescriptor<String, String> SILENT_ONCE = TextMethods.of("silent-once", MethodType.UNARY);
@@ -167,7 +167,7 @@ class OutgoingGrpcTest {
                 + span.getSpanContext().getTraceFlags().asHex();
     }
 
-    // The trace
+    // Trace propagation
 
     @Test
     void the_server_gets_the_span_that_is_current_in_the_task() throws Exception {
@@ -216,9 +216,9 @@ class OutgoingGrpcTest {
         assertThat(traces.get("test/echo")).isEmpty();
     }
 
-    // The deadline
+    // Deadlines
 
-    /** Returns a channel below the interceptor that passes the options of each call to {@code show}. */
+    /** Returns a channel that passes each call's options to {@code show}. The interceptor under test is layered on top of it. */
     private Channel recordingChannel(Consumer<CallOptions> show) {
         return ClientInterceptors.intercept(
                 target,
@@ -240,7 +240,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void P9_a_call_has_the_sooner_deadline() throws Exception {
+    void P9_a_call_uses_the_earlier_of_its_own_deadline_and_the_context_deadline() throws Exception {
         CallOptions none = CallOptions.DEFAULT;
         Context.current().withTimeout(ofHours(1)).run(() -> {
             assertThat(secondsLeft(none)).isBetween(3000L, 3600L);
@@ -264,9 +264,12 @@ class OutgoingGrpcTest {
         assertThat(traces).isEmpty();
     }
 
-    /** The deadlines of the call and of the run pass together; whichever timer fires first, the run reports its own. */
+    /**
+     * The call's deadline and the run's deadline expire together. Whichever timer fires first, the run must throw
+     * {@code DeadlineExceededException}.
+     */
     @RepeatedTest(20)
-    void P9_a_run_with_an_unanswered_call_fails_with_its_deadline() {
+    void P9_a_run_with_an_unanswered_call_throws_DeadlineExceededException() {
         FanOut quick = FanOut.limit(2).withTimeout(ofMillis(30));
 
         assertThatThrownBy(() -> quick.map(
@@ -275,7 +278,7 @@ class OutgoingGrpcTest {
                 .isInstanceOf(DeadlineExceededException.class);
     }
 
-    // The cancel
+    // Cancellation
 
     @RepeatedTest(20)
     void P4_a_call_is_cancelled_with_its_task_even_without_interrupts() throws Exception {
@@ -285,7 +288,7 @@ class OutgoingGrpcTest {
                         try {
                             ClientCalls.blockingUnaryCall(channel(PLAIN), SILENT_ONCE, CallOptions.DEFAULT, "a");
                         } finally {
-                            silentCalls.countDown(); // or the test would hang if the call failed early
+                            silentCalls.countDown(); // prevents the test from hanging if the call fails early
                         }
                     } else {
                         silentCalls.await();
@@ -294,7 +297,7 @@ class OutgoingGrpcTest {
                 }))
                 .hasMessage("disk on fire");
 
-        cancelledCalls.await(); // the server receives the cancel
+        cancelledCalls.await(); // the server sees the cancellation
     }
 
     @Test
@@ -317,7 +320,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void a_call_that_is_cancelled_by_another_calls_failure_has_the_status_CANCELLED() throws Exception {
+    void a_call_that_is_cancelled_because_another_call_failed_has_the_status_CANCELLED() throws Exception {
         CancellableContext context = Context.current().withCancel();
         CompletableFuture<Status> end = new CompletableFuture<>();
         context.run(() -> ClientCalls.asyncBidiStreamingCall(
@@ -328,11 +331,11 @@ class OutgoingGrpcTest {
         assertThat(end.get().getCode()).isEqualTo(Status.Code.CANCELLED);
     }
 
-    // Fake calls, for exact moments
+    // Tests that use fake calls to control the exact timing
 
     private final AtomicInteger cancels = new AtomicInteger();
 
-    /** A call that counts its cancels. */
+    /** A call that counts how often it is cancelled. */
     private abstract class CancelCountingCall extends SimpleForwardingClientCall<String, String> {
 
         CancelCountingCall(Channel channel) {
@@ -352,7 +355,7 @@ class OutgoingGrpcTest {
     private static final class NoOpListener extends ClientCall.Listener<String> {}
 
     @Test
-    void an_ended_call_is_not_cancelled() {
+    void a_completed_call_is_not_cancelled() {
         CancellableContext context = Context.current().withCancel();
         List<ClientCall.Listener<String>> listeners = new ArrayList<>();
         ClientCall<String, String> call = inContext(context, new CancelCountingCall(target) {
@@ -370,7 +373,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void a_call_that_ends_during_its_start_is_not_cancelled() {
+    void a_call_that_completes_while_starting_is_not_cancelled() {
         CancellableContext context = Context.current().withCancel();
         ClientCall<String, String> call = inContext(context, new CancelCountingCall(target) {
             @Override
@@ -386,7 +389,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void sending_while_the_call_is_cancelled_does_not_fail() {
+    void sendMessage_does_not_throw_if_the_call_is_cancelled_while_sending() {
         CancellableContext context = Context.current().withCancel();
         ClientCall<String, String> call = inContext(context, new CancelCountingCall(target) {
             @Override
@@ -406,7 +409,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void other_exceptions_of_sending_are_thrown() {
+    void sendMessage_rethrows_exceptions_that_are_unrelated_to_cancellation() {
         ClientCall<String, String> call = inContext(Context.current(), new CancelCountingCall(target) {
             @Override
             public void sendMessage(String message) {

@@ -122,7 +122,7 @@ class OutgoingHttpTest {
         return Objects.requireNonNull(headersByPath.get(path), path).getOrDefault(header, List.of());
     }
 
-    // The trace
+    // Trace propagation
 
     @Test
     void the_server_gets_the_span_that_is_current_in_the_task() throws Exception {
@@ -144,7 +144,7 @@ class OutgoingHttpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1000, 0})
-    void the_tasks_span_is_passed_on_even_if_it_had_not_started(int taskSpans) throws Exception {
+    void the_task_span_is_propagated_even_if_it_is_created_lazily(int taskSpans) throws Exception {
         Tracing tracing = Tracing.of(SDK.getOpenTelemetry()).withTaskSpans(taskSpans);
         FanOut.limit(1).withName("crawl").withObserver(tracing).forEach(
                 List.of("/a"), path -> client.send(http.prepare(HttpRequest.newBuilder(uri(path))).build(), BodyHandlers.discarding()));
@@ -156,7 +156,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void baggage_is_passed_on_if_a_propagator_is_set_for_it() throws Exception {
+    void baggage_is_propagated_if_a_baggage_propagator_is_configured() throws Exception {
         OutgoingHttp both = OutgoingHttp.of(OpenTelemetry.propagating(ContextPropagators.create(TextMapPropagator.composite(
                 W3CTraceContextPropagator.getInstance(), W3CBaggagePropagator.getInstance()))));
         Span span = tracer.spanBuilder("call").startSpan();
@@ -180,7 +180,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void a_reused_builder_has_the_trace_of_the_last_attempt() throws Exception {
+    void a_reused_builder_sends_only_the_trace_header_of_the_latest_attempt() throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri("/a"));
         FanOut twice = FanOut.limit(1).withRetry(Retry.times(1).onResult(result -> result.equals("again")));
         List<String> sent = new CopyOnWriteArrayList<>();
@@ -204,7 +204,7 @@ class OutgoingHttpTest {
         assertThat(PLAIN.prepare(HttpRequest.newBuilder(ANY_URI)).build().headers().map()).isEmpty();
     }
 
-    // The deadline
+    // Deadlines
 
     @Test
     void P9_the_timeout_of_a_request_is_the_remaining_time() throws Exception {
@@ -236,7 +236,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void a_builder_may_have_no_address_yet() throws Exception {
+    void prepare_accepts_a_builder_without_a_URI() throws Exception {
         Context.current().withTimeout(ofHours(1)).run(() -> {
             HttpRequest request = PLAIN.prepare(HttpRequest.newBuilder()).uri(uri("/a")).build();
 
@@ -264,9 +264,12 @@ class OutgoingHttpTest {
                 .isThrownBy(() -> http.prepare(HttpRequest.newBuilder(ANY_URI))));
     }
 
-    /** The request's timeout and the run's deadline pass together; whichever timer fires first, the run reports its deadline. */
+    /**
+     * The request's timeout and the run's deadline expire together. Whichever timer fires first, the run must throw
+     * {@code DeadlineExceededException}.
+     */
     @RepeatedTest(20)
-    void P9_a_run_with_an_unanswered_call_fails_with_its_deadline() {
+    void P9_a_run_with_an_unanswered_call_throws_DeadlineExceededException() {
         FanOut quick = FanOut.limit(2).withTimeout(ofMillis(50));
 
         assertThatThrownBy(() -> quick.map(List.of(uri("/silent"), uri("/silent")), uri -> client.send(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that each helper works without the libraries of the others. */
+/** Tests that the HTTP, gRPC and JDBC helpers each work without the libraries that the other two need. */
 class OutgoingIndependenceTest {
 
     private static final Set<String> LIBRARIES = Set.of("java.net.http", "io.grpc", "java.sql");
@@ -39,7 +39,7 @@ class OutgoingIndependenceTest {
     }
 
     @Test
-    void each_helper_needs_one_library() {
+    void each_helper_depends_only_on_its_own_library() {
         assertThat(librariesOf(OutgoingHttp.class)).containsExactly("java.net.http");
         assertThat(librariesOf(OutgoingGrpc.class)).containsExactly("io.grpc");
         assertThat(librariesOf(OutgoingJdbc.class)).containsExactly("java.sql");
@@ -47,7 +47,7 @@ class OutgoingIndependenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"java.net.http", "io.grpc", "java.sql"})
-    void no_other_package_needs_the_library(String library) {
+    void only_the_outgoing_package_depends_on_the_client_libraries(String library) {
         Set<String> helpers = CLASSES.stream()
                 .filter(any -> any.getDirectDependenciesFromSelf().stream()
                         .anyMatch(needed -> needed.getTargetClass().getPackageName().startsWith(library)))

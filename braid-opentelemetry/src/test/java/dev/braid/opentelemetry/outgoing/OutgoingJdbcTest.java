@@ -49,15 +49,16 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
     private static final String TRACEPARENT = "traceparent='00-" + TRACE + "-b7ad6b7169203331-01'";
 
-    /** Opened when the endless query runs. */
+    /** Counted down once the endless query is running. */
     private static volatile CountDownLatch running = new CountDownLatch(1);
 
     private Connection connection;
 
-    /** The SQL function {@code SEEN} of the endless query. */
+    /** Implements the SQL function {@code SEEN}, which the endless query calls. */
     public static long seen(long number) {
         running.countDown();
-        LockSupport.parkNanos(100_000); // H2 runs on this thread, and the cancellation may need its carrier
+        // Yield the carrier: H2 runs the query on this virtual thread, and the cancelling thread may need the carrier.
+        LockSupport.parkNanos(100_000);
         return number;
     }
 
@@ -75,7 +76,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         connection.close();
     }
 
-    // The trace
+    // Trace propagation
 
     private static Span span(TraceState state) {
         return Span.wrap(SpanContext.create(TRACE, "b7ad6b7169203331", TraceFlags.getSampled(), state));
@@ -109,7 +110,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     @ValueSource(strings = {
         "SELECT /*+ FULL(t) */ 1 FROM t", "SELECT 1 -- one", "/* mine */ SELECT 1", "SELECT '--'", " {call f(1)}", "{? = call f(1)}"
     })
-    void statements_that_have_a_comment_or_allow_none_do_not_change(String sql) {
+    void statements_with_a_comment_or_a_JDBC_call_escape_are_unchanged(String sql) {
         try (Scope _ = span(TraceState.getDefault()).makeCurrent()) {
             assertThat(OutgoingJdbc.traced(sql)).isEqualTo(sql);
         }
@@ -127,14 +128,14 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         assertThat(OutgoingJdbc.traced("SELECT 1;\n")).isEqualTo("SELECT 1;\n");
     }
 
-    // The deadline
+    // Deadlines
 
     private static int timeoutWithin(Duration left, Statement statement) throws SQLException, InterruptedException {
         return Context.current().withTimeout(left).call(() -> OutgoingJdbc.call(statement, Statement::getQueryTimeout));
     }
 
     @Test
-    void P9_the_query_timeout_is_the_remaining_time_during_the_call() throws Exception {
+    void P9_the_query_timeout_is_set_to_the_remaining_time_and_restored_afterward() throws Exception {
         try (Statement statement = connection.createStatement()) {
             assertThat(timeoutWithin(ofSeconds(1000), statement)).isBetween(1, 1000);
             assertThat(statement.getQueryTimeout()).isZero();
@@ -177,7 +178,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @RepeatedTest(5)
-    void P9_a_run_with_a_slow_query_fails_with_its_deadline() throws Exception {
+    void P9_a_run_with_a_slow_query_throws_DeadlineExceededException() throws Exception {
         try (Statement statement = connection.createStatement()) {
             FanOut quick = FanOut.limit(1).withTimeout(ofMillis(50)).withoutInterrupts();
 
@@ -187,7 +188,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         }
     }
 
-    // The cancel
+    // Cancellation
 
     @RepeatedTest(10)
     void P4_a_running_query_is_cancelled_with_its_task_and_the_connection_stays_usable() throws Exception {
@@ -198,7 +199,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
                             try {
                                 OutgoingJdbc.call(statement, s -> s.execute(ENDLESS));
                             } finally {
-                                running.countDown(); // or the test would hang if the query failed early
+                                running.countDown(); // prevents the test from hanging if the query fails early
                             }
                         } else {
                             running.await();
@@ -214,7 +215,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @RepeatedTest(10)
-    void a_query_outside_of_runs_is_cancelled_with_its_context() throws Exception {
+    void a_query_outside_any_run_is_cancelled_with_its_context() throws Exception {
         CancellableContext context = Context.current().withCancel();
         CountDownLatch started = running;
         Thread.ofVirtual().start(() -> {
@@ -250,7 +251,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void a_cancel_that_fails_is_repeated() throws Exception {
+    void a_failed_cancel_request_is_retried() throws Exception {
         CancellableContext context = Context.current().withCancel();
         CountDownLatch cancels = new CountDownLatch(3);
         Statement statement = statement(() -> {
@@ -266,7 +267,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void no_cancel_comes_after_the_call() throws Exception {
+    void no_cancel_request_is_sent_after_the_call_has_returned() throws Exception {
         CancellableContext context = Context.current().withCancel();
         AtomicInteger cancels = new AtomicInteger();
         Statement statement = statement(cancels::incrementAndGet);
@@ -278,7 +279,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @RepeatedTest(20)
-    void a_call_returns_only_after_a_cancel_that_has_begun() throws Exception {
+    void a_call_waits_for_a_cancel_request_in_flight_before_returning() throws Exception {
         CancellableContext context = Context.current().withCancel();
         Thread caller = Thread.currentThread();
         AtomicBoolean leaving = new AtomicBoolean();
@@ -305,7 +306,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void a_driver_may_lack_query_timeouts() throws Exception {
+    void a_call_succeeds_if_the_driver_does_not_support_query_timeouts() throws Exception {
         Statement statement = statement(() -> {});
 
         String result = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, _ -> "done"));
