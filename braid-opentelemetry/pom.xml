@@ -28,7 +28,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
     </dependency>
-    <!-- For ids in the MDC, in programs that use SLF4J. -->
+    <!-- Used to put trace and span IDs in the MDC if the application uses SLF4J. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -81,7 +81,7 @@
           <artifactId>opentelemetry-sdk-testing</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- The exporter that sends to the receiver in tests, and the protocol. -->
+        <!-- The OTLP exporter and protocol classes, for tests that send telemetry to a local receiver. -->
         <dependency>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-otlp</artifactId>
@@ -143,7 +143,7 @@
               </systemPropertyVariables>
             </configuration>
           </plugin>
-          <!-- The Java agent, for tests in a JVM of their own. -->
+          <!-- Copies the OpenTelemetry Java agent for the tests that attach it to a child JVM. -->
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>

@@ -14,7 +14,7 @@
   <description>Test support for code that uses Braid: virtual time, reproducible schedules, a recording observer and assertions</description>
 
   <properties>
-    <!-- Most other modules wait for this one. -->
+    <!-- Run the tests in two JVMs, because most other modules wait for this one to build. -->
     <test.forks>2</test.forks>
     <javadoc.modules>dev.braid.test</javadoc.modules>
     <osgi.imports>org.jspecify.*;resolution:=optional, org.junit.jupiter.*;version="[5.10,7)", org.junit.platform.*;version="[1.10,7)"</osgi.imports>
@@ -25,7 +25,7 @@
       <groupId>dev.braid</groupId>
       <artifactId>braid-core</artifactId>
     </dependency>
-    <!-- For dev.braid.test.junit alone; whoever uses that has it already. -->
+    <!-- Needed only by dev.braid.test.junit, whose users already depend on JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -26,7 +26,8 @@
   </properties>
 
   <repositories>
-    <!-- Holds a parent for the POM of Jox, because the original does not resolve. A mirror of all repositories ("*") hides this one, too. -->
+    <!-- Provides a replacement for Jox's parent POM, which cannot be resolved. A wildcard ("*") mirror would override this repository
+         too. -->
     <repository>
       <id>stand-in</id>
       <url>file://${project.basedir}/src/stand-in</url>
@@ -45,7 +46,7 @@
       <artifactId>braid-core</artifactId>
     </dependency>
 
-    <!-- The peers. -->
+    <!-- The libraries that Braid is compared with. -->
     <dependency>
       <groupId>com.pivovarit</groupId>
       <artifactId>parallel-collectors</artifactId>
@@ -105,7 +106,7 @@
       <artifactId>braid-fixtures</artifactId>
     </dependency>
 
-    <!-- The shop runs in a JVM of its own, so its libraries stay off this class path. -->
+    <!-- The example shop runs in a separate JVM, so its dependencies are kept off this class path. -->
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-examples-service</artifactId>
@@ -120,7 +121,7 @@
       </exclusions>
     </dependency>
 
-    <!-- Observers of tasks. -->
+    <!-- The observers whose overhead is measured. -->
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-opentelemetry</artifactId>
@@ -156,7 +157,7 @@
       <version>42.7.14</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- HikariCP needs SLF4J, and peers that find it send their warnings there. This keeps them visible. -->
+    <!-- HikariCP requires SLF4J, which other libraries then also use for their warnings. This binding keeps those warnings visible. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
@@ -201,7 +202,7 @@
             </goals>
             <configuration>
               <jvmTarget>21</jvmTarget>
-              <!-- Compiles in Maven's own process: a daemon would run on for up to two hours after the build. -->
+              <!-- Compile in Maven's own process, because a daemon would keep running for up to two hours after the build. -->
               <useDaemon>false</useDaemon>
               <sourceDirs>
                 <sourceDir>src/main/kotlin</sourceDir>
@@ -259,7 +260,7 @@
               <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
-          <!-- The class path of bench/side-by-side and bench/jmh. -->
+          <!-- Writes the class path for bench/side-by-side and bench/jmh. -->
           <execution>
             <id>class-path</id>
             <phase>process-classes</phase>

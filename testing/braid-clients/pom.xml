@@ -17,7 +17,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The module has only tests, so there is no bundle to describe. -->
+    <!-- This module contains only tests, so it needs no OSGi manifest. -->
     <bnd.skip>true</bnd.skip>
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
@@ -79,7 +79,7 @@
       <version>${aws-sdk.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Only the asynchronous client uses it, and its Netty is older than Lettuce's. -->
+        <!-- Only the asynchronous client needs this artifact, which depends on an older Netty than Lettuce does. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>netty-nio-client</artifactId>
@@ -136,7 +136,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The tests count the AWS SDK's default retries. -->
+          <!-- These variables would override the AWS SDK's default retries, which the tests count. -->
           <excludedEnvironmentVariables>AWS_MAX_ATTEMPTS,AWS_RETRY_MODE</excludedEnvironmentVariables>
         </configuration>
       </plugin>

@@ -17,12 +17,12 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The module has only tests, so there is no bundle to describe. -->
+    <!-- This module contains only tests, so it needs no OSGi manifest. -->
     <bnd.skip>true</bnd.skip>
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
 
-    <!-- Agroal 3 regains the slot of an aborted handle, so the tests need version 2. -->
+    <!-- Test with Agroal 2, because version 3 reclaims the pool slot of an aborted connection by itself. -->
     <agroal.version>2.8</agroal.version>
     <c3p0.version>0.11.2</c3p0.version>
   </properties>

@@ -19,7 +19,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
-  <!-- All are provided: a module uses only some of the fixtures, and declares what those need. -->
+  <!-- All dependencies have provided scope. Each module uses only some of the fixtures and declares the dependencies that they need. -->
   <dependencies>
     <dependency>
       <groupId>dev.braid</groupId>

@@ -34,7 +34,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- These modules, and what their dependencies leave out because it is optional. -->
+  <!-- The documented modules, plus their optional dependencies, which are not transitive. -->
   <dependencies>
     <dependency>
       <groupId>dev.braid</groupId>
@@ -109,7 +109,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- The core's internal classes have @GuardedBy. -->
+    <!-- The core's internal classes are annotated with @GuardedBy. -->
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <!-- A module of its own, because the test counts all objects in its JVM hundreds of times, which is quick only in a small heap. -->
+  <!-- This is a separate module because the test counts all objects in its JVM hundreds of times, which is fast only with a small heap. -->
   <artifactId>braid-retention</artifactId>
   <name>Braid retention test</name>
   <description>Checks that memory use does not grow with the length of a run; not deployed</description>
@@ -18,7 +18,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The module has only tests, so there is no bundle to describe. -->
+    <!-- This module contains only tests, so it needs no OSGi manifest. -->
     <bnd.skip>true</bnd.skip>
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// topology returns the function that measures a topology of channels; nil if body names none.
+// topology returns the function that measures the channel topology named by body, or nil if there is no such topology.
 func topology(body string) func(elements, capacity int) (time.Duration, error) {
 	var senders, receivers, stages int
 	if _, err := fmt.Sscanf(body, "many-to-many:%d:%d", &senders, &receivers); err == nil {
@@ -24,7 +24,7 @@ func topology(body string) func(elements, capacity int) (time.Duration, error) {
 	return nil
 }
 
-// manyToMany has several senders and receivers on one channel, each with the same number of elements.
+// manyToMany measures several senders and receivers that share one channel and split the elements evenly.
 func manyToMany(senders, receivers, elements, capacity int) (time.Duration, error) {
 	var goroutines group
 	start := time.Now()
@@ -44,7 +44,7 @@ func manyToMany(senders, receivers, elements, capacity int) (time.Duration, erro
 	return goroutines.wait(start, senders*sumOf(elements/senders))
 }
 
-// selectOfTwo has two channels with one sender each, and one receiver that takes from whichever has an element.
+// selectOfTwo measures two channels with one sender each, and one receiver that takes from whichever has an element.
 func selectOfTwo(elements, capacity int) (time.Duration, error) {
 	var goroutines group
 	start := time.Now()
@@ -66,7 +66,7 @@ func selectOfTwo(elements, capacity int) (time.Duration, error) {
 	return goroutines.wait(start, 2*sumOf(elements/2))
 }
 
-// chain has stages that each receive from the previous one and send to the next.
+// chain measures a chain of stages, each of which receives from the previous stage and sends to the next.
 func chain(stages, elements, capacity int) (time.Duration, error) {
 	var goroutines group
 	start := time.Now()
@@ -100,7 +100,7 @@ func send(channel chan<- int, elements int) int {
 	return 0
 }
 
-// element returns a sender's n-th element. It is never 0, so that a lost one changes the sum.
+// element returns a sender's n-th element. It is never 0, so that losing an element changes the sum.
 func element(n int) int {
 	return n&63 + 1
 }

@@ -5,11 +5,11 @@
 // and answers each with a time in nanoseconds. BODY is trivial, nothing, failure, percent:D (every hundredth task sleeps for D),
 // sleep:D, head:D:E (the first task sleeps for D, the others for E), or spin:D (each computes for D); D is a duration such as 1ms.
 // LIMIT is 0 for no limit.
-// For channels BODY is many-to-many:S:R (S senders and R receivers), select (over two channels), or chain:N
+// For channels, BODY is many-to-many:S:R (S senders and R receivers), select (over two channels), or chain:N
 // (N stages); TASKS elements are sent, and LIMIT is the capacity of each channel.
-// For pipelines BODY is squares (gen, two squaring stages, merge; LIMIT is the capacity of each channel), ordered:BODY (one call, with
+// For pipelines, BODY is squares (gen, two squaring stages, merge; LIMIT is the capacity of each channel), ordered:BODY (one call, with
 // ordered results), or md5:SUM:ROOT (TASKS files below ROOT, LIMIT digesters, SUM is the expected digest of all digests).
-// The time is that of CALLS calls in a row or, for failure, from the failure to the return.
+// The reported time covers CALLS consecutive calls. If BODY is failure, it is the time from the failure until the call returns.
 package main
 
 import (
@@ -116,7 +116,8 @@ func sleeping(durationOf func(task int) time.Duration) work {
 	}
 }
 
-// fromFailureToReturn measures the time from a failure to the return: the last task fails once all others wait for their context.
+// fromFailureToReturn measures the time from a task's failure until the call returns. The last task fails once all the others
+// are waiting for their context to be cancelled.
 func fromFailureToReturn(tasks []int) (time.Duration, error) {
 	var waiting atomic.Int64
 	var failedAt time.Time

@@ -51,7 +51,8 @@ func combine(root string, sums map[string][md5.Size]byte) string {
 	return fmt.Sprintf("%x", all.Sum(nil))
 }
 
-// md5All is the bounded form of the Go blog's "Pipelines and cancellation": one goroutine walks the tree, several digest, one collects.
+// md5All is the bounded MD5All from the Go blog's "Pipelines and cancellation". One goroutine walks the tree, several compute
+// digests, and the caller collects the results.
 func md5All(root string, digesters int) (map[string][md5.Size]byte, error) {
 	done := make(chan struct{})
 	defer close(done)

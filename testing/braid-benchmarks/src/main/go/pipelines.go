@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// pipeline returns the function that measures a pipeline; nil if body names none.
+// pipeline returns the function that measures the pipeline named by body, or nil if there is no such pipeline.
 func pipeline(body string) func(elements, limit int) (time.Duration, error) {
 	switch name, arguments, _ := strings.Cut(body, ":"); name {
 	case "squares":
@@ -24,7 +24,7 @@ func pipeline(body string) func(elements, limit int) (time.Duration, error) {
 	return nil
 }
 
-// squares is the program of the Go blog's "Pipelines and cancellation", with a buffer for each channel: gen, two squaring stages, merge.
+// squares is the example from the Go blog's "Pipelines and cancellation", with buffered channels: gen, two squaring stages, merge.
 func squares(elements, capacity int) (time.Duration, error) {
 	start := time.Now()
 	numbers := gen(elements, capacity)
@@ -80,7 +80,7 @@ func merge(capacity int, channels ...<-chan int) <-chan int {
 	return out
 }
 
-// ordered runs a goroutine for each task, up to the limit at once. Each writes its result into a slice, at the index of the task.
+// ordered runs a goroutine for each task, at most limit at a time. Each writes its result into a slice, at the index of the task.
 func ordered(body string, n, limit int) (time.Duration, error) {
 	work, err := parse(body)
 	if err != nil {
@@ -131,7 +131,7 @@ func mapToSlice(ctx context.Context, n, limit int, work work) ([]int, error) {
 	return results, failure
 }
 
-// spinning computes for about the given time: the number of dependent steps per nanosecond is measured once.
+// spinning returns work that burns CPU for about the given time. The number of data-dependent steps per nanosecond is calibrated once.
 func spinning(duration time.Duration) work {
 	steps := int(float64(duration) * stepsPerNano())
 	return func(_ context.Context, task int) (int, error) {

@@ -5,9 +5,9 @@ import (
 	"sync"
 )
 
-// processInParallel is the idiom: a goroutine for each task, a channel of results and one of errors, a WaitGroup, and a select that ends
-// at the first error. The channel of results is buffered, which is faster. The results are in no order. The limit, if any, is a channel
-// of tokens. The function returns when all goroutines have ended, as Braid does.
+// processInParallel is the idiomatic Go fan-out: a goroutine per task, a result channel, an error channel, a WaitGroup, and a select
+// that stops at the first error. The result channel is buffered for speed, and results are unordered. A channel of tokens enforces the
+// concurrency limit, if any. Like Braid, the function returns only after all goroutines have finished.
 func processInParallel(ctx context.Context, tasks []int, limit int, work work) ([]int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -52,7 +52,7 @@ func processInParallel(ctx context.Context, tasks []int, limit int, work work) (
 		case result, open := <-results:
 			if !open {
 				select {
-				case err := <-errs: // both were ready
+				case err := <-errs: // the outer select may pick results even if an error is pending
 					return nil, err
 				default:
 					return collected, nil

@@ -21,7 +21,7 @@ import org.openjdk.jcstress.infra.results.ZII_Result;
 import org.openjdk.jcstress.infra.results.ZZI_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Scopes whose forks, joins, cancels and ends meet. */
+/** Stress tests that race forking, joining, cancelling and closing a scope. */
 public final class ScopeStress {
 
     private ScopeStress() {}
@@ -59,7 +59,9 @@ public final class ScopeStress {
         }
     }
 
-    /** P1, P3: when a scope is cancelled during a join, all its forks have ended, and the join throws only if it was cancelled. */
+    /**
+     * P1, P3: if cancellation races with a join, the join still waits for all forks to finish, and throws only if the scope was cancelled.
+     */
     @JCStressTest
     @Outcome(id = "true, true, 2", expect = ACCEPTABLE, desc = "cancelled, and the join throws")
     @Outcome(id = "true, false, 2", expect = ACCEPTABLE, desc = "cancelled after the join")
@@ -88,7 +90,7 @@ public final class ScopeStress {
         }
     }
 
-    /** P1, P3: forks that run while their scope is cancelled have all ended at the join, and none runs after it. */
+    /** P1, P3: if a scope is cancelled while its forks are running, they all finish before the join does, and none runs afterward. */
     @JCStressTest
     @Outcome(id = "true, 2, 0", expect = ACCEPTABLE, desc = "the join throws, and all forks have ended")
     @Outcome(expect = FORBIDDEN, desc = "a fork has not ended at the join, or runs after it")
@@ -128,7 +130,10 @@ public final class ScopeStress {
         }
     }
 
-    /** P1: a fork by a thread of the user's as the scope ends has run by then, is cancelled, or is refused; it never waits forever. */
+    /**
+     * P1: if a user thread forks a task while the scope is closing, the fork runs before the scope closes, is cancelled, or is rejected. It
+     * never stays queued forever.
+     */
     @JCStressTest
     @Outcome(id = {"SUCCEEDED, false", "CANCELLED, false", "refused, false"}, expect = ACCEPTABLE, desc = "it has ended or was refused")
     @Outcome(expect = FORBIDDEN, desc = "the fork still waits, or ran after the scope's end")
@@ -143,7 +148,7 @@ public final class ScopeStress {
             scope(scope -> {
                 inside = Context.current();
                 for (int i = 0; i < 8; i++) {
-                    work(); // together about as long as a fork takes
+                    work(); // the whole loop takes about as long as a call to fork
                 }
             });
         }
@@ -160,7 +165,7 @@ public final class ScopeStress {
             try {
                 context.run(() -> fork = scope.forkRun(() -> late |= hasReturned()));
             } catch (IllegalStateException e) {
-                // refused
+                // The scope rejected the fork.
             } catch (InterruptedException e) {
                 throw new AssertionError("nobody interrupts", e);
             }
@@ -202,7 +207,7 @@ public final class ScopeStress {
         }
     }
 
-    /** P4: a task's fork still runs when the block has returned and other threads are leaving: the end of the scope waits for it. */
+    /** P4: the scope waits for a nested fork, even if the fork is made after the block has returned and while other workers are exiting. */
     @JCStressTest
     @Outcome(id = "2, false", expect = ACCEPTABLE, desc = "both forks ran")
     @Outcome(expect = FORBIDDEN, desc = "the scope ended before the second fork ran")
@@ -230,7 +235,7 @@ public final class ScopeStress {
         }
     }
 
-    /** A scope whose block runs in one actor and whose threads run in others. */
+    /** A scope whose block runs in one jcstress actor and whose worker threads are run by the other actors. */
     abstract static class ScopeState {
         private static final FanOut POLICY = FanOut.limit(2);
         private static final int SPINS = 1_000;
@@ -239,9 +244,9 @@ public final class ScopeStress {
 
         final ThreadlessHost host = new ThreadlessHost();
         private volatile @Nullable Scope<RuntimeException> scope; // written by the owner when it enters the scope
-        private volatile boolean returned; // written by the owner when the scope has ended
+        private volatile boolean returned; // written by the owner when the scope has closed
 
-        /** The exception that the scope threw at its end; written by the owner. */
+        /** The exception that the scope threw, if any; written by the owner. */
         @Nullable Throwable thrown;
 
         /** Runs {@code block} in a scope. */
@@ -270,7 +275,7 @@ public final class ScopeStress {
             }
         }
 
-        /** Returns how many forks have ended or, if the scope was not cancelled, how many have succeeded. */
+        /** Returns the number of finished forks if {@code cancelled} is true, and otherwise the number of successful forks. */
         static int ended(List<Fork<?>> forks, boolean cancelled) {
             int count = 0;
             for (Fork<?> fork : forks) {
@@ -288,7 +293,7 @@ public final class ScopeStress {
             return known;
         }
 
-        /** Runs the scope's threads until it has ended. */
+        /** Runs the scope's worker threads until the scope has closed. */
         final void runThreads() {
             for (int spins = 0; !returned; spins++) {
                 if (!host.runThread()) {
@@ -303,7 +308,7 @@ public final class ScopeStress {
             }
         }
 
-        /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the processor. */
+        /** Waits briefly for another actor. Yields after many {@code spins}, because that actor may need the CPU. */
         static void pause(int spins) {
             if (spins < SPINS) {
                 Thread.onSpinWait();

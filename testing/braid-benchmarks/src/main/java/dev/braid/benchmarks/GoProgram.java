@@ -10,7 +10,7 @@ final class GoProgram {
 
     private GoProgram() {}
 
-    /** The built program and the version of Go. */
+    /** The compiled program and the Go version that built it. */
     record Binary(Path program, String version) {}
 
     /** Builds the program. If Go is missing, prints a message and returns empty. */

@@ -22,28 +22,28 @@ import java.util.function.Consumer;
  */
 final class RowProcess {
 
-    /** Keep messages of the JVM out of the samples on standard output. */
+    /** JVM flags. They redirect the JVM's log to standard error, because standard output carries the samples. */
     private static final List<String> JVM_OPTIONS =
             List.of("-XX:+AlwaysPreTouch", "-Xlog:disable", "-Xlog:all=warning:stderr", "--enable-preview");
 
-    /** The system property with the folder of this module. */
+    /** The name of the system property that holds this module's directory. */
     static final String HOME = "braid.benchmarks.home";
 
     private RowProcess() {}
 
-    /** The amount of measuring: the size of the work, processes per row, and rounds per process. */
+    /** How much to measure: the workload size, the number of processes per row, and the warmup and measured rounds per process. */
     record Plan(Size size, int processes, int warmUps, int rounds) {}
 
-    /** Measures {@code row} in a new process and passes on its samples, whose rounds are numbered from {@code first} on. */
+    /** Measures {@code row} in a new process and passes each sample to {@code to}. Round numbers start at {@code first}. */
     static void run(Row row, Plan plan, int first, Optional<Path> go, Consumer<Sample> to)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The heap has its full size and all its pages from the start; else the first candidate would pay for its growth.
+        // Allocate and pre-touch the whole heap at startup. Otherwise, the first candidate would pay for growing it.
         String heap = plan.size() == Size.FULL ? "4g" : "1g";
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);
-        command.add("--add-opens=java.base/java.lang=ALL-UNNAMED"); // for rows in virtual time
+        command.add("--add-opens=java.base/java.lang=ALL-UNNAMED"); // needed by rows that run in virtual time
         command.add("-D" + HOME + "=" + System.getProperty(HOME, "testing/braid-benchmarks"));
         go.ifPresent(program -> command.add("-D" + GoProcess.PROGRAM + "=" + program));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RowProcess.class.getName()));
@@ -59,7 +59,7 @@ final class RowProcess {
         } catch (IllegalArgumentException e) {
             throw new IOException("row " + row.id() + " could not be measured: " + e.getMessage(), e);
         } finally {
-            process.destroy(); // it has ended already, unless this thread was interrupted
+            process.destroy(); // the process has already exited, unless reading its output failed
         }
         int status = process.waitFor();
         if (status != 0) {
@@ -67,11 +67,11 @@ final class RowProcess {
         }
     }
 
-    /** The main method of the process. Arguments: size, row, warmup rounds, number of the first round, rounds. */
+    /** The entry point of the child process. The arguments are the size, row ID, warmup rounds, first round number and measured rounds. */
     public static void main(String[] args) throws Exception {
         Locale.setDefault(Locale.ROOT); // candidate names must match those in SideBySide
         PrintStream out = System.out;
-        System.setOut(System.err); // for peers that print something
+        System.setOut(System.err); // some peers print to standard output, which is reserved for samples
         Row row = Sections.row(Size.valueOf(args[0]), args[1]);
         RowRunner.run(
                 row,

@@ -66,7 +66,7 @@ public final class SideBySide {
         return Option.builder().longOpt(name).hasArg().argName("N").converter(Integer::valueOf).desc(description).get();
     }
 
-    /** Arguments: see {@code --help}. */
+    /** Runs the command. See {@code --help} for the arguments. */
     public static void main(String[] args) throws Exception {
         Locale.setDefault(Locale.ROOT); // titles and candidate names contain numbers, and are written to the manual
         try {
@@ -99,7 +99,7 @@ public final class SideBySide {
         Path home = home();
         Optional<GoProgram.Binary> go = GoProgram.build(home.resolve("src/main/go"), home.resolve("target"));
         Machine machine = Machine.here(go.map(GoProgram.Binary::version));
-        // A page holds the results of one complete run.
+        // A results page must come from one complete run, so quick and partial runs do not write it.
         boolean writesResults = !line.hasOption("quick") && ids.isEmpty();
         boolean complete = true;
         for (Page page : pages) {
@@ -184,7 +184,8 @@ public final class SideBySide {
     }
 
     /**
-     * Measures all rows once, then all again in new processes, so that each row's samples are spread over the whole time.
+     * Measures the rows in several passes, with a new process for each row and pass, so that each row's samples are spread over the whole
+     * run.
      *
      * @return false if a row could not be measured
      */

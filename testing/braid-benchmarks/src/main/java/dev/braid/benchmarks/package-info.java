@@ -1,4 +1,4 @@
-/** Measures Braid beside its peers: the command, and the processes that it starts. */
+/** The command that benchmarks Braid against competing libraries (its peers), and the processes that the command starts. */
 @NullMarked
 package dev.braid.benchmarks;
 

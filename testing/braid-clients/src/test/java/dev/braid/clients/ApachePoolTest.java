@@ -58,7 +58,7 @@ class ApachePoolTest {
             Exchange held = fixture.script.awaitRequest();
             Future<String> waiter = fixture.startCall(context);
             while (!queued.isDone() && fixture.program.waitingForPermits().getAsInt() == 0) {
-                Thread.sleep(1); // the permits cannot signal a latch
+                Thread.sleep(1); // poll, because Permits has no callback for a new waiter
             }
 
             context.cancel();

@@ -22,7 +22,10 @@ import java.io.IOException;
 import java.net.URI;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 
-/** The clients under contract. Each prints as its row heading in the request table of results.md. */
+/**
+ * The client libraries that {@link ContractTest} covers. {@link #toString} returns the client's row heading in the request table of
+ * results.md.
+ */
 enum Client {
     JDK_GET("JDK, GET"),
     JDK_POST("JDK, POST"),

@@ -35,7 +35,7 @@ class ContractTest {
         return Stream.of(Client.values()).flatMap(client -> Stream.of(arguments(client, NAIVE), arguments(client, DOCUMENTED)));
     }
 
-    /** Omits the two naive programs whose exception depends on where the interrupt finds the task. See {@link AwsExceptionsTest}. */
+    /** Omits the two naive programs whose exception depends on when the interrupt arrives. See {@link AwsExceptionsTest}. */
     static Stream<Arguments> programsThatReportCancellation() {
         Set<List<Object>> racy = Set.of(List.of(Client.AWS, NAIVE), List.of(Client.OKHTTP_2, NAIVE));
         return programs().filter(program -> !racy.contains(List.of(program.get())));
@@ -71,7 +71,8 @@ class ContractTest {
             assertThatThrownBy(() -> fixture.program.policy().forEach(List.of(fixture.program.task(), failing), Callable::call))
                     .isSameAs(failure);
 
-            assertThat(failure.getSuppressed()).noneMatch(Exception.class::isInstance); // Braid's own note is a plain Throwable
+            // Braid identifies the failed task with a plain Throwable.
+            assertThat(failure.getSuppressed()).noneMatch(Exception.class::isInstance);
         }
     }
 
@@ -94,7 +95,7 @@ class ContractTest {
         }
     }
 
-    /** Braid's clock stands still and the server never replies, so only the client's own timer can stop the call. */
+    /** Braid's clock is frozen and the server never replies, so only the client's own timer can stop the call. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             JDK_GET,  TimeoutException
@@ -118,13 +119,13 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void a_dropped_new_connection_is_retried_as_listed(Client client, Variant variant) throws Exception {
+    void a_dropped_new_connection_is_retried_as_documented(Client client, Variant variant) throws Exception {
         assertRequests(client, variant, Reply.DROP, "New connection dropped");
     }
 
     @ParameterizedTest
     @MethodSource("programs")
-    void a_dropped_reused_connection_is_retried_as_listed(Client client, Variant variant) throws Exception {
+    void a_dropped_reused_connection_is_retried_as_documented(Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             fixture.assertCallSucceeds();
 
@@ -135,7 +136,7 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void error_statuses_are_retried_as_listed(Client client, Variant variant) throws Exception {
+    void error_statuses_are_retried_as_documented(Client client, Variant variant) throws Exception {
         assertRequests(client, variant, Reply.UNAVAILABLE, "503 or 429");
         assertRequests(client, variant, Reply.THROTTLED, "503 or 429");
         assertRequests(client, variant, Reply.BAD_REQUEST, "400");
@@ -143,7 +144,7 @@ class ContractTest {
 
     @ParameterizedTest
     @CsvSource({"AWS, 12", "OPENAI, 9", "LANGCHAIN4J, 9"})
-    void default_sdk_retries_multiply_with_a_rule_that_matches(Client client, String requests) throws Exception {
+    void the_default_sdk_retries_multiply_with_braids_retries(Client client, String requests) throws Exception {
         try (var fixture = client.start(NAIVE)) {
             FanOut policy = fixture.program.policy().withRetry(Retry.times(2).onCause(IOException.class));
 
@@ -159,7 +160,7 @@ class ContractTest {
             Exchange inFlight = fixture.script.awaitRequest();
 
             List<Exchange> cancelled = new ArrayList<>();
-            for (int i = 0; i < 60; i++) { // more than the largest connection pool, the AWS SDK's 50
+            for (int i = 0; i < 60; i++) { // exceeds the largest connection pool (50, in the AWS SDK)
                 cancelled.add(fixture.cancelCall());
             }
             inFlight.reply(Reply.OK);

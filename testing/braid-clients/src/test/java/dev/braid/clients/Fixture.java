@@ -24,7 +24,7 @@ import java.util.function.Function;
 /** A program and the server that it calls. */
 final class Fixture implements AutoCloseable {
 
-    /** How many requests in a row fail. A client that retries without limit succeeds with the next one. */
+    /** The number of consecutive requests that fail. The next request succeeds, which stops a client that retries without limit. */
     private static final int MAX_FAULTS = 15;
 
     final Script script = new Script();
@@ -49,7 +49,7 @@ final class Fixture implements AutoCloseable {
         return call;
     }
 
-    /** Cancels a call once the server has its request, waits until the call has stopped, and returns the request. */
+    /** Cancels a call once the server has received its request, waits until the call has stopped, and returns the request. */
     Exchange cancelCall() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         Future<String> call = startCall(context);

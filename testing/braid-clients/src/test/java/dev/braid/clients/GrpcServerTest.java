@@ -28,7 +28,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a gRPC handler that makes 20 backend calls, 8 at a time, and whose caller leaves. */
+/** Tests a gRPC handler whose caller cancels the RPC while the handler is making 20 backend calls, 8 at a time. */
 class GrpcServerTest {
 
     @ParameterizedTest

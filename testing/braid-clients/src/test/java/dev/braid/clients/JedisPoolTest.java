@@ -59,7 +59,7 @@ class JedisPoolTest {
     private RedisClient client(URI uri) {
         RedisClient client = JedisPrograms.client(uri);
         client.getPool().setMaxTotal(1);
-        client.getPool().setDurationBetweenEvictionRuns(Duration.ZERO); // no background thread changes the pool
+        client.getPool().setDurationBetweenEvictionRuns(Duration.ZERO); // disables the evictor thread, which would modify the pool
         pool.complete(client.getPool());
         return client;
     }
@@ -70,11 +70,11 @@ class JedisPoolTest {
         fixture.script.awaitRequest();
         Future<String> waiter = fixture.startCall(Context.current());
         while (!waiter.isDone() && pool.get().getNumWaiters() + fixture.program.waitingForPermits().getAsInt() == 0) {
-            Thread.sleep(1); // neither queue can signal a latch
+            Thread.sleep(1); // poll, because neither the pool nor Permits has a callback for a new waiter
         }
         context.cancel();
         assertThatThrownBy(holder::get).cause().isInstanceOf(CancelledException.class);
-        handshakes.release(2); // for the failed replacement, and for the waiter
+        handshakes.release(2); // one for the pool's failed replacement connection, and one for the waiter's connection
         return waiter;
     }
 }

@@ -21,22 +21,22 @@ class LettuceReplayTest {
     void only_the_sync_api_replays_the_command_of_a_cancelled_task(Variant variant, int replays) throws Exception {
         try (var fixture = Client.LETTUCE.start(variant)) {
             Exchange cancelled = fixture.cancelCall();
-            fixture.script.plan(1, Reply.OK); // for a replay
+            fixture.script.plan(1, Reply.OK); // answers the replayed command, if any
 
             cancelled.reply(Reply.DROP);
             fixture.assertCallSucceeds();
-            fixture.assertCallSucceeds(); // follows any replay, even if the previous call overtook it
+            fixture.assertCallSucceeds(); // the previous call may overtake a replayed command, but this call cannot
 
             assertThat(fixture.script.requests()).isEqualTo(3 + replays);
         }
     }
 
     @Test
-    void rejecting_commands_while_disconnected_fails_the_command_instead() throws Exception {
+    void with_the_reject_commands_option_a_command_fails_instead_of_being_replayed() throws Exception {
         var options = ClientOptions.builder().disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS).build();
         try (var fixture = new Fixture(new Resp(), uri -> LettucePrograms.documented(options, uri))) {
             fixture.script.plan(1, Reply.DROP);
-            fixture.script.plan(1, Reply.OK); // for a replay
+            fixture.script.plan(1, Reply.OK); // in case the command is replayed
 
             assertThatThrownBy(fixture::call).cause().isInstanceOf(RedisException.class);
 

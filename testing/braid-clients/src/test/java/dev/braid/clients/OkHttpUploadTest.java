@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what cancelling a blocked HTTP/2 upload does to another request on the same connection. */
 class OkHttpUploadTest {
 
-    /** More than the socket buffers hold. */
+    /** A request body that is larger than the socket buffers. */
     private static final RequestBody UPLOAD = RequestBody.create(new byte[64 << 20]);
 
     private final AtomicInteger calls = new AtomicInteger();
@@ -52,7 +52,7 @@ class OkHttpUploadTest {
         try (var fixture = new Fixture(stallingServer, uri -> OkHttpPrograms.documented(client, uri))) {
             Future<String> unrelated = fixture.startCall(Context.current());
             Exchange inFlight = fixture.script.awaitRequest();
-            fixture.script.plan(1, Reply.LATE); // for a retry
+            fixture.script.plan(1, Reply.LATE); // in case the unrelated request is retried
 
             cancelBlockedUpload(fixture);
 
@@ -73,7 +73,7 @@ class OkHttpUploadTest {
         CancellableContext context = Context.current().withCancel();
         Future<String> upload = fixture.startCall(context);
         while (!upload.isDone() && !isBlockedOnSocket(uploader.get())) {
-            Thread.sleep(1); // a full socket buffer cannot signal a latch
+            Thread.sleep(1); // poll, because nothing signals that the socket buffer is full
         }
         context.cancel();
         resumed.complete(true);

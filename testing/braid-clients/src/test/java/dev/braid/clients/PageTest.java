@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that docs/clients.md shows the code that the contract runs, and that results.md lists the tested versions. */
+/** Tests that docs/clients.md shows the code that {@link ContractTest} runs, and that results.md lists the tested versions. */
 class PageTest {
 
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
-/** If cancel requests do not stop a statement, Braid aborts its connection. The pool, which has only that one, must replace it. */
+/** Tests that a single-connection pool replaces a connection that Braid aborts because cancel requests did not stop its statement. */
 class AbortedConnectionsTest {
 
     private static final String IGNORES_CANCEL_REQUESTS = """
@@ -49,7 +49,7 @@ class AbortedConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_pool_replaces_an_evicted_connection_whose_socket_was_closed_already(Pool kind, @TempDir Path unused) throws Exception {
+    void the_pool_replaces_an_evicted_connection_whose_socket_was_already_closed(Pool kind, @TempDir Path unused) throws Exception {
         try (var ledger = new Ledger(Ledger.Product.POSTGRESQL, unused); Pool.Open pool = kind.open(ledger.driver())) {
             ledger.run(() -> {
                 try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();

@@ -25,10 +25,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.sqlite.Function;
 
-/** The exception of a statement that Braid has cancelled is not a failure (P2), whatever its message says. */
+/** Tests that the exception from a statement that Braid cancelled is not reported as a failure (P2), regardless of its message. */
 class CancellationReportsTest {
 
-    /** Stands in for a server in another language, which would need a locale. Its message has several lines, like a trigger's. */
+    /**
+     * Simulates a localized error message, without requiring an installed locale. The message spans several lines, as errors from triggers
+     * do.
+     */
     private static final String SQL = """
             do $$ begin
                 begin perform pg_sleep(86400); exception when query_canceled then null; end;
@@ -37,7 +40,7 @@ class CancellationReportsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"statement", "batch", "call"})
-    void P2_a_cancellation_in_postgresql_is_not_reported(String form) throws Exception {
+    void P2_a_cancellation_in_postgresql_is_not_reported_as_a_failure(String form) throws Exception {
         DatabaseServer server = Servers.get(Database.POSTGRESQL);
         try (Connection driver = server.connect()) {
             var spring = new JdbcTemplate(new SingleConnectionDataSource(CancellableJdbc.wrap(driver), true));
@@ -53,7 +56,7 @@ class CancellationReportsTest {
     }
 
     @Test
-    void P2_a_cancellation_in_mariadb_is_not_reported_in_another_language() throws Exception {
+    void P2_a_localized_cancellation_error_from_mariadb_is_not_reported_as_a_failure() throws Exception {
         try (Connection connection = CancellableJdbc.wrap(Servers.get(Database.MARIADB).connect())) {
             Statement statement = connection.createStatement();
             statement.execute("set lc_messages = 'de_DE'");
@@ -65,7 +68,7 @@ class CancellationReportsTest {
     }
 
     @Test
-    void P2_a_cancellation_in_sqlite_is_not_reported() throws Exception {
+    void P2_a_cancellation_in_sqlite_is_not_reported_as_a_failure() throws Exception {
         var started = new AtomicBoolean();
         try (Connection driver = DriverManager.getConnection("jdbc:sqlite::memory:")) {
             Function.create(driver, "start", new Function() {

@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /**
- * {@link CancellableJdbc} around HikariCP, against real servers. Braid's clock is manual, so a deadline passes only after the server has
+ * Tests {@link CancellableJdbc} with HikariCP against real servers. Braid's clock is manual, so a deadline passes only after the server has
  * been seen executing the statement. A statement that must finish later waits at a gate: a row that the test has locked.
  */
 @ParameterizedClass
@@ -62,7 +62,7 @@ class CancelledQueriesTest {
 
     private static final int POOL_SIZE = 4;
     private static final Duration TIMEOUT = Duration.ofHours(1);
-    /** Also the time after which a connection is aborted. It passes only if a test skips it. */
+    /** The cleanup time, after which Braid also aborts the connection. It expires only if a test advances the clock past it. */
     private static final Duration CLEANUP_TIME = Duration.ofMinutes(30);
     private static final FanOut QUERIES = FanOut.unlimited().withCleanUpTime(CLEANUP_TIME).withGrace(CLEANUP_TIME);
     private static final FanOut TIMED = QUERIES.withTimeout(TIMEOUT);
@@ -171,7 +171,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"retry", "hedge"})
-    void an_attempt_that_is_cancelled_between_statements_does_not_store_its_transaction_too(String next) throws Exception {
+    void only_the_next_attempt_commits_if_an_attempt_is_cancelled_between_statements(String next) throws Exception {
         FanOut policy = next.equals("hedge")
                 ? QUERIES.withHedge(TIMEOUT)
                 : QUERIES.withTaskTimeout(TIMEOUT).withRetry(Retry.times(1).onTimeout());
@@ -212,7 +212,7 @@ class CancelledQueriesTest {
     // Which calls are cancelled
 
     @Test
-    void a_jpa_query_stops() throws Exception {
+    void a_deadline_stops_a_jpa_query() throws Exception {
         lockGate(1);
         try (EntityManagerFactory jpa = new PersistenceConfiguration("gates")
                 .managedClass(Gate.class)
@@ -229,7 +229,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_jooq_query_stops() throws Exception {
+    void a_deadline_stops_a_jooq_query() throws Exception {
         var jooq = DSL.using(source, JDBCUtils.dialect(server.url()));
 
         timeOutDuring("sleep", start(() -> TIMED.run(() -> jooq.transaction(transaction -> {
@@ -242,7 +242,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_query_stops_on_a_connection_that_the_caller_opened() throws Exception {
+    void a_deadline_stops_a_query_on_a_connection_that_the_caller_opened() throws Exception {
         try (Connection connection = CancellableJdbc.wrap(server.connect());
                 PreparedStatement statement = connection.prepareStatement(dialect.endlessQuery())) {
             timeOutDuring("sleep", start(() -> TIMED.run(statement::execute)));
@@ -253,7 +253,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_lock_wait_stops() throws Exception {
+    void a_deadline_stops_a_statement_that_is_waiting_for_a_lock() throws Exception {
         lockGate(1);
 
         timeOutDuring(PASS_GATE_1, startStatement(statement -> statement.executeUpdate(PASS_GATE_1)));
@@ -263,7 +263,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "prepared"})
-    void a_batch_of_slow_entries_stops(String kind) throws Exception {
+    void a_deadline_stops_a_batch_of_slow_entries(String kind) throws Exception {
         lockGate(1);
 
         timeOutDuring("update gate", start(() -> TIMED.run(() -> executeBatchAtGate(kind, 50))));
@@ -271,10 +271,10 @@ class CancelledQueriesTest {
         assertNothingLeaked();
     }
 
-    /** On MariaDB each cancel request stops only one entry, so this batch costs its connection. */
+    /** On MariaDB, each cancel request stops only one batch entry, so Braid has to abort the connection. */
     @ParameterizedTest
     @ValueSource(strings = {"plain", "prepared"})
-    void a_batch_that_outlasts_the_cleanup_time_leaves_no_query(String kind) throws Exception {
+    void a_batch_that_outlasts_the_cleanup_time_leaves_no_query_running(String kind) throws Exception {
         lockGate(1);
 
         timeOutDuring("update gate", start(() -> TIMED.withCleanUpTime(Duration.ofSeconds(1)).run(() -> executeBatchAtGate(kind, 300))));
@@ -284,7 +284,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void fetching_rows_stops() throws Exception {
+    void a_deadline_stops_a_task_that_is_fetching_rows() throws Exception {
         var read = new AtomicInteger();
         Future<?> call = startStatement(statement -> {
             try (ResultSet rows = streamEndlessRows(statement)) {
@@ -333,7 +333,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shield", "withoutInterrupts", "outside tasks"})
-    void a_write_that_braid_would_not_interrupt_finishes(String where) throws Exception {
+    void a_write_is_not_cancelled_in_code_that_braid_never_interrupts(String where) throws Exception {
         Connection lock = lockGate(1);
         TaskRunnable<SQLException> write = () -> execute(PASS_GATE_1);
         Future<?> call = start(() -> {
@@ -355,7 +355,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_write_in_finally_gets_the_cleanup_time() throws Exception {
+    void a_write_in_a_finally_block_may_finish_during_the_cleanup_time() throws Exception {
         Connection lock = lockGate(1);
         Future<?> call = startCleanupAtGate();
 
@@ -368,7 +368,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_write_in_finally_stops_after_the_cleanup_time() throws Exception {
+    void a_write_in_a_finally_block_is_stopped_after_the_cleanup_time() throws Exception {
         lockGate(1);
         Future<?> call = startCleanupAtGate();
 
@@ -380,7 +380,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"commit", "setAutoCommit"})
-    void a_slow_commit_finishes(String method) throws Exception {
+    void a_slow_commit_finishes_despite_the_deadline(String method) throws Exception {
         Connection lock = hold(dialect.blockCommits());
         Future<?> call = startStatement(statement -> {
             Connection connection = statement.getConnection();
@@ -405,7 +405,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_slow_rollback_finishes() throws Exception {
+    void a_slow_rollback_finishes_despite_the_deadline() throws Exception {
         Future<?> call = startStatement(statement -> {
             statement.getConnection().setAutoCommit(false);
             statement.execute(INSERT_ITEM);
@@ -425,11 +425,11 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void an_owner_that_was_not_cancelled_can_commit_earlier_writes() throws Exception {
+    void an_uncancelled_transaction_owner_can_commit_earlier_writes() throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute(INSERT_ITEM);
-            var beforeQuery = connection.setSavepoint(); // PostgreSQL needs one to continue after an error
+            var beforeQuery = connection.setSavepoint(); // PostgreSQL needs a savepoint to continue after an error
 
             timeOutDuring("sleep", start(() -> TIMED.run(() -> statement.execute(dialect.endlessQuery()))));
             connection.rollback(beforeQuery);
@@ -460,7 +460,7 @@ class CancelledQueriesTest {
     // The pool
 
     @Test
-    void the_pool_rolls_back_what_a_cancelled_task_left_open() throws Exception {
+    void the_pool_rolls_back_a_transaction_that_a_cancelled_task_left_open() throws Exception {
         timeOutDuring("sleep", startStatement(statement -> {
             statement.getConnection().setAutoCommit(false);
             statement.execute(INSERT_ITEM);
@@ -472,7 +472,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_task_that_is_cancelled_between_statements_loses_its_connection() throws Exception {
+    void the_connection_is_replaced_if_its_task_is_cancelled_between_statements() throws Exception {
         var inserted = new CountDownLatch(1);
         Future<?> call = startStatement(statement -> {
             statement.getConnection().setAutoCommit(false);
@@ -511,7 +511,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_deadline_that_passes_while_the_pool_validates_a_connection_does_not_destroy_it() throws Exception {
+    void a_connection_survives_a_deadline_that_passes_while_the_pool_validates_it() throws Exception {
         System.setProperty(VALIDATE_AFTER_MILLIS, "-1");
         resources.add(() -> System.clearProperty(VALIDATE_AFTER_MILLIS));
         openPool();
@@ -530,9 +530,9 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_thousand_requests_that_time_out_leave_no_query_and_open_no_connection() throws Exception {
+    void a_thousand_timeouts_leave_no_query_running_and_replace_no_connection() throws Exception {
         FanOut policy = TIMED.withPermits(Permits.of(POOL_SIZE));
-        lockGate(1); // MariaDB can take seconds to kill concurrent calls of sleep()
+        lockGate(1); // block on a lock, because MariaDB can take seconds to kill concurrent sleep() calls
 
         for (int request = 0; request < 1_000; request += POOL_SIZE) {
             String query = "update gate set passes = " + request + " where id = 1";
@@ -565,7 +565,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_cancel_that_overtakes_its_statement_is_repeated() throws Exception {
+    void a_cancel_request_that_overtakes_its_statement_is_repeated() throws Exception {
         Future<?> call = startStatement(statement -> {
             relay.holdExistingConnections();
             statement.execute(dialect.endlessQuery());
@@ -581,7 +581,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_late_cancel_never_hits_the_next_statement() throws Exception {
+    void a_late_cancel_request_never_hits_the_next_statement() throws Exception {
         Connection firstLock = lockGate(1);
         Connection secondLock = lockGate(2);
         relay.holdNewConnections();
@@ -609,7 +609,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hangs", "fails"})
-    void a_cancel_that_hangs_or_fails_aborts_the_connection(String fault) throws Exception {
+    void the_connection_is_aborted_if_the_cancel_request_hangs_or_fails(String fault) throws Exception {
         if (fault.equals("hangs")) {
             relay.holdNewConnections();
         } else {
@@ -630,7 +630,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_connection_whose_cancel_hangs_is_not_reused_even_if_its_statement_finishes() throws Exception {
+    void a_connection_whose_cancel_request_hangs_is_not_reused_even_if_its_statement_finishes() throws Exception {
         Connection lock = lockGate(1);
         relay.holdNewConnections();
         Future<?> call = start(() -> TIMED.run(() -> execute(PASS_GATE_1)));
@@ -640,7 +640,8 @@ class CancelledQueriesTest {
         await(() -> passes(1) == 1);
 
         clock.advance(Duration.ofMillis(9_500)); // by default, PostgreSQL's driver reports success after waiting for 10 s
-        await(() -> clock.runningActions() == 1 || relay.accepted() > POOL_SIZE + 1); // the abort has returned, or hangs too
+        // Wait until the abort has either returned or blocked on a new connection.
+        await(() -> clock.runningActions() == 1 || relay.accepted() > POOL_SIZE + 1);
         relay.release();
         await(call::isDone);
 
@@ -674,7 +675,7 @@ class CancelledQueriesTest {
         }
     }
 
-    /** Uses every connection of the pool, and returns the server's ids for them. */
+    /** Borrows every connection in the pool and returns their server-side session IDs. */
     private Set<String> sessions() throws SQLException {
         List<Connection> connections = new ArrayList<>();
         Set<String> ids = new HashSet<>();
@@ -686,7 +687,7 @@ class CancelledQueriesTest {
                 ResultSet row = statement.executeQuery(dialect.sessionId());
                 row.next();
                 ids.add(row.getString(1));
-                connection.isValid(0); // MariaDB may still list a statement that it has answered, but not after another round trip
+                connection.isValid(0); // force a round trip, since until then MariaDB may list the finished query as running
             }
         }
         return ids;
@@ -696,7 +697,7 @@ class CancelledQueriesTest {
         return hold(List.of("begin", "select * from gate where id = " + id + " for update"));
     }
 
-    /** Takes locks, which closing the returned connection releases. */
+    /** Executes statements that acquire locks. Closing the returned connection releases the locks. */
     private Connection hold(List<String> statements) throws SQLException {
         Connection connection = server.connect();
         resources.add(connection);
@@ -762,7 +763,7 @@ class CancelledQueriesTest {
         }));
     }
 
-    /** Returns a call that has timed out, and whose task waits at gate 1 in its {@code finally}. */
+    /** Starts a call, lets it time out, and returns once the task's {@code finally} block is waiting at gate 1. */
     private Future<?> startCleanupAtGate() throws Exception {
         Future<?> call = start(() -> TIMED.run(() -> {
             try {
@@ -815,7 +816,10 @@ class CancelledQueriesTest {
         call.get();
     }
 
-    /** Advances the clock in steps, each with a round trip to the server, so that a wrong reaction has the chance to show. */
+    /**
+     * Advances the clock in small steps, with a round trip to the server after each, so that any incorrect reaction has time to take
+     * effect.
+     */
     private void elapse(Duration time) throws SQLException {
         for (int step = 0; step < 20; step++) {
             clock.advance(time.dividedBy(20));

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * MariaDB may answer a cancel request by evaluating subqueries as NULL, and report success. With an ordinary subquery, the request has to
- * arrive within microseconds. A subquery that waits for a named lock always behaves that way.
+ * Tests a MariaDB quirk: after a cancel request, the server may evaluate subqueries as NULL and report success. With an ordinary subquery,
+ * the request has to arrive within microseconds. A subquery that waits for a named lock always behaves that way.
  */
 class CancelledSubqueriesTest {
 
@@ -53,7 +53,7 @@ class CancelledSubqueriesTest {
 
     @AfterEach
     void dropTable() throws SQLException {
-        if (connection != null) { // otherwise the server is not installed
+        if (connection != null) { // null if the server is not installed
             releaseLock();
             connection.close();
             server.execute("drop table answer");
@@ -61,13 +61,13 @@ class CancelledSubqueriesTest {
     }
 
     @Test
-    void a_query_fails_instead_of_returning_null() throws Exception {
+    void a_cancelled_query_fails_instead_of_returning_null() throws Exception {
         assertThat(awaitFailure(cancelDuring("select " + SUBQUERY))).isInstanceOf(SQLException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {INSERT, "call store_answer()"})
-    void a_write_fails_and_not_even_an_owner_that_was_not_cancelled_can_commit_it(String sql) throws Exception {
+    void a_cancelled_write_fails_and_even_an_uncancelled_owner_cannot_commit_it(String sql) throws Exception {
         connection.setAutoCommit(false);
 
         assertThat(awaitFailure(cancelDuring(sql))).isInstanceOf(SQLException.class);
@@ -90,7 +90,7 @@ class CancelledSubqueriesTest {
     }
 
     @Test
-    void an_insert_in_auto_commit_mode_gets_the_cleanup_time_to_finish() throws Exception {
+    void an_insert_in_auto_commit_mode_may_finish_during_the_cleanup_time() throws Exception {
         CompletableFuture<@Nullable Throwable> outcome = cancelDuring(INSERT);
 
         clock.advance(CLEANUP_TIME.dividedBy(2));
@@ -111,7 +111,10 @@ class CancelledSubqueriesTest {
         assertThat(connection.isClosed()).isTrue();
     }
 
-    /** Cancels a task while the server executes its {@code sql}. The future has what the statement throws, or null if it returns. */
+    /**
+     * Cancels a task while the server executes its {@code sql}. The future completes with the statement's exception, or with null if the
+     * statement succeeds.
+     */
     private CompletableFuture<@Nullable Throwable> cancelDuring(String sql) throws Exception {
         var outcome = new CompletableFuture<@Nullable Throwable>();
         FanOut policy = FanOut.unlimited().withCleanUpTime(CLEANUP_TIME).withGrace(CLEANUP_TIME);

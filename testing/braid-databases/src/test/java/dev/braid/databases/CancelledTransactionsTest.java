@@ -48,7 +48,10 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What a cancelled task can still store, and which connections return to the pool. After each test, the next borrower's must be clean. */
+/**
+ * Tests which writes a cancelled task can still commit, and which connections return to the pool. After each test, the next borrower must
+ * get a clean connection.
+ */
 @ParameterizedClass
 @EnumSource(Product.class)
 class CancelledTransactionsTest {
@@ -85,12 +88,12 @@ class CancelledTransactionsTest {
     @BeforeEach
     void openLedger(@TempDir Path directory) throws Exception {
         ledger = new Ledger(product, directory);
-        open(Pool.TOMCAT); // it repairs the least
+        open(Pool.TOMCAT); // Tomcat's pool does the least to repair a returned connection
     }
 
     @AfterEach
     void checkNextBorrower() throws SQLException {
-        if (ledger != null) { // otherwise the server is not installed
+        if (ledger != null) { // null if the server is not installed
             try (Ledger _ = ledger; Pool.Open _ = pool) {
                 List<Integer> stored = ledger.rows();
                 assertThat(ledger.defectOfNextConnection(pool.source())).isNull();
@@ -99,11 +102,11 @@ class CancelledTransactionsTest {
         }
     }
 
-    // An open transaction is not cleanup
+    // A cancelled task cannot continue an open transaction
 
     @ParameterizedTest
     @ValueSource(strings = {"setAutoCommit", "BEGIN", "a statement after a commit"})
-    void the_next_statement_of_an_open_transaction_is_rejected(String openedBy) throws Exception {
+    void the_next_statement_of_an_open_transaction_is_rejected_after_cancellation(String openedBy) throws Exception {
         run((connection, statement) -> {
             switch (openedBy) {
                 case "setAutoCommit" -> connection.setAutoCommit(false);
@@ -210,7 +213,7 @@ class CancelledTransactionsTest {
         assertThat(ledger.rows()).containsExactly(1);
     }
 
-    /** The task has not noticed its interrupt, and its next step is a check for cancellation, which throws. */
+    /** Simulates a task that notices its interrupt only when a cancellation check throws, just after the last insert. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void restoring_auto_commit_does_not_commit_a_transaction_that_started_after_the_interrupt(int earlierCommits) throws Exception {
@@ -230,7 +233,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"METHOD", "SQL"})
-    void an_owner_that_was_not_cancelled_can_commit_unless_the_database_has_rolled_back(Commit commit) throws Exception {
+    void an_uncancelled_owner_can_commit_unless_the_database_has_rolled_back(Commit commit) throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute(ledger.insert(1));
@@ -240,7 +243,7 @@ class CancelledTransactionsTest {
             if (product == Product.MARIADB) {
                 commit.on(statement);
             } else {
-                Throwable _ = catchThrowable(() -> statement.execute(ledger.insert(2))); // SQLite accepts it
+                Throwable _ = catchThrowable(() -> statement.execute(ledger.insert(2))); // succeeds on SQLite
                 assertFailsWith(ROLLED_BACK, () -> commit.on(statement));
             }
         }
@@ -248,7 +251,7 @@ class CancelledTransactionsTest {
         assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
     }
 
-    /** A request thread is no task, but its context can be cancelled. */
+    /** For example, a server's request thread is not running a task, but its context can still be cancelled. */
     @ParameterizedTest
     @ValueSource(strings = {"a plain thread", "the block of a scope", "a task without interrupts"})
     void an_owner_that_braid_never_interrupts_cannot_commit_once_its_context_is_cancelled(String owner) throws Exception {
@@ -280,7 +283,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_block_that_has_cancelled_its_own_scope_still_decides_whether_to_commit() throws Exception {
+    void a_scope_block_can_still_commit_after_cancelling_its_own_scope() throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute(ledger.insert(1));
@@ -300,7 +303,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void an_owner_that_only_restores_auto_commit_does_not_commit_half_of_its_tasks_work() throws Exception {
+    void restoring_auto_commit_outside_the_cancelled_task_does_not_commit_its_partial_work() throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             ledger.run(() -> {
@@ -324,7 +327,7 @@ class CancelledTransactionsTest {
         Throwable thrown = ledger.run(() -> new TransactionTemplate(new JdbcTransactionManager(pool.source())).executeWithoutResult(_ -> {
             sql.update(ledger.insert(1));
             assertThatThrownBy(() -> sql.update(ledger.insert(ledger.gate()))).isInstanceOf(DataAccessException.class);
-            Thread.interrupted(); // otherwise the unwrapped commit might fail by itself
+            Thread.interrupted(); // clear the interrupt, which by itself might make the unwrapped commit fail
         }));
 
         assertThat(thrown).isInstanceOf(RuntimeException.class);
@@ -340,7 +343,7 @@ class CancelledTransactionsTest {
                 cancelDuring(statement, ledger.insert(ledger.gate()));
                 connection.rollback();
                 if (product == Product.SQLITE) {
-                    assertFailsWith(REJECTED, rows::next); // rather than pretend that there are no more rows
+                    assertFailsWith(REJECTED, rows::next); // returning false would silently truncate the result
                 }
             }
             statement.execute(ledger.insert(2));
@@ -354,7 +357,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"METHOD", "AUTO_COMMIT"})
-    void complete_work_commits(Commit commit) throws Exception {
+    void a_task_cancelled_after_its_last_statement_can_still_commit(Commit commit) throws Exception {
         runInTransaction((_, statement) -> {
             ledger.cancel();
             commit.on(statement);
@@ -365,7 +368,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void complete_work_commits_if_its_last_statement_outruns_the_cancel_request() throws Exception {
+    void a_transaction_commits_if_its_last_statement_finishes_before_the_cancel_request() throws Exception {
         Throwable thrown = ledger.run(AtGate.FINISHES, () -> {
             try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
                 connection.setAutoCommit(false);
@@ -380,7 +383,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_shield_can_complete_an_open_transaction() throws Exception {
+    void a_shielded_statement_can_complete_an_open_transaction() throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             Context.shielded().run(() -> statement.execute(ledger.insert(2)));
@@ -392,7 +395,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"METHOD", "AUTO_COMMIT"})
-    void a_new_transaction_after_a_rollback_commits(Commit commit) throws Exception {
+    void a_cancelled_task_can_commit_a_new_transaction_after_rolling_back(Commit commit) throws Exception {
         runInTransaction((connection, statement) -> {
             cancelDuring(statement, ledger.insert(ledger.gate()));
             connection.rollback();
@@ -406,7 +409,10 @@ class CancelledTransactionsTest {
         assertThat(connectionsLost()).isZero();
     }
 
-    /** Spring's {@code afterCommit} callbacks work this way, and Spring would swallow a refusal. */
+    /**
+     * Writes in Spring's {@code afterCommit} callbacks are committed this way, and Spring would swallow an exception from
+     * {@code setAutoCommit}.
+     */
     @Test
     void restoring_auto_commit_stores_a_write_that_follows_the_commit() throws Exception {
         runInTransaction((connection, statement) -> {
@@ -438,7 +444,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_cancelled_script_costs_its_connection_but_not_the_audit_record_written_on_it(Pool kind) throws Exception {
+    void a_cancelled_script_evicts_its_connection_but_a_subsequent_write_on_it_is_stored(Pool kind) throws Exception {
         use(kind);
 
         run((_, statement) -> {
@@ -453,7 +459,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_rejected_unlock_costs_its_connection_even_behind_a_lazy_proxy(Pool kind) throws Exception {
+    void a_rejected_unlock_evicts_its_connection_even_behind_a_lazy_proxy(Pool kind) throws Exception {
         use(kind);
         source = CancellableJdbc.wrap(new LazyConnectionDataSourceProxy(kind == Pool.HIKARI ? source : pool.source()));
 
@@ -466,14 +472,14 @@ class CancelledTransactionsTest {
         assertThat(connectionsLost()).isOne();
     }
 
-    /** In a transaction of short queries, most timeouts fall between two of them, so evicting then would drain the pool. */
+    /** In a transaction of short queries, most timeouts occur between queries. Evicting the connection each time would drain the pool. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             select count(*) from ledger where id in (1, 2) | 0
             select release_job(id) from ledger             | 1
             delete from ledger                             | 1
             """)
-    void a_rejected_statement_costs_its_connection_unless_it_only_reads_tables(String sql, int lost) throws Exception {
+    void a_rejected_statement_evicts_its_connection_unless_it_only_reads_tables(String sql, int lost) throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             assertFailsWith(REJECTED, () -> statement.execute(sql));
@@ -487,7 +493,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_statement_that_fails_after_the_interrupt_costs_its_connection(Pool kind) throws Exception {
+    void a_statement_that_fails_after_the_interrupt_evicts_its_connection(Pool kind) throws Exception {
         use(kind);
 
         run((_, statement) -> {
@@ -500,7 +506,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_ordinary_statement_keeps_its_connection_in_a_transaction_or_not(Pool kind) throws Exception {
+    void cancelling_an_ordinary_statement_evicts_no_connection_inside_or_outside_a_transaction(Pool kind) throws Exception {
         use(kind);
 
         for (String sql : List.of("/* load Order; */ select ';', " + ledger.gate() + ";", "-- it's new\n" + ledger.insert(ledger.gate()),
@@ -522,7 +528,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void a_refusal_to_restore_auto_commit_costs_the_connection_only_if_it_may_skip_an_unlock(int locks) throws Exception {
+    void a_rejected_setAutoCommit_evicts_the_connection_only_if_a_lock_may_still_be_held(int locks) throws Exception {
         runInTransaction((connection, statement) -> {
             statement.execute(locks == 0 ? "select 1" : ledger.lock());
             cancelDuring(statement, "select " + ledger.gate());
@@ -534,7 +540,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"skipped", "in finally", "before the query"})
-    void a_cancelled_query_costs_its_connection_only_if_it_leaves_a_temporary_table_behind(String drop) throws Exception {
+    void a_cancelled_query_evicts_its_connection_only_if_a_temporary_table_is_left_behind(String drop) throws Exception {
         run((_, statement) -> {
             statement.execute("create temporary table scratch (id int)");
             if (drop.equals("before the query")) {
@@ -551,7 +557,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void a_cancelled_query_costs_its_connection_only_if_it_leaves_a_lock_behind(int locks) throws Exception {
+    void a_cancelled_query_evicts_its_connection_only_if_a_lock_is_left_behind(int locks) throws Exception {
         run((_, statement) -> {
             for (int lock = 0; lock < locks; lock++) {
                 statement.execute(ledger.lock());
@@ -560,14 +566,15 @@ class CancelledTransactionsTest {
             statement.execute(ledger.unlock());
         });
 
-        assertThat(connectionsLost()).isEqualTo(product == Product.SQLITE ? 0 : locks - 1); // a mere setting keeps its connection
+        // On SQLite, the "lock" is only a session setting, which does not cause an eviction.
+        assertThat(connectionsLost()).isEqualTo(product == Product.SQLITE ? 0 : locks - 1);
     }
 
     // Connections that are not closed
 
     @ParameterizedTest
     @EnumSource
-    void a_connection_returns_to_its_pool_even_if_a_rejected_unlock_skips_its_close(Pool kind) throws Exception {
+    void a_connection_left_open_after_a_rejected_unlock_returns_to_its_pool(Pool kind) throws Exception {
         use(kind);
         Connection connection = leftOpenBy((borrowed, statement) -> {
             borrowed.setAutoCommit(false);
@@ -667,7 +674,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_connection_returns_to_its_pool_even_if_a_refusal_skips_its_close(Pool kind) throws Exception {
+    void a_connection_left_open_after_a_rejected_setAutoCommit_returns_to_its_pool(Pool kind) throws Exception {
         use(kind);
         var clock = new ManualHost();
         Connection connection = refuseAutoCommit(clock);
@@ -679,7 +686,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_connection_that_is_used_after_a_refusal_stays_open() throws Exception {
+    void a_connection_that_is_used_after_a_rejected_setAutoCommit_stays_open() throws Exception {
         var clock = new ManualHost();
         try (Connection connection = refuseAutoCommit(clock); Statement statement = connection.createStatement()) {
             clock.advance(Duration.ofHours(1));
@@ -692,7 +699,7 @@ class CancelledTransactionsTest {
     @Test
     void closing_rolls_back_if_the_pool_disables_auto_commit() throws Exception {
         try (Connection connection = pool.source().getConnection()) {
-            connection.setAutoCommit(false); // Tomcat's pool keeps the mode
+            connection.setAutoCommit(false); // Tomcat's pool does not reset this for the next borrower
         }
         source = CancellableJdbc.wrap(new LazyConnectionDataSourceProxy(pool.source()));
 

@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** Cancels one call on a manual clock, once the server has been seen executing its statement. */
 final class Canceller {
 
-    /** Its cleanup time never passes, so it aborts no connection. */
+    /** A policy whose cleanup time never expires during a test, so that Braid never aborts a connection. */
     static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1)).withGrace(Duration.ofDays(1));
 
     private Canceller() {}
 
-    /** Returns what the call throws; null if it returns. */
+    /**
+     * Runs the call and cancels it once {@code condition} holds. Returns the exception that the call throws, or null if it returns
+     * normally.
+     */
     static @Nullable Throwable cancelWhen(Callable<Boolean> condition, TaskRunnable<Exception> caller) throws Exception {
         return cancelWhen(new SteppedClock(), condition, caller);
     }

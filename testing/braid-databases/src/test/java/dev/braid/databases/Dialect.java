@@ -4,13 +4,13 @@ import dev.braid.fixtures.database.Database;
 import java.util.List;
 
 /**
- * What the tests must say differently to each server.
+ * The SQL and connection options that differ between database servers.
  *
- * @param endlessQuery returns nothing for a day
- * @param endlessRows returns enough rows to flush the server's buffer, and then nothing for a day
+ * @param endlessQuery blocks for a day
+ * @param endlessRows returns enough rows to flush the server's buffer, and then blocks for a day
  * @param itemTable creates the table that tasks write to
  * @param blockCommits blocks the commits of new items, but not their inserts, until its connection closes
- * @param urlOptions keep the driver from giving up on a cancel request
+ * @param urlOptions keep the driver's cancel requests from timing out
  */
 record Dialect(
         String sessionId,

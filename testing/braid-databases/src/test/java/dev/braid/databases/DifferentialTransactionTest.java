@@ -29,7 +29,7 @@ class DifferentialTransactionTest {
 
     private static final List<Pool> POOLS = List.of(Pool.values());
 
-    /** The number of programs for each database and style. They take turns on the pools. */
+    /** The number of programs for each database and style. The programs are assigned to the pools in round-robin order. */
     private static final int PROGRAMS = Integer.getInteger("braid.jdbc.programs", POOLS.size());
 
     private record Result(List<Integer> rows, boolean sawCommit, boolean audited, @Nullable String defect) {
@@ -76,7 +76,8 @@ class DifferentialTransactionTest {
             var run = new ProgramRun(program, point, ledger, wrap.apply(open.source()));
             boolean tooLate = point instanceof InStep inStep && inStep.moment() == Moment.INSIDE_BUT_TOO_LATE;
             ledger.run(tooLate ? AtGate.FINISHES : AtGate.STAYS_BLOCKED, run::execute);
-            String defect = ledger.defectOfNextConnection(open.source()); // first, because the next borrower may commit what was left
+            // Do this before reading the rows, because the next borrower may commit leftover writes.
+            String defect = ledger.defectOfNextConnection(open.source());
             List<Integer> stored = ledger.rows();
             List<Integer> rows = stored.stream().filter(program.rows()::contains).toList();
             return new Result(rows, run.sawCommit(), stored.contains(ProgramRun.AUDIT_ROW), defect);

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.sqlite.Function;
 
-/** Cases that only one driver has. */
+/** Tests behavior that is specific to a single JDBC driver. */
 public class DriverQuirksTest { // public, because H2 calls runHook
 
     private static final ScopedValue<TaskRunnable<SQLException>> HOOK = ScopedValue.newInstance();
@@ -46,8 +46,8 @@ public class DriverQuirksTest { // public, because H2 calls runHook
 
     @ParameterizedTest(name = "the pool caches statements: {0}")
     @ValueSource(booleans = {false, true})
-    void a_cancel_that_h2_did_not_notice_does_not_fail_the_next_statement(boolean caching) throws Exception {
-        String sql = "select sum(hook()) from system_range(1, ?)"; // H2 checks for a cancel every 128 rows
+    void a_cancel_request_that_h2_did_not_notice_does_not_fail_the_next_statement(boolean caching) throws Exception {
+        String sql = "select sum(hook()) from system_range(1, ?)"; // H2 checks for cancellation every 128 rows
         var pool = new BasicDataSource();
         pool.setUrl("jdbc:h2:mem:");
         pool.setPoolPreparedStatements(caching);
@@ -58,7 +58,7 @@ public class DriverQuirksTest { // public, because H2 calls runHook
                     first.setInt(1, 1);
                     ScopedValue.where(HOOK, () -> {
                         context.cancel();
-                        first.cancel(); // as Braid's own request does, if it arrives before this function returns
+                        first.cancel(); // simulates Braid's cancel request arriving before this function returns
                     }).call(first::execute);
                 }
             });
@@ -70,7 +70,9 @@ public class DriverQuirksTest { // public, because H2 calls runHook
         }
     }
 
-    /** SQLite ignores the cancel request while it waits for a lock, as it does in this function. It always ignores the abort. */
+    /**
+     * SQLite ignores a cancel request while it waits for a lock, which the test simulates with an SQL function. It never honors an abort.
+     */
     @Test
     void a_write_that_sqlite_stops_only_after_the_abort_leaves_the_next_transaction_atomic() throws Exception {
         var clock = new ManualHost();
@@ -157,7 +159,7 @@ public class DriverQuirksTest { // public, because H2 calls runHook
     }
 
     @Test
-    void an_unlock_that_postgresql_fails_costs_the_connection_even_if_its_owner_was_not_cancelled(@TempDir Path unused) throws Exception {
+    void a_failed_unlock_on_postgresql_evicts_the_connection_even_if_its_owner_was_not_cancelled(@TempDir Path unused) throws Exception {
         try (var ledger = new Ledger(Ledger.Product.POSTGRESQL, unused); Pool.Open pool = Pool.HIKARI.open(ledger.driver())) {
             try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();
                     Statement statement = connection.createStatement()) {

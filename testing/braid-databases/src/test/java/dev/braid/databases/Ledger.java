@@ -29,14 +29,15 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.sqlite.Function;
 
 /**
- * A table of numbered rows in a real database, and a way to cancel a task at an exact point while it writes there. Between statements, the
- * task calls {@link #cancel()}. To be cancelled inside a statement, it includes the {@link #gate()}, at which the statement blocks.
+ * A table of numbered rows in a real database, with support for cancelling a task at an exact point while it writes to the table. To be
+ * cancelled between statements, the task calls {@link #cancel()}. To be cancelled during a statement, it includes the blocking
+ * {@link #gate()} expression in the SQL.
  */
 final class Ledger implements AutoCloseable {
 
     enum Product { POSTGRESQL, MARIADB, SQLITE }
 
-    /** What becomes of the statement at the gate once its task has been cancelled. */
+    /** What happens to a statement blocked in the {@link #gate()} expression after its task is cancelled. */
     enum AtGate { STAYS_BLOCKED, FINISHES }
 
     private final Product product;
@@ -45,7 +46,7 @@ final class Ledger implements AutoCloseable {
     private final Connection adminConnection;
     private final JdbcTemplate admin;
 
-    /** The physical connections, which the pools' threads add. */
+    /** All physical connections opened so far. The pools' own threads add to this list. */
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
 
     /** Separates the rows and locks of successive scenarios, because an abandoned session may outlive its scenario. */
@@ -108,7 +109,7 @@ final class Ledger implements AutoCloseable {
         return "insert into ledger values (" + scenario + ", " + id + ")";
     }
 
-    /** Returns an SQL expression with the value 0, during whose evaluation the task is cancelled. */
+    /** Returns an SQL expression that evaluates to 0. The task is cancelled while the database is evaluating it. */
     String gate() {
         return choose(
                 "(select zero from ledger_gate for update)",
@@ -122,7 +123,7 @@ final class Ledger implements AutoCloseable {
         return product == Product.MARIADB ? "begin not atomic start transaction; " + body + "; end" : "begin; " + body;
     }
 
-    /** Returns SQL that takes a session-level lock. SQLite has none, so a session setting stands in for it. */
+    /** Returns SQL that takes a session-level lock. SQLite has no such locks, so a session setting stands in for it. */
     String lock() {
         return choose("select pg_advisory_lock(#)", "select get_lock('#', 86400)", "pragma recursive_triggers = 1");
     }
@@ -131,7 +132,7 @@ final class Ledger implements AutoCloseable {
         return choose("select pg_advisory_unlock(#)", "select release_lock('#')", "pragma recursive_triggers = 0");
     }
 
-    /** Borrows the pool's connection, and returns what is wrong with it; null if it is clean. Leaves no row behind. */
+    /** Borrows the pool's connection and describes its defect, or returns null if the connection is clean. Leaves no rows behind. */
     @Nullable String defectOfNextConnection(DataSource pool) {
         try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
             try (var locks = statement.executeQuery(choose(
@@ -166,7 +167,7 @@ final class Ledger implements AutoCloseable {
         return run(AtGate.STAYS_BLOCKED, task);
     }
 
-    /** Runs a task that is cancelled on its way, and returns what it threw; null if it returned. */
+    /** Runs a task that is cancelled partway through. Returns the exception that the task threw, or null if it returned normally. */
     @Nullable Throwable run(AtGate fate, TaskRunnable<Exception> task) throws Exception {
         var outcome = new CompletableFuture<@Nullable Throwable>();
         clock = new SteppedClock();
@@ -181,7 +182,7 @@ final class Ledger implements AutoCloseable {
                 throw new AssertionError("the task finished before it was cancelled", outcome.getNow(null));
             }
             context.cancel();
-            if (fate == AtGate.STAYS_BLOCKED) { // Braid sends cancel requests only while the clock moves
+            if (fate == AtGate.STAYS_BLOCKED) { // Braid sends cancel requests only as the clock advances
                 await(() -> {
                     clock.step();
                     return outcome.isDone() || call.isDone();
@@ -244,7 +245,7 @@ final class Ledger implements AutoCloseable {
                 }
             }));
         } catch (CancelledException _) {
-            // The tests look at what the task itself saw.
+            // Expected. The tests check the task's own outcome instead.
         }
         return true;
     }

@@ -2,7 +2,7 @@ package dev.braid.databases;
 
 import java.util.concurrent.Callable;
 
-/** Waits for a database server, which cannot signal a latch. */
+/** Polls for a condition, because a database server cannot notify the test. */
 final class Polling {
 
     private Polling() {}

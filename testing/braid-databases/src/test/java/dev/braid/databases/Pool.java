@@ -11,7 +11,10 @@ import org.apache.commons.dbcp2.BasicDataSource;
 import org.apache.commons.dbcp2.ConnectionFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Connection pools. Each has one connection and validates it as little as possible, so a borrower finds what the last one left. */
+/**
+ * The connection pools under test. Each holds a single connection and validates it as little as possible, so that a borrower sees any state
+ * left by the previous borrower.
+ */
 enum Pool {
     HIKARI,
     DBCP,

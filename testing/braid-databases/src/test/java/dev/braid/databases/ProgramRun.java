@@ -39,7 +39,10 @@ final class ProgramRun {
 
     record InStep(int step, Moment moment) implements Point {}
 
-    /** The points between the statements that surround the steps. If a program has no such point, it is cancelled before its audit. */
+    /**
+     * Cancellation points outside the steps, around the statements that begin and commit the transaction. A program that never reaches its
+     * point is cancelled just before it writes its audit record.
+     */
     enum Boundary implements Point { START, BORROWED, BEFORE_BEGIN, AFTER_BEGIN, BEFORE_COMMIT, AFTER_COMMIT }
 
     private final Program program;
@@ -55,7 +58,7 @@ final class ProgramRun {
         this.source = source;
     }
 
-    /** Returns whether the program was told that its transaction had committed. */
+    /** Returns whether the program's commit returned normally. */
     boolean sawCommit() {
         return committed;
     }
@@ -204,7 +207,10 @@ final class ProgramRun {
         cancelAt(new InStep(step, Moment.AFTER));
     }
 
-    /** If the step is cancelled while it runs, its middle statement waits at the gate. */
+    /**
+     * Returns the SQL statements for a step. If the program is to be cancelled during this step, the middle statement blocks in
+     * {@link Ledger#gate()}.
+     */
     private List<String> sqlOf(int step) {
         boolean inside = point.equals(new InStep(step, Moment.INSIDE)) || point.equals(new InStep(step, Moment.INSIDE_BUT_TOO_LATE));
         String zero = inside ? ledger.gate() : "0";
@@ -238,7 +244,7 @@ final class ProgramRun {
         }
     }
 
-    /** Starts a transaction, or sets a savepoint if there is one already. */
+    /** Runs the block in a new Spring transaction, or under a savepoint if a transaction is already active. */
     private void inSpringTransaction(TaskRunnable<Exception> block) {
         var template = new TransactionTemplate(new JdbcTransactionManager(source));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
@@ -257,7 +263,7 @@ final class ProgramRun {
         }
     }
 
-    /** A script sends all steps at once. */
+    /** Cancels the task if the cancellation point is at the given moment of any step, because a script sends all its steps at once. */
     private void cancelScriptAt(Moment moment) {
         if (point instanceof InStep inStep && inStep.moment() == moment) {
             ledger.cancel();

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * A TCP relay to a loopback port that can delay what clients send. Both drivers send each cancel request over a new connection, so a test
- * can delay statements and cancel requests separately.
+ * A TCP relay to a loopback port that can delay what clients send. The PostgreSQL and MariaDB drivers send each cancel request over a new
+ * connection, so a test can delay statements and cancel requests separately.
  */
 final class Relay implements AutoCloseable {
 
@@ -60,7 +60,7 @@ final class Relay implements AutoCloseable {
         return waiting > 0;
     }
 
-    /** Delivers the data that was held, and relays everything from now on. */
+    /** Delivers any held data and resumes normal relaying. */
     synchronized void release() {
         held = _ -> false;
         refused = _ -> false;

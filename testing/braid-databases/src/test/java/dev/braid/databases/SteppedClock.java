@@ -5,13 +5,19 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A manual clock whose background actions, such as cancel requests, run on real threads and can be made to take no time. */
+/**
+ * A manual clock that runs background actions, such as cancel requests, on real threads. {@link #step} does not advance the clock while an
+ * action is running, so actions appear to take no time.
+ */
 final class SteppedClock extends ManualHost {
 
-    /** Written by the threads that submit and run actions: how many have not finished. */
+    /** The number of unfinished actions; written by the threads that submit and run them. */
     private final AtomicInteger actions = new AtomicInteger();
 
-    /** Closed while the clock advances, so that the rest of a jump does not count against an action that the jump started. */
+    /**
+     * Held while the clock advances. An action triggered partway through an advance waits here, so that the rest of the advance does not
+     * count as its running time.
+     */
     private final Semaphore turnstile = new Semaphore(1);
 
     @Override

@@ -31,7 +31,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The server's synchronous standby never connects. PostgreSQL answers a cancel request during that wait with success and a warning. */
+/**
+ * Tests cancellation while a commit waits for a synchronous standby that never connects. If a cancel request arrives during that wait,
+ * PostgreSQL reports success with only a warning.
+ */
 class SynchronousReplicationTest {
 
     private static final String INSERT = "insert into payment (cents) values (1)";

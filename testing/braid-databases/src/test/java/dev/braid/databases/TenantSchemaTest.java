@@ -31,7 +31,10 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A multi-tenant program selects a schema on each connection. After a cancellation, the next borrower must not inherit that schema. */
+/**
+ * Tests multi-tenant programs, which select a schema on each connection. After a cancellation, the next borrower must not inherit that
+ * schema.
+ */
 class TenantSchemaTest {
 
     /** Any schema other than the default one would do. */
@@ -81,13 +84,13 @@ class TenantSchemaTest {
     @AfterEach
     void close() throws SQLException {
         try (Ledger _ = ledger; Pool.Open _ = pool) {
-            // both are null if the server is not installed
+            // Closes both resources, which are null if the server is not installed.
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void a_reset_that_a_cancelled_query_skips_costs_the_connection(Selection selection) throws Exception {
+    void the_connection_is_evicted_if_a_cancelled_query_skips_the_schema_reset(Selection selection) throws Exception {
         open(selection.product);
 
         run(statement -> {
@@ -100,7 +103,7 @@ class TenantSchemaTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_loop_that_has_not_noticed_the_interrupt_does_not_pass_on_its_last_tenant(Selection selection) throws Exception {
+    void a_loop_that_ignores_the_interrupt_does_not_leak_its_last_tenant_to_the_next_borrower(Selection selection) throws Exception {
         open(selection.product);
 
         run(statement -> {
@@ -128,7 +131,7 @@ class TenantSchemaTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_reset_in_finally_keeps_the_connection(Selection selection) throws Exception {
+    void the_connection_is_reused_if_the_cancelled_task_resets_the_schema(Selection selection) throws Exception {
         open(selection.product);
 
         run(statement -> {
@@ -142,7 +145,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void a_reset_that_closing_rolls_back_costs_the_connection() throws Exception {
+    void the_connection_is_evicted_if_closing_it_rolls_back_the_schema_reset() throws Exception {
         open(Product.POSTGRESQL);
 
         run(statement -> {
@@ -158,7 +161,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void a_cancellation_outside_the_driver_costs_no_connection_as_on_a_bare_pool() throws Exception {
+    void cancellation_outside_a_driver_call_does_not_evict_the_connection() throws Exception {
         open(Product.POSTGRESQL);
 
         run(statement -> {
@@ -170,7 +173,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void closing_a_handle_that_selected_a_schema_does_not_fail_the_cleanup_transaction_that_it_joined() throws Exception {
+    void closing_a_handle_that_selected_a_schema_does_not_fail_the_enclosing_cleanup_transaction() throws Exception {
         open(Product.POSTGRESQL);
         DataSource handles = CancellableJdbc.wrap(new TransactionAwareDataSourceProxy(source));
 
@@ -217,7 +220,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void a_connection_that_was_borrowed_before_a_block_stays_open_after_a_cancelled_setting() throws Exception {
+    void a_connection_borrowed_before_a_block_stays_open_after_a_cancelled_set_statement() throws Exception {
         assertThat(isClosedAfterCancelledBlock(Borrowed.BEFORE_THE_BLOCK, SLOW_SETTING)).isFalse();
     }
 
@@ -238,7 +241,9 @@ class TenantSchemaTest {
         assertThat(closed).isCompletedWithValue(false);
     }
 
-    /** Cancels a block during {@code sql}, and returns whether Braid then closes the connection, which the block leaves open. */
+    /**
+     * Cancels a scope's block while it executes {@code sql}, and returns whether Braid then closes the connection that the block left open.
+     */
     private boolean isClosedAfterCancelledBlock(Borrowed borrowed, String sql) throws Exception {
         open(Product.POSTGRESQL);
         var clock = new SteppedClock();
@@ -273,7 +278,7 @@ class TenantSchemaTest {
 
     private void open(Product product) throws Exception {
         ledger = new Ledger(product, directory);
-        pool = Pool.TOMCAT.open(ledger.driver()); // it resets nothing
+        pool = Pool.TOMCAT.open(ledger.driver()); // Tomcat's pool resets no session state
         source = CancellableJdbc.wrap(pool.source());
         currentSchemaQuery = product == Product.POSTGRESQL ? "select current_schema()" : "select database()";
         original = schemaOfNextBorrower();
@@ -292,7 +297,10 @@ class TenantSchemaTest {
         assertThat(thrown).doesNotThrowAnyException();
     }
 
-    /** The gate is in the original schema, so the query names that. The comment lets the ledger recognize the query. */
+    /**
+     * Runs a query during which the task is cancelled. The table name is qualified because the table is in the original schema. The SQL
+     * comment lets the ledger recognize the query.
+     */
     private void cancelDuringQuery(Statement statement) {
         String sql = "select zero from " + original + ".ledger_gate for update /* " + ledger.gate() + " */";
         assertThatThrownBy(() -> statement.execute(sql)).isInstanceOf(SQLException.class);

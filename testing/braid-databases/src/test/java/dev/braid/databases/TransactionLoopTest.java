@@ -23,12 +23,15 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/** The loop of transactions in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores its event. */
+/**
+ * Tests the transaction loop shown in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores its
+ * event.
+ */
 class TransactionLoopTest {
 
     private static final int CANCELLED_ORDER = 3;
 
-    /** The row of an event is the row of its order plus this offset. */
+    /** The offset that is added to an order's row ID to get its event's row ID. */
     private static final int EVENT = 100;
 
     enum Point { BEFORE_ORDER, IN_ORDER, AFTER_ORDER, BEFORE_EVENT, IN_EVENT, AFTER_EVENT }
@@ -83,7 +86,7 @@ class TransactionLoopTest {
 
     @ParameterizedTest
     @EnumSource
-    void with_the_check_no_order_follows_the_cancellation_and_at_most_one_lacks_its_event(Point point) throws Exception {
+    void a_loop_that_checks_for_cancellation_stores_no_further_orders_and_loses_at_most_one_event(Point point) throws Exception {
         for (AtGate fate : AtGate.values()) {
             List<Integer> rows = storedBy(point, fate, (orders, ids) -> {
                 for (int id : ids) {
@@ -97,9 +100,9 @@ class TransactionLoopTest {
         }
     }
 
-    /** This is the limitation that the manual describes. */
+    /** This is a known, documented limitation. */
     @Test
-    void without_the_check_further_orders_are_stored_without_their_events() throws Exception {
+    void a_loop_that_ignores_cancellation_stores_further_orders_without_their_events() throws Exception {
         List<Integer> rows = storedBy(Point.IN_EVENT, AtGate.STAYS_BLOCKED, (orders, ids) -> ids.forEach(orders::place));
 
         assertThat(ordersWithoutEvents(rows)).hasSizeGreaterThan(1);
@@ -107,7 +110,7 @@ class TransactionLoopTest {
 
     private List<Integer> storedBy(Point point, AtGate fate, Loop loop) throws Exception {
         try (var ledger = new Ledger(Product.POSTGRESQL, directory); var context = new AnnotationConfigApplicationContext()) {
-            DataSource source = CancellableJdbc.wrap(ledger.driver()); // a pool of one could not serve the listener's transaction
+            DataSource source = CancellableJdbc.wrap(ledger.driver()); // unpooled, because the listener needs a second connection
             context.register(Application.class);
             context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
             context.registerBean(Orders.class, () -> new Orders(source, context, ledger, point));

@@ -12,8 +12,8 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * The reachable objects of this JVM by class, as {@code jcmd GC.class_histogram} counts them. Unlike a walk from one root, this includes
- * what only stacks, thread-locals, timers and static fields refer to.
+ * A snapshot of this JVM's reachable objects by class, as reported by {@code jcmd GC.class_histogram}. Unlike a traversal from a single
+ * root, it includes objects that are reachable only from stacks, thread-locals, timers or static fields.
  */
 final class Census {
 
@@ -22,7 +22,7 @@ final class Census {
     /** Kept outside the heap, so that a later census does not count it. */
     private final MemorySegment histogram = Arena.ofAuto().allocateFrom(histogram());
 
-    /** The objects of one class. Only arrays have bytes, which reveal a list or string that grows without gaining objects. */
+    /** The instance count of one class. Bytes are counted only for arrays, to detect a list or string that grows without adding objects. */
     record Count(String type, long objects, long arrayBytes) {}
 
     /** The classes that have grown. Classes that have shrunk are ignored, so that garbage from an earlier test cannot hide a leak. */

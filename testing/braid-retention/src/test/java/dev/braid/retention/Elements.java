@@ -11,7 +11,7 @@ final class Elements {
 
     private Elements() {}
 
-    /** Has no stack trace, which would only take time. */
+    /** An exception that omits its stack trace to save time. */
     static final class BadElementException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -21,7 +21,7 @@ final class Elements {
         }
     }
 
-    /** A result that is not an ID, and is therefore tracked by identity. */
+    /** A result that Braid tracks by identity, unlike a numeric ID. */
     private record Resource(long id) implements AutoCloseable {
 
         @Override
@@ -36,7 +36,7 @@ final class Elements {
         return element.hashCode() % 4 == 0 ? fail(element) : element;
     }
 
-    /** Returns failed elements, and results that have a discard handler: IDs and resources. */
+    /** Adds a parallel stage with a discard handler. Every fourth element fails, and the others become numeric IDs or resources. */
     static Pipeline<Object> withFailuresAndHandler(Pipeline<Long> numbers) {
         return numbers.parallel(DISCARDING, number -> failEveryFourth(number) % 2 == 0 ? number + 1_000 : new Resource(number));
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a program: distinct numbers, until it is known whether the program retains them. Thread-safe.
+ * Supplies a program with distinct numbers until it is clear whether the program retains them. Thread-safe.
  *
  * <p>The feed counts the reachable objects after N and 10 N elements, while the program is running. A leak grows with the input, whereas
  * the contents of buffers depend on the scheduler but are bounded. So if the counts differ, the feed first pauses to let buffers drain,
@@ -21,10 +21,13 @@ final class Feed {
 
     private static final long N = 1_000;
 
-    /** A program may gain one object per this many elements. Every fourth element fails, so one object per failure is a leak. */
+    /**
+     * The heap may grow by one object per this many elements. Every fourth element fails, so retaining one object per failure exceeds this
+     * tolerance.
+     */
     private static final int ELEMENTS_PER_OBJECT = 5;
 
-    /** Less than the size of a reference. */
+    /** The tolerated array growth per element. It is less than the size of a reference, so a growing list is detected. */
     private static final int ARRAY_BYTES_PER_ELEMENT = 3;
 
     private static final long POLL_NANOS = 50_000_000;
@@ -35,7 +38,11 @@ final class Feed {
     private @Nullable Growth growth;
     private boolean isExhausted;
 
-    /** @param growsByDesign whether the first sign of growth is enough */
+    /**
+     * Creates a feed.
+     *
+     * @param growsByDesign whether growth is expected, in which case the feed stops after the first measurement
+     */
     Feed(boolean growsByDesign) {
         this.growsByDesign = growsByDesign;
     }
@@ -90,7 +97,7 @@ final class Feed {
         return Pipeline.from(iterator());
     }
 
-    /** Reads one element of this feed for each element of an endless pipeline. */
+    /** Runs an endless pipeline until this feed is exhausted, consuming one feed element per pipeline element. */
     void drain(Pipeline<?> endless) throws InterruptedException {
         endless.takeWhile(_ -> poll() != null).count();
     }

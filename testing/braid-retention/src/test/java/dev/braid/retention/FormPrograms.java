@@ -21,7 +21,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Runs each form over an endless iterator, locally and on a cluster, and {@code forEach} with each option that has state. */
+/**
+ * Programs that run each fan-out method over an endless iterator, both locally and on a cluster. They also run {@code forEach} with each
+ * stateful policy option.
+ */
 final class FormPrograms {
 
     private static final FanOut TOLERANT = DISCARDING.toleratingAll();

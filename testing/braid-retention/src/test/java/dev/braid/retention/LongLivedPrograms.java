@@ -28,7 +28,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** Uses one executor, scope, channel, context, limit or engine for all elements. Executors and scopes never become idle. */
+/**
+ * Programs that reuse a single executor, scope, channel, context, limit or engine for all elements. Executors and scopes never become idle.
+ */
 final class LongLivedPrograms {
 
     private static final FanOut TOLERANT = DISCARDING.toleratingAll();

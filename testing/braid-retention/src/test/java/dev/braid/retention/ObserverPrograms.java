@@ -39,7 +39,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** Runs each observer and view with one endless run, and with endless short ones. Tasks are retried, fail, and have ever-new keys. */
+/**
+ * Programs that attach each observer and view to one endless run, and to an endless series of short runs. Some tasks fail and are retried,
+ * and every task has a distinct key.
+ */
 final class ObserverPrograms {
 
     private static final FanOut POLICY =
@@ -59,7 +62,7 @@ final class ObserverPrograms {
                         both("Report", () -> Report.toFile(directory.resolve("report.html"))),
                         both("progress bar", () -> recording(progressBar())),
                         List.of(
-                                // The real dashboards would take far too long to reach their cap.
+                                // Use a small store, because a real dashboard would take far too long to reach its size limit.
                                 longRun("dashboard", () -> recording(RunLog.begin(new LineStore(20_000), ZERO))),
                                 shortRuns("EmbeddedPage", ObserverPrograms::fullDashboard),
                                 shortRuns("LivePage", LivePage::open),
@@ -88,7 +91,7 @@ final class ObserverPrograms {
         }
     }
 
-    /** Returns a dashboard that already has as many finished runs as it keeps. */
+    /** Returns a dashboard whose history of finished runs is already full. */
     private static Observer fullDashboard() throws InterruptedException {
         var page = new EmbeddedPage();
         for (long run = 0; run < 1_000; run++) {
@@ -108,7 +111,7 @@ final class ObserverPrograms {
         return new Recorder(ofMillis(20), List.of(view));
     }
 
-    /** Returns what {@code Progress.toTerminal()} uses if there is a terminal. */
+    /** Returns the view that {@code Progress.toTerminal()} uses when a terminal is attached. */
     private static RunView progressBar() {
         var terminal = new StatusLine() {
             @Override

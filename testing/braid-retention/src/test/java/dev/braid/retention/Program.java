@@ -5,7 +5,7 @@ import dev.braid.TaskConsumer;
 /**
  * A program that reads a feed to its end.
  *
- * @param growsByDesign whether it must retain its elements, which its Javadoc then says
+ * @param growsByDesign whether the API under test is documented to retain its elements
  */
 record Program(String name, boolean growsByDesign, TaskConsumer<Feed, Exception> body) {
 

@@ -29,12 +29,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What a program retains does not grow with the length of its input, unless it grows by design. {@link Feed} explains the measurement.
+ * Checks that a program's retained memory does not grow with the length of its input, except by design. {@link Feed} explains the
+ * measurement.
  *
  * <p>This test runs every source, stage, sink, form and observer on an endless input, as well as long-lived objects such as executors,
- * channels and permits. It counts the JVM's reachable objects after 1,000 and 10,000 elements, and fails if a program that should be flat
- * keeps growing. Stages also run with failed elements, with discard handlers, and inside evicted groups. A new source, stage, sink or form
- * fails the test until it has a program here.
+ * channels and permits. It counts the JVM's reachable objects after 1,000 and 10,000 elements, and fails if a program that should use
+ * constant memory keeps growing. Stages also run with failed elements, with discard handlers, and inside evicted groups. A new source,
+ * stage, sink or form fails the test until it has a program here.
  */
 class RetentionTest {
 

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
-/** Runs each source and adapter, once for a long time and, where that is possible, once for each element. */
+/** Programs that run each source and adapter for a long time. Where possible, they also open the source afresh for each element. */
 final class SourcePrograms {
 
-    /** More than any feed has. */
+    /** More elements than any {@link Feed} supplies. */
     private static final int MANY = 1_000_000;
 
     private SourcePrograms() {}

@@ -21,12 +21,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** Runs each stage on plain elements, on failed elements and results with a discard handler, and nested in evicted groups. */
+/**
+ * Programs that run each stage in three ways: on plain elements, on a mix of failures and results with a discard handler, and inside
+ * {@code groupBy} groups that get evicted.
+ */
 final class StagePrograms {
 
     private StagePrograms() {}
 
-    /** @param apply gets the input, and a second one for stages that need it */
+    /**
+     * A stage under test.
+     *
+     * @param apply appends the stage to its first argument; the second argument is for stages that take two inputs
+     */
     private record Shape(String name, boolean growsByDesign, BiFunction<Pipeline<Object>, Pipeline<Object>, Pipeline<?>> apply) {}
 
     private static Shape stage(String name, Function<Pipeline<Object>, Pipeline<?>> apply) {

@@ -16,14 +16,14 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
 /**
- * Races a close against sends, receives, selects and another close. Either an element is received or its send throws. Also covers the
- * close's cause, the last senders, and that a drained channel is empty.
+ * Races closing a channel against sends, receives, selects and another close. Either an element is received or its send throws. These tests
+ * also check that the cause is visible, that closing the last sender closes the channel, and that a drained channel is empty.
  */
 public final class CloseStress {
 
     private CloseStress() {}
 
-    /** The buffer has room. */
+    /** Races a close against a send to a buffer that has free space. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and available after the close, or neither")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received alalthough the send threw, or received too late")
@@ -48,7 +48,7 @@ public final class CloseStress {
         }
     }
 
-    /** The buffer is full: the sender waits, or is about to. */
+    /** Races a close against a sender that is blocked, or about to block, on a full buffer. */
     @JCStressTest
     @Outcome(id = {"true, true", "false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received although the send threw")
@@ -77,7 +77,7 @@ public final class CloseStress {
         }
     }
 
-    /** Without a buffer: the sender waits, or is about to. */
+    /** Races a close against a sender that is blocked, or about to block, on an unbuffered channel. */
     @JCStressTest
     @Outcome(id = {"true, true", "false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received although the send threw")
@@ -97,7 +97,7 @@ public final class CloseStress {
         }
     }
 
-    /** The receiver gets all elements that were sent before the close, and then sees what the closing thread wrote before it. */
+    /** The receiver gets every element sent before the channel was closed, and then sees the closing thread's earlier writes. */
     @JCStressTest
     @Outcome(id = "2, true", expect = ACCEPTABLE, desc = "all elements are received, then the closer's write is visible")
     @Outcome(expect = FORBIDDEN, desc = "drained although there was an element, or the write is not visible")
@@ -123,7 +123,7 @@ public final class CloseStress {
         }
     }
 
-    /** The same without waiting: each try finds nothing, an element, or the channel drained. */
+    /** Races a close against {@code tryReceive}, which must not report that the channel is closed while an element remains. */
     @JCStressTest
     @Outcome(id = {"true, true", "false, false"}, expect = ACCEPTABLE, desc = "received before the channel is drained")
     @Outcome(expect = FORBIDDEN, desc = "drained although there is an element")
@@ -140,7 +140,7 @@ public final class CloseStress {
                     r.r2 = true;
                 }
             }
-            r.r2 |= r.r1; // the close may come after the last try
+            r.r2 |= r.r1; // the channel may be closed only after the last attempt
         }
 
         @Actor
@@ -150,7 +150,7 @@ public final class CloseStress {
         }
     }
 
-    /** A select waits, or is about to, on two channels. One of them gets an element, then both are closed. */
+    /** A select is blocked, or about to block, on two channels. An element is sent to one of them, and then both are closed. */
     @JCStressTest
     @Outcome(id = {"true, false", "false, true"}, expect = ACCEPTABLE, desc = "one case is selected, and the element is received once")
     @Outcome(expect = FORBIDDEN, desc = "the element is lost, or received twice")
@@ -202,7 +202,7 @@ public final class CloseStress {
         }
     }
 
-    /** {@code isClosed} takes no lock: after it has returned true, the cause is visible. */
+    /** Although {@code isClosed} takes no lock, the cause is visible once it has returned true. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "closed with its cause")
     @Outcome(expect = FORBIDDEN, desc = "closed, but without its cause")
@@ -225,7 +225,7 @@ public final class CloseStress {
         }
     }
 
-    /** Of two concurrent closes one sets the cause, which both threads see. */
+    /** When two threads close a channel concurrently, one cause wins and both threads see it. */
     @JCStressTest
     @Outcome(id = {"true, true, true", "false, false, true"}, expect = ACCEPTABLE, desc = "both see the same cause")
     @Outcome(expect = FORBIDDEN, desc = "the cause changes, or there is none")
@@ -254,7 +254,7 @@ public final class CloseStress {
         }
     }
 
-    /** Two senders are closed at once; closing the last one closes the channel. */
+    /** When two of three senders are closed concurrently, the channel stays open until the third is closed. */
     @JCStressTest
     @Outcome(id = "false, true", expect = ACCEPTABLE, desc = "closed with the last")
     @Outcome(expect = FORBIDDEN, desc = "still open, or closed before the last")
@@ -283,7 +283,7 @@ public final class CloseStress {
         }
     }
 
-    /** A sender that is closed by two threads counts once. */
+    /** Closing the same sender from two threads decrements the count of open senders only once. */
     @JCStressTest
     @Outcome(id = "false, true", expect = ACCEPTABLE, desc = "the other sender keeps it open")
     @Outcome(expect = FORBIDDEN, desc = "closed although a sender is open, or never closed")
@@ -312,7 +312,8 @@ public final class CloseStress {
     }
 
     /**
-     * The last sender is closed while another thread asks for a new one: the request is refused, or the new sender keeps the channel open.
+     * The last sender is closed while another thread requests a new sender. Either the request fails, or the new sender keeps the channel
+     * open.
      */
     @JCStressTest
     @Outcome(id = {"true, true", "false, false"}, expect = ACCEPTABLE, desc = "new sender and open, or refused and closed")

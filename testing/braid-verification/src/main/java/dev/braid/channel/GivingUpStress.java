@@ -73,7 +73,7 @@ public final class GivingUpStress {
         }
     }
 
-    /** A select over two cases is interrupted while one becomes possible. */
+    /** A select over two cases is interrupted just as one case becomes ready. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "performed on both sides, or on neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "performed on one side, or an entry stays queued")
@@ -124,7 +124,7 @@ public final class GivingUpStress {
         }
     }
 
-    /** A sender times out while room is made for its element. */
+    /** A sender times out just as a receiver frees space in the buffer. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received and not sent, or an entry stays queued")
@@ -153,7 +153,7 @@ public final class GivingUpStress {
         }
     }
 
-    /** A select times out while one of its cases becomes possible. */
+    /** A select times out just as one of its cases becomes ready. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "performed on both sides, or on neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "performed on one side, or an entry stays queued")
@@ -179,7 +179,7 @@ public final class GivingUpStress {
         }
     }
 
-    /** A thread that waits, and another that interrupts it before or after the operation that would end the wait. */
+    /** Coordinates a blocked thread and a second thread that interrupts it, either before or after the operation that would unblock it. */
     abstract static class WaitingThread {
         private static int round; // varies the order and the timing; not atomic, because a lost update does no harm
 
@@ -205,7 +205,7 @@ public final class GivingUpStress {
                 done = false;
             }
             while (!interrupted) {
-                Thread.yield(); // the interrupt must not arrive in the next test
+                Thread.yield(); // wait for the interrupt, so that it cannot leak into the next test
             }
             Thread.interrupted();
             return done;
@@ -225,14 +225,16 @@ public final class GivingUpStress {
             return done || (!first && other.done());
         }
 
-        /** Pauses for zero to some microseconds, so that the other thread is about to wait, waits or is parked. */
+        /** Pauses for up to a few microseconds, to vary whether the other thread is about to wait, is spinning, or has parked. */
         private static void pause() {
             for (int i = (round++ & 15) * 20; i > 0; i--) {
                 Thread.onSpinWait();
             }
         }
 
-        /** Whether a queue of this rendezvous channel has an entry, also one that should have been removed. */
+        /**
+         * Returns whether either wait queue of the rendezvous channel has an entry, including a stale entry that should have been removed.
+         */
         static boolean hasWaiter(Channel<Integer> rendezvous) {
             return rendezvous.exchange().maySend() || rendezvous.exchange().mayReceive();
         }

@@ -14,13 +14,14 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
 /**
- * Elements pass from one thread to another: each arrives once and in order, and the sender's earlier writes are visible to the receiver.
+ * Checks that elements sent between threads arrive exactly once and in order, and that the sender's earlier writes are visible to the
+ * receiver.
  */
 public final class HandOverStress {
 
     private HandOverStress() {}
 
-    /** Without a buffer: the sender or the receiver waits. */
+    /** Transfers elements through an unbuffered channel, where either the sender or the receiver must wait. */
     @JCStressTest
     @Outcome(id = "4", expect = ACCEPTABLE, desc = "all elements, in order, with their contents visible")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost or out of order, or its contents are not visible")
@@ -39,7 +40,7 @@ public final class HandOverStress {
         }
     }
 
-    /** Through a buffer that becomes full and empty again and again. */
+    /** Transfers elements through a small buffer that repeatedly fills and empties. */
     @JCStressTest
     @Outcome(id = "16", expect = ACCEPTABLE, desc = "all elements, in order, with their contents visible")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost or out of order, or its contents are not visible")
@@ -58,7 +59,7 @@ public final class HandOverStress {
         }
     }
 
-    /** Through an unlimited buffer, across the ends of its arrays. */
+    /** Transfers enough elements through an unbounded buffer to cross the boundaries between its arrays. */
     @JCStressTest
     @Outcome(id = "150", expect = ACCEPTABLE, desc = "all elements, in order, with their contents visible")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost or out of order, or its contents are not visible")
@@ -134,7 +135,7 @@ public final class HandOverStress {
         }
     }
 
-    /** {@code size} returns only values that were true at some moment. */
+    /** {@code size} returns only values that the channel's size actually had at some point. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "none or one")
     @Outcome(expect = FORBIDDEN, desc = "a size that the channel never had")

@@ -52,7 +52,7 @@ public final class SelectStress {
         }
     }
 
-    /** Two threads that both send and receive by select, over two buffered channels in opposite orders. */
+    /** Two threads each use a select to send and receive, and they list the same two buffered channels in opposite orders. */
     @JCStressTest
     @Outcome(id = "0, 0", expect = ACCEPTABLE, desc = "the received elements are those that were sent, and both threads end")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost or duplicated")
@@ -88,7 +88,7 @@ public final class SelectStress {
         }
     }
 
-    /** A select that waits to receive in two queues gets one element, although two senders arrive at once. */
+    /** A select waiting to receive from two channels gets only one element, even if two senders arrive simultaneously. */
     @JCStressTest
     @Outcome(id = {"1, 0, 1", "0, 1, 2"}, expect = ACCEPTABLE, desc = "one element is sent, and the select receives it")
     @Outcome(expect = FORBIDDEN, desc = "both or neither are sent, or the select receives the other element")
@@ -120,7 +120,7 @@ public final class SelectStress {
         }
     }
 
-    /** A select that waits to send in two queues sends its element once, although two receivers arrive at once. */
+    /** A select waiting to send to two channels sends only once, even if two receivers arrive simultaneously. */
     @JCStressTest
     @Outcome(id = {"1, 0, true", "0, 1, true"}, expect = ACCEPTABLE, desc = "one has received it")
     @Outcome(expect = FORBIDDEN, desc = "both or neither have received it")
@@ -150,7 +150,7 @@ public final class SelectStress {
         }
     }
 
-    /** A select that is queued and has not looked at its outcome yet. */
+    /** A select that is queued and has not yet checked its outcome. */
     abstract static class WaitingSelect {
         final ChannelWaiter waiter = new ChannelWaiter();
 

@@ -9,9 +9,9 @@ import org.jetbrains.lincheck.datastructures.verifier.CachedVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for an order of the calls in which each could have had the effect that it reports. Unlike Lincheck's own verifier, it allows a
- * effect to choose between effects, as a select does. It also treats a send and a receive without a buffer as one step: they must have
- * overlapped.
+ * Searches for a sequential order of the calls that explains the effect that each call reported. Unlike Lincheck's own verifier, it allows
+ * a call to have several possible effects, as a select does. It also treats a matching send and receive on an unbuffered channel as a
+ * single step, so the two calls must have overlapped.
  */
 public final class CallOrderVerifier extends CachedVerifier {
 
@@ -64,7 +64,7 @@ public final class CallOrderVerifier extends CachedVerifier {
         return allDone;
     }
 
-    /** Returns the effect of a thread's next call; null if there is none, or if a call of another thread must come first. */
+    /** Returns the effect of a thread's next call, or null if the thread has no more calls or another thread's call must come first. */
     private static @Nullable String next(List<List<ResultWithClock>> threads, int[] done, int thread) {
         if (done[thread] == threads.get(thread).size()) {
             return null;

@@ -12,7 +12,10 @@ import org.jetbrains.kotlinx.lincheck.execution.ExecutionScenario;
 import org.jetbrains.lincheck.datastructures.CTestConfiguration;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 
-/** Random programs of blocking calls that always end: the last thread makes no blocking calls, and finally closes all channels. */
+/**
+ * Generates random programs of blocking calls that always terminate, because the last thread never blocks and finishes by closing all
+ * channels.
+ */
 public final class ClosingPrograms extends ExecutionGenerator {
 
     private final Random random;

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Threads that give up waiting, against a sequential specification. A blocking call is split into three that do not block: send or receive,
- * or else queue; look at the outcome; and give up, as a thread does after an interrupt or a timeout.
+ * Checks abandoned waits against a sequential specification. Each blocking call is split into three nonblocking steps: try to send or
+ * receive and otherwise enqueue; check the outcome; and abandon the wait, as a thread does after an interrupt or a timeout.
  *
- * <p>The model is a queue of tickets, in which a thread that gives up has transferred nothing and leaves the queue. Spinning and parking
- * are not covered.
+ * <p>The model is a FIFO queue of waiters, in which a thread that abandons its wait leaves the queue without transferring an element.
+ * Spinning and parking are not covered.
  */
 class GivingUpLincheckTest {
 
     @Test
-    void giving_up_at_a_rendezvous_neither_sends_nor_receives() {
+    void an_abandoned_wait_on_a_rendezvous_channel_transfers_no_element() {
         check(Rendezvous.class, RendezvousSpec.class);
     }
 
     @Test
-    void giving_up_at_a_buffer_neither_sends_nor_receives() {
+    void an_abandoned_wait_on_a_buffered_channel_transfers_no_element() {
         check(One.class, OneSpec.class);
     }
 
@@ -64,7 +64,10 @@ class GivingUpLincheckTest {
         }
     }
 
-    /** A channel whose blocking calls are split. While a thread has a queue entry, its next calls concern that entry. */
+    /**
+     * A channel whose blocking calls are split into nonblocking steps. While a thread is queued, its subsequent steps act on its queue
+     * entry.
+     */
     public abstract static class StepwiseChannel {
         private static final int THREADS = 8;
 

@@ -12,8 +12,8 @@ import org.jetbrains.lincheck.datastructures.CTestConfiguration;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 
 /**
- * Random programs for two threads: one queues and gives up, while the other makes any calls. They are as short as possible, because the
- * model checker tries only a fixed number of interleavings of each.
+ * Generates random two-thread programs in which one thread starts to wait and then abandons the wait, while the other makes arbitrary
+ * calls. The programs are as short as possible, because the model checker tries only a fixed number of interleavings per program.
  */
 public final class GivingUpPrograms extends ExecutionGenerator {
 

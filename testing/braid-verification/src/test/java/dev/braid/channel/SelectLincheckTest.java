@@ -9,14 +9,14 @@ import org.jetbrains.lincheck.datastructures.StressOptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * The public blocking calls and selects, in threads that really spin and park, against a sequential specification.
+ * Checks the public blocking calls and selects against a sequential specification, using threads that really spin and park.
  *
  * <p>A final close ensures that no thread waits forever. {@link CallOrderVerifier} accepts any order of calls that explains their results,
  * so fairness is not covered.
  */
 class SelectLincheckTest {
 
-    /** A spin takes some hundred iterations at most; a longer loop is a livelock. */
+    /** A legitimate spin takes at most a few hundred iterations, so a loop that exceeds this bound is a livelock. */
     private static final int LONGEST_SPIN = 2_000;
 
     @Test
@@ -50,12 +50,12 @@ class SelectLincheckTest {
         // Other threads never see a select under construction.
         model.addGuarantee(ManagedStrategyGuaranteeKt.forClasses(Select.class.getName()).methods("of", "<init>").ignore());
         check(model, channels, spec);
-        // In the model checker a parked thread may wake up spuriously; in the stress test a thread that is never woken hangs.
+        // Only the stress test detects lost wakeups, as hangs, because the model checker lets parked threads wake spuriously.
         check(new StressOptions().iterations(scenarios(5)).invocationsPerIteration(100).threads(3).actorsPerThread(2), channels, spec);
     }
 
     private static void check(Options<?, ?> options, Class<?> channels, Class<?> spec) {
-        options.minimizeFailedScenario(false); // a scenario without its final close would hang
+        options.minimizeFailedScenario(false); // minimizing could remove the final close, which would hang the scenario
         options.executionGenerator(ClosingPrograms.class).verifier(CallOrderVerifier.class).sequentialSpecification(spec);
         options.check(channels);
     }

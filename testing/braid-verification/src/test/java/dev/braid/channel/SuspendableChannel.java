@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A channel whose waiters are suspended coroutines instead of parked threads.
  *
- * <p>Lincheck checks a suspended call in two parts: up to its suspension, and its result after it is resumed. So it detects a waiter that
- * was claimed and not woken. With parked threads it would not, because those may wake up spuriously.
+ * <p>Lincheck checks a suspended call in two parts: up to its suspension, and its result after it is resumed. It therefore detects a waiter
+ * that was claimed but never woken. It could not detect this with parked threads, which may wake up spuriously.
  */
 public abstract class SuspendableChannel {
 

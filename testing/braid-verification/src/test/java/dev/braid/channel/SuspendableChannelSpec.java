@@ -9,8 +9,8 @@ import kotlin.coroutines.intrinsics.IntrinsicsKt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification of {@link SuspendableChannel}: a call that has to wait is suspended, and resumed by the call that ends its
- * wait.
+ * The sequential specification of {@link SuspendableChannel}: a call that has to wait is suspended, and resumed by the call that unblocks
+ * it.
  */
 public abstract class SuspendableChannelSpec {
 

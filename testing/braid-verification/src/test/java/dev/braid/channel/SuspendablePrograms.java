@@ -16,12 +16,12 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 
 /**
- * Random programs that also call suspendable methods: public ones whose last parameter is a continuation. Lincheck's own generators
- * recognize only those written in Kotlin. Each element is sent once.
+ * Generates random programs that include calls to suspendable methods, meaning public methods whose last parameter is a continuation.
+ * Lincheck's own generators recognize such methods only if they are written in Kotlin. Every element sent is unique.
  */
 public final class SuspendablePrograms extends ExecutionGenerator {
 
-    /** The weight of each suspendable method, against 1 for others: the suspendable send and receive make up most calls. */
+    /** How many times more likely a suspendable method is to be chosen than any other method, so that programs often send and receive. */
     private static final int SUSPENDABLE_WEIGHT = 3;
 
     private final Random random;
@@ -55,7 +55,10 @@ public final class SuspendablePrograms extends ExecutionGenerator {
         return new ExecutionScenario(before, threads, List.of(), null);
     }
 
-    /** The calls before the threads start. They must not be suspended, or the threads would never start. */
+    /**
+     * Returns the calls to make before the threads start. Suspendable calls are excluded, because the threads would never start if one of
+     * them suspended.
+     */
     private List<Actor> before() {
         List<Actor> actors = randomActors(testConfiguration.getActorsBefore());
         actors.removeIf(Actor::isSuspendable);

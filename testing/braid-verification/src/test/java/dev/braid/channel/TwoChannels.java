@@ -8,7 +8,10 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
-/** Two channels and selects over both. The effect {@code -a<b>} means: could neither send into a nor receive from b. */
+/**
+ * Adds a second channel {@code b}, and selects over both channels. The effect {@code -a<b>} means that the select could neither send to
+ * {@code a} nor receive from {@code b}.
+ */
 @Param(name = "element", gen = IntGen.class, conf = "1:1000")
 public abstract class TwoChannels extends OneChannel {
 
@@ -39,7 +42,7 @@ public abstract class TwoChannels extends OneChannel {
         return selectSending("b", b, element, List.of(receiving("a", a)));
     }
 
-    /** Like {@code otherwise}, but by a timeout of zero. */
+    /** Selects without blocking, using a zero timeout instead of {@code otherwise}. */
     @Operation
     public String selectReceiveAtOnce() throws InterruptedException {
         return Select.<String, RuntimeException>select(receiving("a", a), receiving("b", b), Case.after(ZERO, () -> "-a>b>"));

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One state of the two channels of {@link OneChannel} and {@link TwoChannels}, and the effects that are possible in it. Immutable. */
+/**
+ * An immutable model of the channels in {@link OneChannel} and {@link TwoChannels}, which determines the effects that are possible in each
+ * state.
+ */
 public class TwoChannelsSpec {
 
     private record State(int capacity, List<String> elements, boolean closed) {
@@ -26,7 +29,7 @@ public class TwoChannelsSpec {
         this.b = b;
     }
 
-    /** Returns the state after a call with this effect; null if the effect is impossible here. */
+    /** Returns the state after a call with the given effect, or null if that effect is impossible in this state. */
     @Nullable TwoChannelsSpec after(String effect) {
         if (effect.startsWith("-")) {
             return areAllImpossible(effect.substring(1)) ? this : null;
@@ -53,7 +56,7 @@ public class TwoChannelsSpec {
         return possible ? new State(state.capacity, elements, state.closed || effect.charAt(1) == 'x') : null;
     }
 
-    /** Whether all of several sends and receives, as in {@code a<b>}, are impossible at once. */
+    /** Returns whether every send and receive in {@code operations}, such as {@code a<b>}, would block in this state. */
     private boolean areAllImpossible(String operations) {
         for (int i = 0; i < operations.length(); i += 2) {
             State state = operations.charAt(i) == 'a' ? a : b;
@@ -64,7 +67,7 @@ public class TwoChannelsSpec {
         return true;
     }
 
-    /** Whether {@code one} may have sent the element that {@code other} received, without a buffer. */
+    /** Returns whether the effects {@code one} and {@code other} are a matching send and receive on an open, unbuffered channel. */
     boolean canMeet(String one, String other) {
         State state = state(one);
         return state != null

@@ -66,12 +66,12 @@ class IgnoredResultTest {
     }
 
     @Test
-    void javac_does_not_miss_the_annotations_on_the_class_path(@TempDir Path directory) throws Exception {
+    void javac_does_not_warn_about_missing_annotations_on_the_class_path(@TempDir Path directory) throws Exception {
         assertThat(compile(directory, List.of("-Xlint:all", "-cp", core()))).isEmpty();
     }
 
     @Test
-    void javac_does_not_miss_the_annotations_on_the_module_path(@TempDir Path directory) throws Exception {
+    void javac_does_not_warn_about_missing_annotations_on_the_module_path(@TempDir Path directory) throws Exception {
         Path module = Files.writeString(directory.resolve("module-info.java"), "module app { requires dev.braid; }");
 
         assertThat(compile(directory, List.of("-Xlint:all", "-p", core(), module.toString()))).isEmpty();
@@ -88,7 +88,7 @@ class IgnoredResultTest {
         command.addAll(options);
         command.add(Files.writeString(directory.resolve("App.java"), PROGRAM).toString());
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().remove("JAVA_TOOL_OPTIONS"); // the JVM would print it
+        builder.environment().remove("JAVA_TOOL_OPTIONS"); // otherwise the JVM prints a notice to the output
         Process javac = builder.start();
         String output = new String(javac.getInputStream().readAllBytes(), UTF_8);
         javac.waitFor();

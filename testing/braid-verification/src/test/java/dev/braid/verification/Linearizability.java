@@ -21,7 +21,7 @@ public final class Linearizability {
         return count * FACTOR;
     }
 
-    /** Checks a bounded number of interleavings with the model checker, and those that occur on real threads. */
+    /** Checks a bounded number of interleavings with the model checker, and then runs a stress test on real threads. */
     public static void check(Class<?> concurrent, Class<?> sequential) {
         checkModel(concurrent, sequential);
         check(new StressOptions().invocationsPerIteration(300), concurrent, sequential);
@@ -33,8 +33,8 @@ public final class Linearizability {
     }
 
     /**
-     * Checks a protocol of two threads with the model checker. Runs more scenarios than {@link #checkModel}, because few short ones go
-     * through all steps of the protocol, and fewer orders of each, because two threads have fewer.
+     * Checks a two-thread protocol with the model checker. Compared with {@link #checkModel}, this runs more scenarios, because few short
+     * scenarios cover every step of a protocol. It tries fewer interleavings per scenario, because there are only two threads.
      */
     public static void checkProtocol(Class<?> concurrent, Class<?> sequential) {
         modelChecking()
@@ -50,7 +50,7 @@ public final class Linearizability {
 
     private static ModelCheckingOptions modelChecking() {
         ModelCheckingOptions options = new ModelCheckingOptions();
-        // The model checker would wait for each thread that is started, and these never run.
+        // The model checker waits for every started thread, but an UnstartedThread never runs.
         options.addGuarantee(ManagedStrategyGuaranteeKt.forClasses(UnstartedThread.class.getName()).allMethods().ignore());
         return options;
     }

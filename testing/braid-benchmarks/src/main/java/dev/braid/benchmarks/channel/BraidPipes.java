@@ -5,7 +5,7 @@ import dev.braid.channel.Case;
 import dev.braid.channel.Channel;
 import dev.braid.channel.Select;
 
-/** Braid's channels. */
+/** Creates pipes backed by Braid's channels. */
 public final class BraidPipes implements PipeFactory<BraidPipes.BraidPipe> {
 
     @Override
@@ -25,7 +25,7 @@ public final class BraidPipes implements PipeFactory<BraidPipes.BraidPipe> {
         return select::select;
     }
 
-    /** A channel as a pipe. */
+    /** A pipe backed by a Braid channel. */
     record BraidPipe(Channel<Integer> channel) implements Pipe {
 
         @Override

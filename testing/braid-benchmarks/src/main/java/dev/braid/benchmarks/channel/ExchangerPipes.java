@@ -4,7 +4,10 @@ import java.util.Objects;
 import java.util.concurrent.Exchanger;
 import org.jspecify.annotations.Nullable;
 
-/** Uses {@code Exchanger}, which does not tell senders from receivers; so only for one of each. The receiver gives null in exchange. */
+/**
+ * Creates pipes backed by an {@code Exchanger}. An exchanger does not distinguish senders from receivers, so these pipes support only one
+ * sender and one receiver. The receiver offers null in exchange for each element.
+ */
 public final class ExchangerPipes implements PipeFactory<ExchangerPipes.ExchangerPipe> {
 
     @Override
@@ -20,7 +23,7 @@ public final class ExchangerPipes implements PipeFactory<ExchangerPipes.Exchange
         return new ExchangerPipe(new Exchanger<>());
     }
 
-    /** An exchanger as a pipe. */
+    /** A pipe backed by an exchanger. */
     record ExchangerPipe(Exchanger<@Nullable Integer> exchanger) implements Pipe {
 
         @Override

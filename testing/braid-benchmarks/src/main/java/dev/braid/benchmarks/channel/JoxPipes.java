@@ -3,10 +3,10 @@ package dev.braid.benchmarks.channel;
 import com.softwaremill.jox.Channel;
 import com.softwaremill.jox.Select;
 
-/** The channels of Jox: Go's channels for virtual threads, with Kotlin's algorithm. */
+/** Creates pipes backed by Jox, which implements Go-style channels for virtual threads using Kotlin's algorithm. */
 public final class JoxPipes implements PipeFactory<JoxPipes.JoxPipe> {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Jox";
 
     @Override
@@ -24,7 +24,7 @@ public final class JoxPipes implements PipeFactory<JoxPipes.JoxPipe> {
         return () -> Select.select(one.channel.receiveClause(), other.channel.receiveClause());
     }
 
-    /** A channel as a pipe. */
+    /** A pipe backed by a Jox channel. */
     record JoxPipe(Channel<Integer> channel) implements Pipe {
 
         @Override

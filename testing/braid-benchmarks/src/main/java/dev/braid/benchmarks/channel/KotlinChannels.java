@@ -1,9 +1,9 @@
 package dev.braid.benchmarks.channel;
 
-/** Kotlin's channels between coroutines. */
+/** Transfers elements between coroutines through Kotlin's channels. */
 public final class KotlinChannels implements Transport {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Kotlin Channel";
 
     @Override

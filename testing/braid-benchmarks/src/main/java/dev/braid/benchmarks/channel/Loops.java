@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.util.Objects;
 
-/** The loops of senders, stages and receivers. */
+/** The loops that senders, stages and receivers run. */
 interface Loops {
 
     /** Sends {@code elements} elements; returns 0. */
@@ -22,9 +22,9 @@ interface Loops {
     long receive(PipeFactory.Receiver from, int elements) throws InterruptedException;
 
     /**
-     * Returns loops from a new copy of their class, for one kind of pipe only. In loops that all kinds share, the compiler cannot know
-     * the type of the pipe, and a call that it does not inline costs 6 to 8 ns per element. Kotlin's and Go's loops do not have this cost,
-     * nor do those of a program with one kind of channel.
+     * Returns an instance of a fresh copy of {@link PipeLoops}, to be used with only one pipe implementation. If all implementations shared
+     * the loops, the calls to the pipe would be megamorphic, and a call that is not inlined costs 6 to 8 ns per element. The Kotlin and Go
+     * loops do not pay this cost, and neither does an application that uses a single channel type.
      */
     static Loops copy() {
         try (InputStream bytes = Objects.requireNonNull(

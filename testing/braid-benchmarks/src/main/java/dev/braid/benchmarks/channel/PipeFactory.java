@@ -3,13 +3,13 @@ package dev.braid.benchmarks.channel;
 /** Creates pipes of one kind. */
 public interface PipeFactory<P extends Pipe> {
 
-    /** Returns the name of this kind in tables. */
+    /** Returns the name shown in result tables. */
     String name();
 
-    /** Returns a new pipe; one of capacity 0 has no buffer, so that sender and receiver wait for each other. */
+    /** Returns a new pipe. If the capacity is 0, the pipe is unbuffered, so the sender and receiver rendezvous. */
     P newPipe(int capacity);
 
-    /** Returns a receiver that takes from whichever of two pipes has an element. Not all kinds support it. */
+    /** Returns a receiver that takes from whichever of the two pipes has an element (optional operation). */
     default Receiver select(P one, P other) {
         throw new UnsupportedOperationException(name() + " cannot wait for two at once");
     }

@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.channel;
 
-/** Implements the loops. Only copies of this class run, see {@link Loops#copy}. */
+/** Implements the loops. This class is only a template: the benchmarks run the copies made by {@link Loops#copy}. */
 final class PipeLoops implements Loops {
 
     @Override

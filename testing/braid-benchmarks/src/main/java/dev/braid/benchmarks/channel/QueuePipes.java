@@ -4,13 +4,13 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 
-/** The JDK's blocking queues: one without a buffer, and a bounded one. */
+/** Creates pipes backed by the JDK's blocking queues. */
 public record QueuePipes(String name) implements PipeFactory<QueuePipes.QueuePipe> {
 
-    /** For capacity 0: sender and receiver wait for each other. */
+    /** The factory for unbuffered pipes (capacity 0). */
     public static final QueuePipes SYNCHRONOUS = new QueuePipes("SynchronousQueue");
 
-    /** For other capacities. */
+    /** The factory for buffered pipes. */
     public static final QueuePipes ARRAY = new QueuePipes("ArrayBlockingQueue");
 
     @Override
@@ -18,7 +18,7 @@ public record QueuePipes(String name) implements PipeFactory<QueuePipes.QueuePip
         return new QueuePipe(capacity == 0 ? new SynchronousQueue<>() : new ArrayBlockingQueue<>(capacity));
     }
 
-    /** A queue as a pipe. */
+    /** A pipe backed by a blocking queue. */
     record QueuePipe(BlockingQueue<Integer> queue) implements Pipe {
 
         @Override

@@ -20,7 +20,7 @@ public final class ThreadTransport<P extends Pipe> implements Transport {
     private final Duration idleTimeout;
     private final Loops loops = Loops.copy();
 
-    /** Creates a transport that gives up when no thread ends within {@code idleTimeout}. */
+    /** Creates a transport whose transfers fail if no thread finishes within {@code idleTimeout}. */
     ThreadTransport(PipeFactory<P> pipes, ThreadFactory threads, Duration idleTimeout) {
         this.pipes = pipes;
         this.threads = threads;
@@ -90,7 +90,10 @@ public final class ThreadTransport<P extends Pipe> implements Transport {
         return tasks;
     }
 
-    /** Runs all tasks at once and returns the sum of their results. If one fails, or no thread ends in time, the others are interrupted. */
+    /**
+     * Runs all tasks concurrently and returns the sum of their results. If a task fails, or none finishes within the idle timeout, the
+     * remaining tasks are interrupted.
+     */
     private long runAll(List<Callable<Long>> tasks) throws Exception {
         long sum = 0;
         try (ExecutorService executor = Executors.newThreadPerTaskExecutor(threads)) {

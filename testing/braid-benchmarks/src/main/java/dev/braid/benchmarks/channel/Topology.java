@@ -29,10 +29,13 @@ public sealed interface Topology {
     /** Returns the size of each channel's buffer. */
     int capacity();
 
-    /** Returns how many elements are sent in all. */
+    /** Returns the total number of elements sent. */
     int elements();
 
-    /** Returns a sender's element with the given number. It is never 0, so that a lost one changes the sum, and always a cached Integer. */
+    /**
+     * Returns the element that a sender sends at the given position. Elements are never 0, so losing one changes the sum, and they are
+     * small enough to come from the {@code Integer} cache.
+     */
     static Integer element(int number) {
         return (number & 63) + 1;
     }

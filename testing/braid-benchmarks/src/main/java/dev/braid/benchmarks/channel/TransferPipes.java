@@ -2,7 +2,7 @@ package dev.braid.benchmarks.channel;
 
 import java.util.concurrent.LinkedTransferQueue;
 
-/** Uses {@code LinkedTransferQueue} by {@code transfer}. The queue has no bound, so it takes part only without a buffer. */
+/** Creates pipes that use {@code LinkedTransferQueue.transfer}. The queue cannot be bounded, so only unbuffered pipes are supported. */
 public final class TransferPipes implements PipeFactory<TransferPipes.TransferPipe> {
 
     @Override
@@ -18,7 +18,7 @@ public final class TransferPipes implements PipeFactory<TransferPipes.TransferPi
         return new TransferPipe(new LinkedTransferQueue<>());
     }
 
-    /** A queue as a pipe. */
+    /** A pipe backed by a transfer queue. */
     record TransferPipe(LinkedTransferQueue<Integer> queue) implements Pipe {
 
         @Override

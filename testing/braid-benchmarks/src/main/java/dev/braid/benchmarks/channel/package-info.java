@@ -1,4 +1,4 @@
-/** Braid's channels and their peers: ways to pass elements from senders to receivers. */
+/** Adapts Braid's channels and competing implementations to a common interface for benchmarking. */
 @NullMarked
 package dev.braid.benchmarks.channel;
 

@@ -16,7 +16,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A whole run whose last task fails once all others wait: starts, parks, interrupts and joins their threads. */
+/**
+ * Measures a run whose last task fails once all the others are blocked, including starting, parking, interrupting and joining the threads.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

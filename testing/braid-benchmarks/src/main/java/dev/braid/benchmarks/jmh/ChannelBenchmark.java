@@ -14,7 +14,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The cost of a channel's own code: one thread sends and receives through a buffer, so no thread waits and no data changes its core. */
+/**
+ * Measures the uncontended cost of a channel. A single thread sends and receives through a buffer, so no thread blocks and no data moves
+ * between cores.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

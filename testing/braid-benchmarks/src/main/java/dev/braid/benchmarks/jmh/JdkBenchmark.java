@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The cost of the JDK's operations that the kernel uses: the lower bound of all other results on this machine. */
+/** Measures the JDK operations that Braid's kernel uses. Their cost is a lower bound for all other results on the same machine. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

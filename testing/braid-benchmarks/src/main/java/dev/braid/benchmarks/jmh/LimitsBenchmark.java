@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The time per task under shared limits that are not overloaded: tasks may have to queue, but none misses its deadline. */
+/** Measures the time per task under shared limits that are not overloaded: tasks may have to queue, but none misses its deadline. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -1,4 +1,4 @@
-/** JMH benchmarks of Braid's parts; {@code bench/jmh} runs them. */
+/** JMH microbenchmarks of Braid's components. Run them with {@code bench/jmh}. */
 @NullMarked
 package dev.braid.benchmarks.jmh;
 

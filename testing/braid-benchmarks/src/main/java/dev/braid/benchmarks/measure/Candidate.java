@@ -4,14 +4,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 
 /**
- * A candidate in a row: one way to do its work.
+ * One of the implementations that a {@link Row} compares.
  *
- * @param name the name in tables
+ * @param name the name shown in result tables
  * @param measurement does the work, checks the result, and returns the measured value in the row's unit
  */
 public record Candidate(String name, Callable<Double> measurement) {
 
-    /** Returns the same candidate, called from a virtual thread. */
+    /** Returns a copy of this candidate that runs its measurement on a virtual thread. */
     public Candidate onVirtualThread() {
         return new Candidate(name, () -> {
             var task = new FutureTask<>(measurement);

@@ -21,7 +21,7 @@ public record Result(Row row, List<Sample> samples) {
         return quantile(valuesOf(candidate), 0.5);
     }
 
-    /** Returns a quartile of a candidate's samples: the middle half lies between number 1 and number 3. */
+    /** Returns the given quartile of a candidate's samples: 1 for the lower quartile, or 3 for the upper. */
     public double quartile(String candidate, int number) {
         return quantile(valuesOf(candidate), number / 4.0);
     }
@@ -31,7 +31,7 @@ public record Result(Row row, List<Sample> samples) {
         return (int) samples.stream().mapToInt(Sample::round).distinct().count();
     }
 
-    /** Returns the median ratio of two candidates' values in the same round; NaN if one took no part. */
+    /** Returns the median of the per-round ratios between two candidates' values, or NaN if either candidate was not measured. */
     public double ratio(String one, String other) {
         Map<Integer, Double> others = new HashMap<>();
         for (Sample sample : samples) {
@@ -49,7 +49,7 @@ public record Result(Row row, List<Sample> samples) {
         return quantile(ratios.stream().sorted().toList(), 0.5);
     }
 
-    /** Returns the verdicts on the row's targets, without those whose candidates took no part. */
+    /** Returns a verdict for each of the row's targets, omitting targets whose candidates were not measured. */
     public List<Verdict> verdicts() {
         return row.targets().stream().map(target -> Verdict.of(this, target)).filter(Verdict::isKnown).toList();
     }

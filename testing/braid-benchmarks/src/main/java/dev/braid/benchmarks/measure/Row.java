@@ -9,9 +9,9 @@ import java.util.function.Supplier;
  * @param id the name on the command line
  * @param title describes the work
  * @param unit the unit of the values; lower values are better, unless the section says otherwise
- * @param turns how often a candidate runs in one turn
+ * @param turns how many times each candidate runs per round
  * @param candidates creates the candidates, in the process that measures them
- * @param targets the targets for Braid
+ * @param targets the performance targets for Braid
  */
 public record Row(
         String id, String title, String unit, Turns turns, Supplier<List<Candidate>> candidates, List<Target> targets) {}

@@ -9,15 +9,17 @@ import java.util.function.Consumer;
  * Measures a row in rounds, in which the candidates take turns.
  *
  * <p>On a shared machine, the same measurement varies by a factor of two from one minute to the next, and by a fifth between JVMs. JMH runs
- * benchmarks one after another, so its error bars hide that drift, whereas a comparison within a round cancels it out. The uncounted runs of
- * a {@linkplain Turns turn} collect the previous candidate's garbage. JMH is used only for parts that have no peer; on a dedicated machine
- * it could replace this class.
+ * benchmarks one after another, so its error bars hide that drift, whereas a comparison within a round cancels it out. A
+ * {@linkplain Turns turn} can start with unmeasured runs, which absorb the cost of collecting the previous candidate's garbage. JMH is used
+ * only for components that have no peer to compare with; on a dedicated machine it could replace this class.
  */
 public final class RowRunner {
 
     private RowRunner() {}
 
-    /** Runs {@code warmUps} rounds for the JIT compiler, then {@code rounds} measured ones, numbered from {@code first} on. */
+    /**
+     * Runs {@code warmUps} rounds to warm up the JIT compiler, then {@code rounds} measured rounds, whose numbers start at {@code first}.
+     */
     public static void run(Row row, int warmUps, int first, int rounds, Consumer<Sample> to) throws Exception {
         List<Candidate> candidates = new ArrayList<>(row.candidates().get());
         int measured = Math.min(rounds, row.turns().maxRounds());
@@ -28,7 +30,7 @@ public final class RowRunner {
                     to.accept(new Sample(candidate.name(), first + round, value));
                 }
             }
-            candidates.add(candidates.removeFirst()); // so that each round begins with another candidate
+            candidates.add(candidates.removeFirst()); // rotate, so that each round starts with a different candidate
         }
     }
 

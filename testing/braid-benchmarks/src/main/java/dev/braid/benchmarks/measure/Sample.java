@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.measure;
 
-/** The value of one candidate in one round. In a round each candidate has one turn. */
+/** The value measured for one candidate in one round. */
 public record Sample(String candidate, int round, double value) {
 
     /** Returns this sample as a line of text. */
@@ -9,9 +9,9 @@ public record Sample(String candidate, int round, double value) {
     }
 
     /**
-     * Returns the sample that {@link #toLine} wrote.
+     * Parses a line written by {@link #toLine}.
      *
-     * @throws IllegalArgumentException with the line, if it is not a sample
+     * @throws IllegalArgumentException if the line is not a sample; the message includes the line
      */
     public static Sample ofLine(String line) {
         String[] fields = line.split("\t", -1);

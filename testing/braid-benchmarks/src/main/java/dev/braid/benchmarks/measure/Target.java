@@ -3,16 +3,16 @@ package dev.braid.benchmarks.measure;
 import dev.braid.benchmarks.peer.Braid;
 import java.util.Locale;
 
-/** A target for Braid in a row. */
+/** A performance target that Braid should meet in a row. */
 public sealed interface Target {
 
-    /** Braid is ahead of a peer if the median ratio is below this, not just below 1. */
+    /** The median ratio below which Braid counts as being ahead of a peer. A ratio just under 1 is not enough. */
     double AHEAD = 0.95;
 
-    /** Returns the candidate beside which the target stands in tables. */
+    /** Returns the candidate next to which result tables show this target. */
     String candidate();
 
-    /** Braid's value must be at most {@code max} times that of the peer. */
+    /** Braid's value must be at most {@code max} times the peer's value. */
     record Ratio(String peer, double max) implements Target {
 
         @Override
@@ -27,7 +27,7 @@ public sealed interface Target {
         }
     }
 
-    /** The value of a variant, Braid with other settings, must be at most {@code max} times that of the peer. */
+    /** The value of a variant (Braid with different settings) must be at most {@code max} times the peer's value. */
     record VariantRatio(String variant, String peer, double max) implements Target {
 
         @Override
@@ -69,12 +69,12 @@ public sealed interface Target {
         }
     }
 
-    /** Returns the target to be at least {@code factor} times faster than a peer. */
+    /** Returns a target that requires Braid to be at least {@code factor} times faster than the peer. */
     static Target faster(double factor, String peer) {
         return new Ratio(peer, 1 / factor);
     }
 
-    /** Returns the target to be {@linkplain #AHEAD ahead} of a peer. */
+    /** Returns a target that requires Braid to be {@linkplain #AHEAD ahead} of the peer. */
     static Target ahead(String peer) {
         return new Ratio(peer, AHEAD);
     }

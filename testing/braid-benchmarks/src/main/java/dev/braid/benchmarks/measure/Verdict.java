@@ -5,7 +5,7 @@ import dev.braid.benchmarks.peer.Braid;
 /**
  * A target, and the measured value to compare with it.
  *
- * @param measured the ratio to the peer, or Braid's value; NaN if a candidate took no part
+ * @param measured the ratio to the peer, or Braid's value; NaN if a candidate was not measured
  */
 public record Verdict(Target target, double measured) {
 
@@ -20,7 +20,7 @@ public record Verdict(Target target, double measured) {
         return new Verdict(target, measured);
     }
 
-    /** Returns whether all candidates of the target took part. */
+    /** Returns whether every candidate that the target refers to was measured. */
     boolean isKnown() {
         return !Double.isNaN(measured);
     }

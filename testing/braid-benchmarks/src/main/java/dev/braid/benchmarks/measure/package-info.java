@@ -1,4 +1,4 @@
-/** Measures rows of candidates, which take turns, and compares the results with targets. */
+/** The measurement harness, which runs the candidates of each row in turn and compares the results with performance targets. */
 @NullMarked
 package dev.braid.benchmarks.measure;
 

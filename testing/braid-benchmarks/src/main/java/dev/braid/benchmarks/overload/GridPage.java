@@ -40,7 +40,10 @@ public final class GridPage {
 
     private GridPage() {}
 
-    /** Takes the page to write, followed by the results for arrival order, two thresholds, and this version. */
+    /**
+     * Writes the page. The arguments are the output file and the result files of three versions: "arrival order", "two thresholds" and the
+     * current one.
+     */
     public static void main(String[] args) throws IOException {
         Iterator<Result> arrivalOrder = read(args[1]);
         Iterator<Result> twoThresholds = read(args[2]);

@@ -3,7 +3,7 @@ package dev.braid.benchmarks.overload;
 import java.util.List;
 
 /**
- * What a workload achieved.
+ * The goodput and latency of a workload.
  *
  * @param percentAnswered the share of the counted requests that were answered
  * @param medianMillis the median latency of the answered requests, including their time in the queue; NaN if there were none

@@ -101,7 +101,7 @@ final class Trial {
         Context.sleep(ofHours(1));
     }
 
-    /** Takes 100 ms, unless it starts during the outage. */
+    /** Simulates a call that hangs if it starts during the given outage, and otherwise takes 100 ms. */
     void hangBetween(int fromSecond, int toSecond) throws InterruptedException {
         if (seconds() >= fromSecond && seconds() < toSecond) {
             hang();

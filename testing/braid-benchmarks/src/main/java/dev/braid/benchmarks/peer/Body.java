@@ -7,7 +7,7 @@ public interface Body {
     /** Returns the task's result. */
     Integer apply(Integer task) throws Exception;
 
-    /** As {@link #apply}, for peers that allow no checked exceptions. */
+    /** Like {@link #apply}, but for peers that do not allow checked exceptions. */
     default Integer applyUnchecked(Integer task) {
         try {
             return apply(task);

@@ -6,7 +6,7 @@ import java.util.List;
 /** Uses {@link FanOut#map}. */
 public record Braid(FanOut policy) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Braid";
 
     @Override

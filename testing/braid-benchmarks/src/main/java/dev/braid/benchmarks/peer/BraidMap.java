@@ -3,7 +3,7 @@ package dev.braid.benchmarks.peer;
 import dev.braid.FanOut;
 import java.util.List;
 
-/** Uses {@link FanOut#map} in rows where a pipeline has the name Braid. */
+/** Uses {@link FanOut#map} under a longer name, for rows in which the candidate named "Braid" is a pipeline. */
 public record BraidMap(FanOut policy) implements Peer {
 
     @Override

@@ -4,10 +4,10 @@ import dev.braid.FanOut;
 import dev.braid.pipeline.Pipeline;
 import java.util.List;
 
-/** Uses a pipeline with a parallel stage that keeps the order. */
+/** Uses a pipeline with an order-preserving parallel stage. */
 public record BraidPipeline(String name, FanOut policy) implements Peer {
 
-    /** Creates the candidate to which the targets apply. */
+    /** Creates the main Braid candidate, to which the performance targets apply. */
     public BraidPipeline(FanOut policy) {
         this(Braid.NAME, policy);
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 /** Uses {@code invokeAll} on an executor that starts a virtual thread for each task. */
 public record InvokeAll() implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "invokeAll, virtual threads";
 
     @Override

@@ -2,7 +2,7 @@ package dev.braid.benchmarks.peer;
 
 import java.util.List;
 
-/** Uses Kotlin's coroutines with {@code delay}, which sleeps without a thread. Ignores the body. */
+/** Uses Kotlin coroutines that call {@code delay}, which suspends without blocking a thread. The {@link Body} is ignored. */
 public record KotlinDelay(long millis) implements Peer {
 
     @Override

@@ -2,10 +2,10 @@ package dev.braid.benchmarks.peer;
 
 import java.util.List;
 
-/** Uses Kotlin's flow of {@code async} results, buffered and then awaited, which is the common way to keep the order. */
+/** Uses Kotlin's flow of {@code async} results, buffered and then awaited, which is the common way to preserve order. */
 public record KotlinFlow(Work work, Limit limit) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Kotlin Flow, buffered async";
 
     @Override

@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.peer;
 
-/** How many tasks run at once. */
+/** A concurrency limit: the maximum number of tasks that run at once. */
 public record Limit(int value) {
 
     /** No limit. */

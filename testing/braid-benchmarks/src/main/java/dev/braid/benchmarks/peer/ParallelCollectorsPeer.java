@@ -4,10 +4,10 @@ import com.pivovarit.collectors.ParallelCollectors;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Uses parallel-collectors, on the virtual threads that it starts. */
+/** Uses the parallel-collectors library, which starts its own virtual threads. */
 public record ParallelCollectorsPeer(Limit limit) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "parallel-collectors";
 
     @Override

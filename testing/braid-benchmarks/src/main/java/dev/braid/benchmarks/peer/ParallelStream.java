@@ -5,7 +5,7 @@ import java.util.List;
 /** Uses a parallel stream, on the common pool. */
 public record ParallelStream() implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "parallel stream";
 
     @Override

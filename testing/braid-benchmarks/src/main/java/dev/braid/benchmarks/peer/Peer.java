@@ -2,12 +2,12 @@ package dev.braid.benchmarks.peer;
 
 import java.util.List;
 
-/** A way to run a function on each of a list of tasks. */
+/** A library or idiom that applies a function to a list of tasks. */
 public interface Peer {
 
-    /** Returns the name in tables. */
+    /** Returns the name shown in result tables. */
     String name();
 
-    /** Returns the results of all tasks, ordered if the peer keeps the order. Throws if a task fails. */
+    /** Returns the results of all tasks, in input order if this peer preserves order. Throws if a task fails. */
     List<Integer> map(List<Integer> tasks, Body body) throws Exception;
 }

@@ -1,9 +1,9 @@
 package dev.braid.benchmarks.peer;
 
-/** Loads the peer that uses a preview API, and so has a source set of its own. */
+/** Reflectively loads the peer that uses a preview API and is therefore compiled in a separate source set. */
 public final class Preview {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String TASK_SCOPE = "StructuredTaskScope";
 
     private Preview() {}

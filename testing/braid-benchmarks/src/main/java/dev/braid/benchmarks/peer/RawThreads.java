@@ -6,10 +6,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a virtual thread for each task and waits at a latch: the lower bound for a thread per task. */
+/** Starts a virtual thread for each task and waits on a latch. This is the lower bound for any thread-per-task approach. */
 public record RawThreads() implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "raw virtual threads";
 
     @Override

@@ -5,10 +5,10 @@ import java.util.Objects;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Uses Reactor's {@code flatMap}, which does not keep the order, and so has less work than peers that do. */
+/** Uses Reactor's {@code flatMap}, which does not preserve order and therefore does less work than the ordered peers. */
 public record ReactorFlatMap(Work work, Limit limit) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Reactor flatMap";
 
     @Override

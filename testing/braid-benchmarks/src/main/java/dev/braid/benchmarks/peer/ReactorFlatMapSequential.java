@@ -5,10 +5,10 @@ import java.util.Objects;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Uses Reactor's {@code flatMapSequential}, which keeps the order. */
+/** Uses Reactor's {@code flatMapSequential}, which preserves order. */
 public record ReactorFlatMapSequential(Work work, Limit limit) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Reactor flatMapSequential";
 
     @Override

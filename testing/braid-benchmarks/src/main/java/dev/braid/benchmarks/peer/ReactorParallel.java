@@ -5,7 +5,7 @@ import java.util.Objects;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-/** Uses Reactor's {@code parallel}, which is meant for many short computations. It has one rail per core and does not keep the order. */
+/** Uses Reactor's {@code parallel}, which is meant for many short computations. It has one rail per core and does not preserve order. */
 public record ReactorParallel() implements Peer {
 
     @Override

@@ -2,7 +2,7 @@ package dev.braid.benchmarks.peer;
 
 import java.util.List;
 
-/** Gives a peer another name, for rows with several of one kind. */
+/** Renames a peer, so that a row can contain several peers of the same type. */
 public record RenamedPeer(String name, Peer peer) implements Peer {
 
     @Override

@@ -3,10 +3,10 @@ package dev.braid.benchmarks.peer;
 import io.reactivex.rxjava3.core.Flowable;
 import java.util.List;
 
-/** Uses RxJava's {@code concatMapEager}, which keeps the order. */
+/** Uses RxJava's {@code concatMapEager}, which preserves order. */
 public record RxJavaConcatMapEager(Work work, Limit limit) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "RxJava concatMapEager";
 
     @Override

@@ -3,7 +3,7 @@ package dev.braid.benchmarks.peer;
 import io.reactivex.rxjava3.core.Flowable;
 import java.util.List;
 
-/** Uses RxJava's {@code flatMap}, which does not keep the order. */
+/** Uses RxJava's {@code flatMap}, which does not preserve order. */
 public record RxJavaFlatMap(Work work, Limit limit) implements Peer {
 
     @Override

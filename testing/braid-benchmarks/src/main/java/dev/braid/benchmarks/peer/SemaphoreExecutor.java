@@ -3,10 +3,10 @@ package dev.braid.benchmarks.peer;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** Uses {@code CompletableFuture} on virtual threads, each of which waits for a semaphore before its task. */
+/** Uses {@code CompletableFuture} on virtual threads, each of which acquires a semaphore before running its task. */
 public record SemaphoreExecutor(Semaphore semaphore) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "virtual threads, Semaphore";
 
     public SemaphoreExecutor(Limit limit) {

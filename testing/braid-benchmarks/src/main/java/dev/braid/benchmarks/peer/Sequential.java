@@ -3,10 +3,10 @@ package dev.braid.benchmarks.peer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the tasks in a loop: the lower bound for work that does not gain from more cores. */
+/** Runs the tasks in a plain loop. This is the lower bound for work that does not benefit from more cores. */
 public record Sequential() implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "sequential loop";
 
     @Override

@@ -7,10 +7,10 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import java.util.List;
 
-/** Tracing written by hand: a virtual thread and a span for each task, below a span for the run. */
+/** Handwritten tracing that creates a virtual thread and a span for each task, under a parent span for the run. */
 public record TracedThreads(Tracer tracer) implements Peer {
 
-    /** The name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "raw virtual threads, traced by hand";
 
     @Override

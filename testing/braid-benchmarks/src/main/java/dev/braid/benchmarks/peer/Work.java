@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The kind of work. Peers that can choose their threads get the kind that suits it best. */
+/** Whether tasks are CPU-bound or blocking. Peers with a configurable executor use the executor best suited to the work. */
 public enum Work {
 
     /** Tasks that never block; they run on one thread per core. */
@@ -15,7 +15,8 @@ public enum Work {
     /** Tasks that may block; each runs on a virtual thread. */
     BLOCKING;
 
-    // Not the common pool, which has one thread fewer than cores: it expects the caller to help, as that of a parallel stream does.
+    // The common pool is unsuitable: it has one thread fewer than there are cores, because it expects the caller to help, as the caller of
+    // a parallel stream does.
     private static final ExecutorService CORES = Executors.newWorkStealingPool();
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();
     private static final Scheduler RX_VIRTUAL = Schedulers.from(VIRTUAL);

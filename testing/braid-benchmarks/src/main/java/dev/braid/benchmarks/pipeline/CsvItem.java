@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-/** A line of a CSV file, and the pipelines that parse such a file and add up the ids. */
+/** A parsed line of a CSV file. Also provides the pipelines that parse such a file and sum the IDs. */
 public record CsvItem(int id, String name, double price) {
 
     public static final String MAP = Braid.NAME + ", map";
@@ -26,7 +26,7 @@ public record CsvItem(int id, String name, double price) {
         return new CsvItem(Integer.parseInt(fields[0]), fields[1], Double.parseDouble(fields[2]));
     }
 
-    /** Makes a file with the ids from 0 on, which is deleted when this process ends. */
+    /** Creates a temporary CSV file with consecutive IDs starting at 0. The file is deleted when this process exits. */
     public static Path makeFile(int lines) throws IOException {
         Path file = Files.createTempFile("braid-benchmarks-", ".csv");
         file.toFile().deleteOnExit();
@@ -57,7 +57,7 @@ public record CsvItem(int id, String name, double price) {
         });
     }
 
-    @SuppressWarnings("StreamResourceLeak") // using(…) closes it
+    @SuppressWarnings("StreamResourceLeak") // Flux.using closes the stream
     private static NumberPipeline reactor(Path file) {
         return new NumberPipeline(Squares.REACTOR, _ -> Objects.requireNonNull(
                         Flux.using(() -> Files.lines(file), Flux::fromStream, Stream::close)

@@ -3,13 +3,13 @@ package dev.braid.benchmarks.pipeline;
 import java.nio.file.Path;
 
 /**
- * A way to compute the MD5 of all files below a folder.
+ * A strategy for computing the MD5 digest of every file in a directory tree.
  *
- * @param name the name in tables
+ * @param name the name shown in result tables
  */
 public record Digester(String name, Walk walk) {
 
-    /** Computes the MD5 of each file below {@code root}. */
+    /** Computes the MD5 digest of every file under {@code root}. */
     @FunctionalInterface
     public interface Walk {
         Digests digest(Path root) throws Exception;

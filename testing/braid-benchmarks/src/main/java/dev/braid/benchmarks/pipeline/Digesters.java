@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Creates all digesters except the Go program's. */
 public final class Digesters {
 
-    /** The name of the digester by {@code md5sum} in tables. */
+    /** The name shown in result tables for the digester that runs {@code md5sum}. */
     public static final String XARGS = "xargs -P md5sum";
 
     private static final int FILES_PER_PROCESS = 50;
@@ -35,14 +35,14 @@ public final class Digesters {
         return new Digester(Braid.NAME, root -> digests(root, files(root).parallel(FanOut.limit(limit), FileDigest::of)));
     }
 
-    /** Uses Braid, with results as completed, like the Go program. */
+    /** Uses Braid, with results in completion order, as in the Go program. */
     public static Digester braidUnordered(int limit) {
         return new Digester(
                 Braid.NAME + ", unordered",
                 root -> digests(root, files(root).parallelUnordered(FanOut.limit(limit), FileDigest::of)));
     }
 
-    @SuppressWarnings("StreamResourceLeak") // the pipeline closes it
+    @SuppressWarnings("StreamResourceLeak") // the pipeline closes the stream
     private static Pipeline<Path> files(Path root) throws IOException {
         return Pipeline.<Path>from(Files.walk(root)).filter(Files::isRegularFile);
     }
@@ -68,7 +68,7 @@ public final class Digesters {
         return Digests.of(root, digests);
     }
 
-    /** Uses the commands {@code find}, {@code xargs} and {@code md5sum}; empty if one is missing. */
+    /** Returns a digester that runs {@code find}, {@code xargs} and {@code md5sum}, or an empty stream if any of them is not installed. */
     public static Stream<Digester> xargs(int limit) {
         return Stream.of("find", "xargs", "md5sum").allMatch(Digesters::isOnPath)
                 ? Stream.of(new Digester(XARGS, root -> xargs(root, limit)))
@@ -81,8 +81,8 @@ public final class Digesters {
     }
 
     /**
-     * Each md5sum gets 50 files. Without -n xargs would start one md5sum for all of them. With many more files the output of one md5sum
-     * would not be written at once, and the lines of several could mix.
+     * Runs one md5sum process per 50 files. Without -n, xargs would pass all files to a single process. With much larger batches, md5sum
+     * would need several writes for its output, and the output of different processes could interleave.
      */
     private static Digests xargs(Path root, int limit) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(

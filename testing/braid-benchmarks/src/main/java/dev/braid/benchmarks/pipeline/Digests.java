@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The MD5s of all files below a folder, combined into one.
+ * A combined MD5 digest of all files in a directory tree.
  *
  * @param count the number of files
- * @param combined the MD5 of the lines that md5sum would write in that folder, sorted by path
+ * @param combined the MD5 digest of the lines that md5sum would print in the root directory, sorted by path
  */
 public record Digests(int count, String combined) {
 
-    /** Combines MD5s in hexadecimal, by file. Relative paths start at {@code root}. */
+    /** Combines the hexadecimal digests of individual files. Relative paths are resolved against {@code root}. */
     static Digests of(Path root, Map<Path, String> byFile) {
         SortedMap<String, String> sorted = new TreeMap<>();
         byFile.forEach((file, digest) -> sorted.put(root.relativize(root.resolve(file)).toString(), digest));

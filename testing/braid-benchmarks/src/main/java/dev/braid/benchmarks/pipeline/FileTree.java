@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * A tree of files in a temporary folder.
+ * A tree of files in a temporary directory.
  *
  * @param expected the MD5s of its files
  */
@@ -16,7 +16,7 @@ public record FileTree(Path root, Digests expected) implements AutoCloseable {
 
     private static final int FILES_PER_FOLDER = 100;
 
-    /** Makes a tree with the same files each time, in a new folder. */
+    /** Creates a tree with deterministic contents in a new temporary directory. */
     public static FileTree make(int files, int bytesPerFile) throws Exception {
         Path root = Files.createTempDirectory("braid-benchmarks-tree");
         var random = new Random(files);

@@ -9,10 +9,10 @@ import reactor.core.publisher.Flux;
 /** Pipelines with five stages, each of which maps a number to a number. */
 public final class FiveStages {
 
-    /** The name of the JDK's stream in tables. */
+    /** The name shown in result tables for the JDK stream. */
     public static final String STREAM = "stream";
 
-    /** The name of the loop in tables. */
+    /** The name shown in result tables for the plain loop. */
     public static final String LOOP = "plain loop";
 
     private FiveStages() {}
@@ -61,7 +61,7 @@ public final class FiveStages {
         });
     }
 
-    /** Uses a stream of boxed numbers, as the others do. */
+    /** Uses a JDK stream. The numbers are boxed, as they are in the other pipelines. */
     public static NumberPipeline stream() {
         return new NumberPipeline(STREAM, elements -> {
             var sum = new Sum();
@@ -77,7 +77,7 @@ public final class FiveStages {
         });
     }
 
-    /** Uses Reactor, in the subscriber's thread. */
+    /** Uses Reactor, on the subscriber's thread. */
     public static NumberPipeline reactor() {
         return new NumberPipeline("Reactor Flux", elements -> Objects.requireNonNull(Flux.range(0, elements)
                         .map(FiveStages::addOne)

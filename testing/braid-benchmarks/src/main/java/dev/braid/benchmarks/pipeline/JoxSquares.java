@@ -8,10 +8,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** The Go blog's program {@link Squares}, with Jox's channels between virtual threads. */
+/** The Go blog's {@link Squares} pipeline, implemented with Jox channels and virtual threads. */
 public final class JoxSquares {
 
-    /** The name in tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Jox channels";
 
     private final int capacity;
@@ -73,7 +73,10 @@ public final class JoxSquares {
         return Channel.newBufferedChannel(capacity);
     }
 
-    /** Runs a stage, then closes {@code out}, also after a failure: the sum then shows that elements are missing, and no stage hangs. */
+    /**
+     * Starts a stage that closes {@code out} even if it fails. A failure then shows up as a wrong sum instead of hanging the downstream
+     * stages.
+     */
     private void start(Channel<Long> out, Callable<?> stage) {
         var _ = threads.submit(() -> {
             try {

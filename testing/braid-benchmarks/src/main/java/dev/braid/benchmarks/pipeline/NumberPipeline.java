@@ -1,9 +1,9 @@
 package dev.braid.benchmarks.pipeline;
 
 /**
- * A pipeline whose input is the whole numbers from 0 on.
+ * A pipeline whose input is the consecutive integers starting at 0.
  *
- * @param name the name in tables
+ * @param name the name shown in result tables
  * @param flow the pipeline
  */
 public record NumberPipeline(String name, Flow flow) {

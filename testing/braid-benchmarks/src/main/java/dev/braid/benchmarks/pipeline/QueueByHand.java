@@ -5,10 +5,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A version by hand: two threads take numbers from a list and put their squares into a queue, from which the caller takes them. */
+/** A handwritten pipeline in which two threads take numbers from a list and put their squares on a queue that the caller drains. */
 public final class QueueByHand {
 
-    /** The name in tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "queue, by hand";
 
     private static final int THREADS = 2;
@@ -17,20 +17,20 @@ public final class QueueByHand {
 
     private final List<Long> numbers;
     private final BlockingQueue<Long> squares;
-    private final AtomicInteger next = new AtomicInteger(); // the index of the next number; claimed by the threads
-    private final AtomicInteger working = new AtomicInteger(THREADS); // the last thread to finish ends the queue
+    private final AtomicInteger next = new AtomicInteger(); // the index of the next unclaimed number
+    private final AtomicInteger working = new AtomicInteger(THREADS); // the last thread to finish enqueues END
 
     private QueueByHand(List<Long> numbers, int capacity) {
         this.numbers = numbers;
         this.squares = new ArrayBlockingQueue<>(capacity);
     }
 
-    /** Returns the pipeline over {@code numbers}, as many as the row has elements. */
+    /** Returns a pipeline that squares {@code numbers}. The size of the list must match the row's element count. */
     public static NumberPipeline pipeline(List<Long> numbers) {
         return new NumberPipeline(NAME, _ -> new QueueByHand(numbers, CAPACITY).sum());
     }
 
-    /** As the other {@code pipeline}, with a queue of the given capacity. */
+    /** Like {@link #pipeline(List)}, but with the given queue capacity. */
     public static NumberPipeline pipeline(List<Long> numbers, int capacity) {
         return new NumberPipeline("queue of %,d, by hand".formatted(capacity), _ -> new QueueByHand(numbers, capacity).sum());
     }

@@ -12,15 +12,15 @@ import reactor.core.scheduler.Schedulers;
 /** Pipelines that square numbers two at a time and add up the squares: gen → 2 × square → merge. */
 public final class Squares {
 
-    /** The name of Reactor's pipeline in tables. */
+    /** The name shown in result tables for the Reactor pipeline. */
     public static final String REACTOR = "Reactor parallel";
 
-    /** The name of Kotlin's pipeline in tables. */
+    /** The name shown in result tables for the Kotlin pipeline. */
     public static final String KOTLIN = "Kotlin flatMapMerge";
 
     private Squares() {}
 
-    /** Returns the sum of the squares of the numbers from 0 to before {@code elements}. */
+    /** Returns the sum of the squares of the numbers from 0 (inclusive) to {@code elements} (exclusive). */
     public static long expected(int elements) {
         long n = elements;
         return (n - 1) * n * (2 * n - 1) / 6;
@@ -31,12 +31,12 @@ public final class Squares {
         return number * number;
     }
 
-    /** Uses Braid in its most common form. */
+    /** Returns the main Braid candidate, which represents typical usage. */
     public static NumberPipeline braid(UnaryOperator<Pipeline<Long>> squaring) {
         return new NumberPipeline(Braid.NAME, flow(squaring));
     }
 
-    /** Uses Braid in another form, which the name in tables mentions. */
+    /** Returns a variant of the Braid candidate, with {@code form} appended to its name. */
     public static NumberPipeline braid(String form, UnaryOperator<Pipeline<Long>> squaring) {
         return new NumberPipeline(Braid.NAME + ", " + form, flow(squaring));
     }
@@ -52,7 +52,7 @@ public final class Squares {
         return sum.total();
     }
 
-    /** Uses two rails of Reactor. */
+    /** Uses Reactor's {@code parallel} with two rails. */
     public static NumberPipeline reactor() {
         return new NumberPipeline(REACTOR, elements -> Objects.requireNonNull(Flux.range(0, elements)
                         .parallel(2)
@@ -64,7 +64,7 @@ public final class Squares {
                 .total());
     }
 
-    /** Uses two rails of RxJava. */
+    /** Uses RxJava's {@code parallel} with two rails. */
     public static NumberPipeline rxJava() {
         return new NumberPipeline("RxJava parallel", elements -> Flowable.range(0, elements)
                 .parallel(2)
@@ -76,7 +76,7 @@ public final class Squares {
                 .total());
     }
 
-    /** Uses a Kotlin flow for each element, and collects two at once. */
+    /** Uses Kotlin's {@code flatMapMerge}, with one flow per element and a concurrency of 2. */
     public static NumberPipeline kotlin() {
         return new NumberPipeline(KOTLIN, Flows::squares);
     }

@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.pipeline;
 
-/** Adds up numbers without boxing the intermediate sums. For one thread at a time. */
+/** Adds up numbers without boxing the intermediate sums. Not thread-safe. */
 public final class Sum {
 
     private long total;

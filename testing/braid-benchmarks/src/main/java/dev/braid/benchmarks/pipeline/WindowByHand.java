@@ -9,8 +9,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Shows what a small window costs by itself. Two virtual threads run tasks, and the caller only acknowledges their results. There is no
- * queue, cancellation or timer, so a blocked task would hold back results forever.
+ * Isolates the cost of a small window of unread results. Two virtual threads run tasks, and the caller only acknowledges their results.
+ * There is no queue, cancellation or timer, so a blocked task would hold back results forever.
  */
 public final class WindowByHand {
 
@@ -28,7 +28,7 @@ public final class WindowByHand {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicIntegerArray parked = new AtomicIntegerArray(WORKERS);
 
-    // Written by the reader: how many results it has seen, and at which one to wake it.
+    // Written by the reader: the number of results it has seen, and the completion count at which a worker must wake it.
     private volatile int delivered;
     private volatile int awaited;
 
@@ -38,7 +38,7 @@ public final class WindowByHand {
         this.function = function;
     }
 
-    /** Returns the sum of the results for the numbers from 0 to before {@code tasks}. */
+    /** Returns the sum of the function's results for the numbers from 0 (inclusive) to {@code tasks} (exclusive). */
     public static long sum(int tasks, int window, IntUnaryOperator function) throws InterruptedException {
         return new WindowByHand(tasks, window, function).read();
     }

@@ -22,7 +22,7 @@ import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
-/** Draws a line for each candidate through its medians in a section's rows. */
+/** Draws a line chart of a section, with one line per candidate and one point per row. */
 final class LineChart {
 
     static final int HEIGHT = 480;

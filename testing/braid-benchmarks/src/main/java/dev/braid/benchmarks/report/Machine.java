@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The machine and the software of a measurement.
+ * The hardware and software on which a benchmark ran.
  *
  * @param versions the versions of the JDK and of all peers
  */

@@ -20,7 +20,10 @@ final class Numbers {
         return !Double.isFinite(ratio) ? "–" : String.format(Locale.ROOT, ratio < 0.1 ? "%.4f" : "%.3f", ratio);
     }
 
-    /** Returns the target and whether it was met, with the ratio of a variant, for which tables have no column. */
+    /**
+     * Formats a target and whether it was met. For a variant's target, also includes the measured ratio, which has no table column of its
+     * own.
+     */
     static String verdict(Verdict verdict) {
         String ratio = verdict.target() instanceof Target.VariantRatio ? ratio(verdict.measured()) + ", " : "";
         return verdict.target() + ": " + ratio + (verdict.isMet() ? "met" : "**missed**");

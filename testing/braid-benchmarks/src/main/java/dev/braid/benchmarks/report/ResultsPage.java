@@ -16,10 +16,10 @@ public record ResultsPage(Path file) {
     /** A section and its results. */
     public record Part(Section section, List<Result> results) {}
 
-    /** A candidate's line in a table; its figures are as they stand there. */
+    /** A candidate's line in a result table, with its figures as printed. */
     record Line(String candidate, String median, double ratio) {}
 
-    /** Writes the page anew. */
+    /** Writes the page, replacing any existing file. */
     public void write(String title, Machine machine, int rounds, List<Part> parts) throws IOException {
         var text = new StringBuilder();
         text.append("# Results: %s%n%n".formatted(title));
@@ -32,7 +32,7 @@ public record ResultsPage(Path file) {
         Files.writeString(file, text.toString().stripTrailing() + "\n");
     }
 
-    /** Names the missed targets; their figures stand in the sections. */
+    /** Appends a table of the candidates with missed targets. The figures themselves appear in the individual sections. */
     private static void appendMissed(StringBuilder text, List<Part> parts) {
         String rows = parts.stream()
                 .filter(part -> !missed(part).isEmpty())
@@ -73,12 +73,12 @@ public record ResultsPage(Path file) {
         }
     }
 
-    /** Returns the beginning of a table's first line, by which {@link #table} finds it. */
+    /** Returns the start of a table's header line, which {@link #table} uses to locate the table. */
     private static String header(Row row) {
         return "| %s | %s |".formatted(row.title(), row.unit());
     }
 
-    /** Returns the verdicts on the targets that stand beside a candidate. */
+    /** Formats the verdicts to show on the given candidate's line. */
     private static String targets(Result result, String candidate) {
         return result.verdicts().stream()
                 .filter(verdict -> verdict.target().candidate().equals(candidate))
@@ -86,13 +86,13 @@ public record ResultsPage(Path file) {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Returns the table of {@code row}, the fastest first; empty if the row has not been measured yet. */
+    /** Reads the table for {@code row}, fastest candidate first. Returns an empty list if the row has not been measured yet. */
     List<Line> table(Row row) throws IOException {
         return Files.readAllLines(file).stream()
                 .dropWhile(line -> !line.startsWith(header(row)))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))
-                .map(line -> line.split(" *\\| *", -1)) // the first cell is number 1
+                .map(line -> line.split(" *\\| *", -1)) // the line starts with a separator, so the first cell is at index 1
                 .map(cells -> new Line(cells[1].replace("*", ""), cells[2], Double.parseDouble(cells[4])))
                 .toList();
     }

@@ -28,12 +28,12 @@ public record Summary(Path file, Path results) {
     private static final String BEGIN = "<!-- results: begin; written by testing/braid-benchmarks/bench/side-by-side -->\n";
     private static final String END = "<!-- results: end -->";
 
-    /** Writes the table in place of the old one. */
+    /** Regenerates the table in the overview page. */
     public void write() throws IOException {
         Files.writeString(file, text());
     }
 
-    /** Returns the page with the table as the results say. Claims that have no results yet are left out. */
+    /** Returns the text of the page, with the table regenerated from the stored results. Claims that have no results yet are omitted. */
     String text() throws IOException {
         String before = Files.readString(file);
         int begin = before.indexOf(BEGIN);

@@ -36,7 +36,7 @@ final class BoundedExecutors {
         return row(id, "%,d futures that %s, limit 64".formatted(tasks, work), "ns per future", measurement::nanosPerTask);
     }
 
-    /** What most requests to a service need. */
+    /** Returns a row with only a few futures, which is typical of a request to a service. */
     private static Row fewFutures(int calls) {
         var measurement = new MapMeasurement(5, MapMeasurement::trivial, calls);
         return row("executor-5", "5 futures that do trivial work, limit 64", "µs for all 5", peer -> measurement.microsPerCall(peer, 0));

@@ -28,7 +28,7 @@ final class Channels {
 
     private Channels() {}
 
-    /** Returns the channels between threads, which can do all of this, including select. */
+    /** Returns the thread-based channel implementations, which support every topology, including select. */
     private static Stream<PipeFactory<?>> channels() {
         return Stream.of(new BraidPipes(), new JoxPipes());
     }
@@ -129,7 +129,9 @@ final class Channels {
                 targets(topology));
     }
 
-    /** With one sender and one receiver, small channels also have the JDK's queues to compete with. */
+    /**
+     * Returns the performance targets. With one sender, one receiver and a small capacity, Braid must also compete with the JDK's queues.
+     */
     private static List<Target> targets(Topology topology) {
         boolean isSmallPair = topology instanceof Topology.ManyToMany(int capacity, int senders, int receivers, int _)
                 && capacity <= 16

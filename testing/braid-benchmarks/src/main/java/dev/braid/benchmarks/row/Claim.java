@@ -21,9 +21,9 @@ import java.util.Set;
 /**
  * A line of the table in {@code results/README.md}.
  *
- * @param row the id of the row that measures it
- * @param work the label for new readers; where the candidates do different work, it says so in parentheses
- * @param usualPeer the candidate that most Java programmers would write for it
+ * @param row the ID of the benchmark row that supplies the figures
+ * @param work a description of the workload for newcomers, noting in parentheses any differences in the work that the candidates do
+ * @param usualPeer the candidate that most Java programmers would choose for this workload
  */
 public record Claim(String row, String work, String usualPeer) {
 
@@ -76,15 +76,15 @@ public record Claim(String row, String work, String usualPeer) {
             new Claim("page-latency", "Spring Boot page, 12 HTTP calls (Braid adds spans, metrics, the MDC and a live dashboard)",
                     ShopPages.FUTURES));
 
-    /** Candidates that show how fast the work could be, but do less of it or nothing in parallel. */
+    /** Candidates that serve only as lower bounds, because they do less work or do nothing in parallel. */
     private static final Set<String> LOWER_BOUNDS = Set.of(Sequential.NAME, FiveStages.LOOP, SlowHead.IDEAL, Telemetry.UNTRACED);
 
-    /** Returns the row's claims: one or none. */
+    /** Returns the claim for the given row as a single-element list, or an empty list if there is none. */
     public static List<Claim> of(Row row) {
         return ALL.stream().filter(claim -> claim.row().equals(row.id())).toList();
     }
 
-    /** Returns whether a candidate is a peer: neither Braid in some form nor a lower bound. */
+    /** Returns whether a candidate is a competitor, as opposed to a Braid variant or a lower bound. */
     public static boolean isPeer(String candidate) {
         return !candidate.startsWith(Braid.NAME) && !LOWER_BOUNDS.contains(candidate);
     }

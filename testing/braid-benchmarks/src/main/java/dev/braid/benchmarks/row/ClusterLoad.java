@@ -18,7 +18,7 @@ final class ClusterLoad {
 
     private static final Duration MAX_START_TIME = Duration.ofMinutes(5);
 
-    /** Static, because tasks are serialized. */
+    /** Counts started tasks. The counter is static because a serialized task would update only a copy of a captured counter. */
     private static final LongAdder STARTED = new LongAdder();
 
     private ClusterLoad() {}
@@ -36,7 +36,7 @@ final class ClusterLoad {
         return millis;
     }
 
-    /** Makes calls with trivial tasks, one call after the other. */
+    /** Makes the given number of calls in sequence, each with trivial tasks. */
     static void call(RemoteFanOut policy, int calls, int tasksPerCall) throws InterruptedException {
         for (int i = 0; i < calls; i++) {
             policy.map(Collections.nCopies(tasksPerCall, 0), ClusterLoad::task);
@@ -83,7 +83,7 @@ final class ClusterLoad {
         }
     }
 
-    /** Returns by how much a counter grows per second. */
+    /** Samples a counter twice, {@code millis} apart, and returns its increase per second. */
     static double perSecond(Callable<Double> counter, int millis) throws Exception {
         double before = counter.call();
         long start = System.nanoTime();

@@ -92,7 +92,7 @@ final class Clusters {
                                 List.of(new Candidate(Braid.NAME, Clusters::millisToRunAgain)), List.of(new Target.Value(2_000)))));
     }
 
-    /** Starts members, which end with this process. */
+    /** Starts the members and returns a client connected to them. The members exit when this process does. */
     private static HazelcastInstance start(int members) {
         return connect(startProcesses(members));
     }
@@ -144,7 +144,7 @@ final class Clusters {
         FanOut.unlimited().on(cluster).forEach(numbers(tasks), Clusters::sleep);
     }
 
-    /** Lets members run tasks before the first round: four JIT compilers share the processors, and so need longer than one. */
+    /** Runs tasks on the members before the first round. Extra warmup is needed because the JIT compilers of four JVMs share the CPUs. */
     private static void warmUp(Engine cluster, int tasks) {
         try {
             sleep(cluster, tasks);
@@ -185,7 +185,10 @@ final class Clusters {
         }
     }
 
-    /** The first task fails a second after the others have begun to wait. */
+    /**
+     * Returns the time from a task's failure until the call throws. The first task fails after one second, while the others are still
+     * asleep.
+     */
     private static double millisToStop(Engine cluster) throws InterruptedException {
         try {
             FanOut.unlimited().on(cluster).forEach(numbers(MEMBERS * SLOTS), Clusters::failOrWait);
@@ -220,7 +223,10 @@ final class Clusters {
         }
     }
 
-    /** Returns when the task has begun if it was at another member before; waits there until the other member has died. */
+    /**
+     * On a retry, returns the time at which the attempt started. The first attempt sleeps until after a member has been killed, and returns
+     * 0.
+     */
     private static long beginAgain(int task) throws InterruptedException {
         int attempt = RemoteTask.current().orElseThrow().attempt();
         if (attempt == 1) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures tasks that compute and never block. */
+/** Measures CPU-bound tasks. */
 final class ComputingTasks {
 
     private ComputingTasks() {}

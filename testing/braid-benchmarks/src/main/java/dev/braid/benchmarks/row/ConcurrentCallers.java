@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
-/** Measures small calls from many threads on one core up to all, which exposes state that independent calls share. */
+/** Measures small calls from many concurrent threads on an increasing number of cores, to expose contention between independent calls. */
 final class ConcurrentCallers {
 
     private static final int CALLERS_PER_CORE = 4;
@@ -43,7 +43,7 @@ final class ConcurrentCallers {
                 cores.stream().map(count -> new ConcurrentCallers(count, size).row()).toList());
     }
 
-    /** Returns the powers of two below {@code all}, and {@code all}. */
+    /** Returns the powers of two below {@code all}, followed by {@code all} itself. */
     static List<Integer> coreCounts(int all) {
         return IntStream.concat(IntStream.iterate(1, count -> count < all, count -> 2 * count), IntStream.of(all)).boxed().toList();
     }
@@ -79,7 +79,7 @@ final class ConcurrentCallers {
 
     private double nanosPerCall(Callable<Boolean> caller) throws Exception {
         var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-        scheduler.setParallelism(cores); // each row has its own JVM
+        scheduler.setParallelism(cores); // no need to restore this, because each row has its own JVM
         long start = System.nanoTime();
         invokeAll(Collections.nCopies(CALLERS_PER_CORE * cores, caller));
         return (double) (System.nanoTime() - start) / CALLERS_PER_CORE / callsPerCaller;

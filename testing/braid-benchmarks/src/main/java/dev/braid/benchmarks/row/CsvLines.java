@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Measures a parallel stage that computes for less than a microsecond: the parsing of a line. */
+/** Measures a parallel stage that parses CSV lines, which takes less than a microsecond per element. */
 final class CsvLines {
 
     private CsvLines() {}

@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
  */
 final class FirstCallProcess {
 
-    // Strings, because Enum.valueOf uses reflection, which initializes method handles.
+    // These are strings rather than an enum because Enum.valueOf uses reflection, which would initialize method handles before the call.
     static final String PLAIN = "plain";
     static final String OPTIONS = "options";
     static final String PIPELINE = "pipeline";

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Measures the time from the first failure, with very many blocked siblings, until the call has returned and no task runs. */
+/** Measures how long a call takes to cancel and join a large number of blocked tasks after one task fails. */
 final class FirstFailure {
 
     private static final long FOREVER_MILLIS = 3_600_000;

@@ -6,7 +6,7 @@ import dev.braid.benchmarks.pipeline.FiveStages;
 import dev.braid.benchmarks.pipeline.NumberPipeline;
 import java.util.List;
 
-/** Measures the cost of simple stages that run in one thread. */
+/** Measures the cost of simple stages that run on a single thread. */
 final class FusedStages {
 
     private FusedStages() {}

@@ -9,16 +9,19 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the Go program, which measures itself on requests from its standard input. Its source is in {@code src/main/go}. */
+/**
+ * Drives the Go benchmark program, which reads requests from standard input and reports its own timings. Its source is in
+ * {@code src/main/go}.
+ */
 public final class GoProcess {
 
-    /** The candidate's name in all tables. */
+    /** The name shown in result tables. */
     public static final String NAME = "Go, by hand";
 
-    /** The system property with the path of the program. Without it, Go takes no part. */
+    /** The name of the system property that holds the program's path. If the property is not set, Go is not measured. */
     public static final String PROGRAM = "braid.benchmarks.go";
 
-    private static @Nullable GoProcess instance; // the one process, started at the first request
+    private static @Nullable GoProcess instance; // started lazily by the first request
 
     private final Process process;
     private final Writer requests;
@@ -37,7 +40,7 @@ public final class GoProcess {
         return candidate(() -> body, tasks, limit, calls, toUnit);
     }
 
-    /** As the other {@code candidate}, for a body that is known only at the time of the measurement. */
+    /** Like the other overload, but computes {@code body} when the measurement runs. */
     static Stream<Candidate> candidate(Callable<String> body, int tasks, int limit, int calls, UnitConversion toUnit) {
         String program = System.getProperty(PROGRAM);
         if (program == null) {
@@ -48,13 +51,13 @@ public final class GoProcess {
                 () -> toUnit.apply(instance(program).ask("%s %d %d %d%n".formatted(body.call(), tasks, limit, calls)))));
     }
 
-    /** Converts the program's answer to the row's unit. */
+    /** Converts the nanoseconds reported by the program to the row's unit. */
     @FunctionalInterface
     interface UnitConversion {
         double apply(double nanos);
     }
 
-    /** Returns all candidates of a row: those in this process, then the Go program's. */
+    /** Returns the in-process candidates followed by the Go candidate, if any. */
     static List<Candidate> combine(Stream<Candidate> here, Stream<Candidate> go) {
         return Stream.concat(here, go).toList();
     }
@@ -78,10 +81,10 @@ public final class GoProcess {
         return Double.parseDouble(response);
     }
 
-    /** Ends the program, if it runs. */
+    /** Stops the program if it is running. */
     public static void stop() throws IOException, InterruptedException {
         if (instance != null) {
-            instance.requests.close(); // the program ends with its input
+            instance.requests.close(); // the program exits at end of input
             instance.process.waitFor();
             instance = null;
         }

@@ -83,7 +83,7 @@ final class Goodput {
                 load > 100 ? List.of(new Target.Minimum(90)) : List.of());
     }
 
-    /** Sends requests on schedule, however many are still waiting, and returns the goodput. */
+    /** Sends requests on schedule, regardless of how many are outstanding, and returns the goodput. */
     private double measure(int load, Server server) throws InterruptedException, ExecutionException {
         double meanGapNanos = 1e9 / (CAPACITY_PER_SECOND * load / 100);
         long from = rampUp.toNanos();
@@ -131,7 +131,10 @@ final class Goodput {
         return deadline -> bulkhead.tryAcquirePermission() && call(deadline, bulkhead::onComplete);
     }
 
-    /** Gives up at the deadline like a client with a timeout, so a peer needs no second thread or interrupt to free its permit. */
+    /**
+     * Simulates a call that times out by itself at the deadline, so that the peers need no second thread or interrupt to release the
+     * permit.
+     */
     private static boolean call(long deadline, Runnable release) throws InterruptedException {
         try {
             long remaining = deadline - System.nanoTime();

@@ -52,7 +52,10 @@ final class HandOver {
                         .toList());
     }
 
-    /** At limit 2 the usual window has no target: it holds four results, so the reader waits as often as with a queue of four. */
+    /**
+     * Returns the performance targets. At a concurrency limit of 2, the default window has no target, because it holds only four results
+     * and the reader blocks as often as it would on a four-element queue.
+     */
     private static List<Target> targets(int limit) {
         Stream<Target> usual = limit == 2
                 ? Stream.empty()

@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/** Measures what {@link CancellableJdbc} adds to statements that are never cancelled. */
+/** Measures the overhead that {@link CancellableJdbc} adds to statements that are never cancelled. */
 final class JdbcCalls {
 
     private static final String BARE_POOL = "HikariCP";
@@ -68,7 +68,7 @@ final class JdbcCalls {
                         () -> candidates(url.get(), queries).stream().map(JdbcCalls::inTask).toList(), List.of()));
     }
 
-    /** The server stops when the row's process exits. */
+    /** Starts PostgreSQL and returns its URL. The server stops when this process exits. */
     private static String startPostgresql() {
         try {
             return DatabaseServer.start(Database.POSTGRESQL).url();

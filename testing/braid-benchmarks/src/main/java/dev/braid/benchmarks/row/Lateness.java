@@ -17,7 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Measures how late the timers of other threads fire while tasks compute. */
+/** Measures how late other threads' timers fire while CPU-bound tasks run. */
 final class Lateness {
 
     private static final long PERIOD_MILLIS = 5;
@@ -59,8 +59,8 @@ final class Lateness {
     }
 
     /**
-     * Returns how late each timer was, sorted. Timers are due at fixed times. A wakeup so late that it misses the next timers counts for
-     * them, too; else one long delay would be a single value among many short ones.
+     * Returns the delay of each tick of a fixed-rate timer, in ascending order. If a wakeup is so late that it misses subsequent ticks, a
+     * delay is recorded for each of them. Otherwise, a long stall would count as a single value among many short ones.
      */
     private static List<Double> latenesses(Future<?> call) throws InterruptedException {
         List<Double> delays = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Measures one or several calls that map a list of numbers. */
+/** Measures one or more calls that map a list of numbers. */
 record MapMeasurement(List<Integer> tasks, Body body, int calls) {
 
     MapMeasurement(int tasks, Body body, int calls) {
@@ -30,12 +30,12 @@ record MapMeasurement(List<Integer> tasks, Body body, int calls) {
         return new Candidate(peer.name(), () -> nanos(peer) / tasks.size());
     }
 
-    /** Measures the time of all calls together. */
+    /** Measures the total time of all calls. */
     Candidate in(TimeUnit unit, Peer peer) {
         return new Candidate(peer.name(), () -> nanos(peer) / unit.toNanos(1));
     }
 
-    /** Measures the average time of a call, less that of its longest task. */
+    /** Measures the average time per call, minus the duration of the longest task. */
     Candidate microsPerCall(Peer peer, double longestTaskMicros) {
         return new Candidate(peer.name(), () -> nanos(peer) / 1e3 / calls - longestTaskMicros);
     }
@@ -50,7 +50,7 @@ record MapMeasurement(List<Integer> tasks, Body body, int calls) {
         });
     }
 
-    /** Returns the time of all calls. Checks the results of the last one only, after the measurement. */
+    /** Returns the total time of all calls. Only the last call's results are checked, outside the timed section. */
     private double nanos(Peer peer) throws Exception {
         List<Integer> results = List.of();
         long start = System.nanoTime();

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Measures trivial tasks of which one in a hundred blocks, like a cache in front of a slow service. */
 final class OnePercent {
 
-    /** Reactor's default; without a limit the time per task would grow with the number of tasks. */
+    /** Reactor's default concurrency. Without a limit, the time per task would grow with the number of tasks. */
     private static final Limit FLAT_MAP_LIMIT = new Limit(256);
 
     private OnePercent() {}

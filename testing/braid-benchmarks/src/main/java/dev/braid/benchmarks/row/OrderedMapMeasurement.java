@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Measures a map over a list of numbers that must add one to each and keep the order. */
+/** Measures a call that adds one to each number in a list, and checks that the results are in input order. */
 record OrderedMapMeasurement(List<Integer> tasks, Body body, List<Integer> expected) {
 
     OrderedMapMeasurement(int tasks, Body body) {
@@ -19,7 +19,7 @@ record OrderedMapMeasurement(List<Integer> tasks, Body body, List<Integer> expec
         return new Candidate(peer.name(), () -> nanos(peer) / tasks.size());
     }
 
-    /** Measures the time of the whole list. */
+    /** Measures the time to map the whole list. */
     Candidate in(TimeUnit unit, Peer peer) {
         return new Candidate(peer.name(), () -> nanos(peer) / unit.toNanos(1));
     }

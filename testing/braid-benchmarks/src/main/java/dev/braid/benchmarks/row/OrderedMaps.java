@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Measures parallel stages that keep the order. */
+/** Measures order-preserving parallel stages. */
 final class OrderedMaps {
 
     private static final int LIMIT = 64;
@@ -144,7 +144,7 @@ final class OrderedMaps {
                 new KotlinFlow(work, limit));
     }
 
-    /** Returns two candidates for reference, which are no pipelines and do not suit blocking work. */
+    /** Returns two reference candidates, which are not pipelines and are unsuitable for blocking work. */
     private static Stream<Peer> references() {
         return Stream.of(new ParallelStream(), new Sequential());
     }

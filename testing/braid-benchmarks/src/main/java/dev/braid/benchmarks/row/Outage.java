@@ -65,7 +65,7 @@ final class Outage {
         return cpu / 1e3 / tasks.size();
     }
 
-    /** Has no stack trace, because filling one in would hide the timeout's cost. */
+    /** An exception without a stack trace. The cost of filling in stack traces would mask the cost of the timeout. */
     private static final class RefusedException extends IOException {
 
         private static final long serialVersionUID = 1;

@@ -24,7 +24,7 @@ public enum Page {
     SPRING("spring", Sections::spring);
 
     private final String id;
-    @SuppressWarnings("ImmutableEnumChecker") // a method reference
+    @SuppressWarnings("ImmutableEnumChecker") // always a stateless method reference
     private final Function<Size, List<Section>> sections;
 
     Page(String id, Function<Size, List<Section>> sections) {
@@ -35,7 +35,7 @@ public enum Page {
     /**
      * Returns the page with the given id.
      *
-     * @throws IllegalArgumentException if no page has it
+     * @throws IllegalArgumentException if there is no such page
      */
     public static Page withId(String id) {
         return Arrays.stream(values())
@@ -44,22 +44,22 @@ public enum Page {
                 .orElseThrow(() -> new IllegalArgumentException("no page is called " + id + "; there are " + ids()));
     }
 
-    /** Returns the ids of all pages, for people to read. */
+    /** Returns a comma-separated list of all page IDs, for use in messages. */
     public static String ids() {
         return Arrays.stream(values()).map(Page::id).collect(Collectors.joining(", "));
     }
 
-    /** Returns the name on the command line. */
+    /** Returns the name that selects this page on the command line. */
     public String id() {
         return id;
     }
 
-    /** Returns the name of the file in the folder of results. */
+    /** Returns the name of this page's file in the results directory. */
     public String file() {
         return id + ".md";
     }
 
-    /** Returns the page's sections in the order of the tables. */
+    /** Returns this page's sections in display order. */
     public List<Section> sections(Size size) {
         return sections.apply(size);
     }

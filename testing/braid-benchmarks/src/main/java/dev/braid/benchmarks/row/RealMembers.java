@@ -31,7 +31,7 @@ final class RealMembers {
     private static final MemberProfile PROFILE = MemberProfile.ofSlots(ClusterLoad.SLOTS);
     private static final ThreadCpuClock CPU = new ThreadCpuClock();
 
-    /** Callers that use some members, and the running totals that are measured. */
+    /** The system being measured: its callers, the number of members they use, and functions that read its cumulative counters. */
     private record Subject(
             List<RemoteFanOut> callers, int members, Callable<Double> cpuMicros, Callable<Long> requests, Callable<Long> started) {}
 

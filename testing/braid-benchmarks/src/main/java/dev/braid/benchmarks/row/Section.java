@@ -26,10 +26,10 @@ public record Section(String title, String text, List<Row> rows, Optional<Chart>
     /** A bar for each candidate in each row. */
     public record Bars(String id) implements Chart {}
 
-    /** A line for each candidate, over an x-axis that has one of the {@code values} for each row. */
+    /** A chart with one line per candidate, where {@code values} holds the x-coordinate of each row. */
     public record Lines(String id, String axis, List<Integer> values) implements Chart {}
 
-    /** Like {@link Lines}, but with a logarithmic x-axis, and each value divided by the {@code baseline} candidate's. */
+    /** Like {@link Lines}, but with a logarithmic x-axis, and with values shown relative to the {@code baseline} candidate. */
     public record Ratios(String id, String axis, List<Integer> values, String baseline) implements Chart {}
 
     public Section(String title, String text, List<Row> rows) {

@@ -4,12 +4,12 @@ import dev.braid.benchmarks.measure.Row;
 import java.util.Arrays;
 import java.util.List;
 
-/** All comparisons. */
+/** The catalog of all benchmark sections, grouped by results page. */
 public final class Sections {
 
     private Sections() {}
 
-    /** Returns the sections of all pages in the order of the tables. */
+    /** Returns the sections of all pages in display order. */
     public static List<Section> all(Size size) {
         return Arrays.stream(Page.values()).flatMap(page -> page.sections(size).stream()).toList();
     }

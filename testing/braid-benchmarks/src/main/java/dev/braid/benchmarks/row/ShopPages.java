@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Measures a page of a web shop in Spring Boot, whose twelve sections come from twelve calls. */
+/** Measures a Spring Boot web shop's product page, which makes one call for each of its twelve sections. */
 final class ShopPages {
 
     static final String FUTURES = "CompletableFuture and Resilience4j";
@@ -27,10 +27,10 @@ final class ShopPages {
 
     private ShopPages() {}
 
-    /** One way to write the page. */
+    /** One implementation of the page. */
     private record Version(String name, String path, String controller) {}
 
-    /** Measures one page, or many. */
+    /** Measures one or more requests for a page. */
     private interface Measurement {
         double of(ShopProcess shop, String page) throws IOException, InterruptedException;
     }
@@ -51,12 +51,12 @@ final class ShopPages {
                             long first = shop.spans();
                             long second = shop.spans();
                             shop.get(page);
-                            return shop.spans() - second - (second - first); // each question has spans, too
+                            return shop.spans() - second - (second - first); // subtract the spans created by querying the count
                         }),
                         new Row("page-lines", "a page of 12 calls", "lines", Turns.ONE, ShopPages::lines, List.of(Target.ahead(FUTURES)))));
     }
 
-    /** Gets the page many times, and measures that by a clock that counts nanoseconds. */
+    /** Returns a measurement of the mean time per page request, according to the given nanosecond clock. */
     private static Measurement millisPerPage(int pages, ToLongFunction<ShopProcess> clock) {
         return (shop, page) -> {
             long start = clock.applyAsLong(shop);
@@ -67,7 +67,11 @@ final class ShopPages {
         };
     }
 
-    /** @param uncounted the number of pages of each version that the shop serves before: the JIT compiler needs thousands */
+    /**
+     * Returns a row that starts the shop and measures each version of the page.
+     *
+     * @param uncounted the number of warmup requests per version; the JIT compiler needs thousands
+     */
     private static Row row(String id, String unit, List<Target> targets, int uncounted, Measurement measurement) {
         return new Row(
                 id,
@@ -100,7 +104,7 @@ final class ShopPages {
         return VERSIONS.stream().map(version -> new Candidate(version.name, () -> linesOf(version.controller))).toList();
     }
 
-    /** Counts the lines of a class with code, without imports. */
+    /** Counts the lines of code in a class, excluding blank lines, Javadoc, imports and the package declaration. */
     private static double linesOf(String type) {
         Path source = Path.of(System.getProperty("braid.benchmarks.home", "testing/braid-benchmarks"),
                 "../../examples/braid-examples-service/src/main/java/dev/braid/examples", type + ".java");

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The web shop of {@code braid-examples-service} in a process of its own, and the service that its pages ask. */
+/** Runs the web shop from {@code braid-examples-service} in a separate process, and provides the backend service that its pages call. */
 final class ShopProcess {
 
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
@@ -35,13 +35,13 @@ final class ShopProcess {
         this.address = "http://localhost:" + port;
     }
 
-    /** Starts the shop, which ends with this JVM. Each section takes {@code millis} to answer. */
+    /** Starts the shop, which is killed when this JVM exits. The backend takes {@code millis} to respond for each section. */
     static ShopProcess start(int millis) {
         try {
             Path shop = Path.of(System.getProperty("braid.benchmarks.home", "testing/braid-benchmarks"), "target", "braid-examples-service.jar");
             Process process = new ProcessBuilder(List.of(
                             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                            "-Xms512m", // or each process has a heap of its own choice, and another share of garbage collection
+                            "-Xms512m", // a fixed heap size keeps the GC overhead comparable between processes
                             "-Xmx512m",
                             "-jar",
                             shop.toString(),
@@ -49,7 +49,7 @@ final class ShopProcess {
                             "--server.port=0",
                             "--management.tracing.sampling.probability=1.0",
                             "--management.otlp.metrics.export.enabled=false",
-                            "--braid.fan-out.sections.task-timeout=10s", // the first calls load classes
+                            "--braid.fan-out.sections.task-timeout=10s", // the first calls are slow because they load classes
                             "--shop.section-service=http://localhost:" + startSections(millis) + "/{section}/{product}"))
                     .redirectErrorStream(true)
                     .start();
@@ -84,14 +84,15 @@ final class ShopProcess {
             log.append(line).append('\n');
             Matcher started = STARTED.matcher(line);
             if (started.find()) {
-                Thread.ofPlatform().daemon().start(() -> lines.lines().forEach(_ -> {})); // or the process would block
+                // Keep draining the output, so that the process does not block on a full pipe.
+                Thread.ofPlatform().daemon().start(() -> lines.lines().forEach(_ -> {}));
                 return Integer.parseInt(started.group(1));
             }
         }
         throw new IOException("the shop has ended: " + log);
     }
 
-    /** Gets a page, which must have all its sections. */
+    /** Requests a page and checks that it contains all twelve sections. */
     void get(String page) throws IOException, InterruptedException {
         String text = text(page);
         if (text.split(ANSWER, -1).length != 13) {
@@ -104,12 +105,12 @@ final class ShopProcess {
         return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    /** Returns the number of spans that have ended up to now. */
+    /** Returns the number of spans that have ended so far. */
     long spans() throws IOException, InterruptedException {
         return Long.parseLong(text("/spans"));
     }
 
-    /** Returns the CPU time that the shop has used up to now. */
+    /** Returns the CPU time that the shop has used so far. */
     long cpuNanos() {
         return process.info().totalCpuDuration().orElseThrow().toNanos();
     }

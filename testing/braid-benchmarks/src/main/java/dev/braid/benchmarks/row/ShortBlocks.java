@@ -20,13 +20,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Measures what a call adds to the waiting time of its tasks, as in the scatter and gather of a service. */
+/** Measures the latency that a call adds to briefly blocking tasks, as in a scatter-gather service. */
 final class ShortBlocks {
 
     private ShortBlocks() {}
 
     static Section section(Size size) {
-        // Long turns, and medians of single calls: the machine or the compiler delays one call in a hundred by milliseconds.
+        // Take the median of many individually timed calls, because the machine or the JIT compiler delays one call in a hundred by
+        // milliseconds.
         var turns = new Turns(size.of(500), size.of(500));
         return new Section(
                 "Short waits",

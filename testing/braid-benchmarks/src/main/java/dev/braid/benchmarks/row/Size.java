@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.row;
 
-/** The amount of work: the full size, to which the targets apply, or a small one that only shows that everything works. */
+/** The workload size. Performance targets apply to {@link #FULL}, whereas {@link #QUICK} is only a smoke test. */
 public enum Size {
     FULL(1),
     QUICK(50);
@@ -11,7 +11,7 @@ public enum Size {
         this.divisor = divisor;
     }
 
-    /** Returns {@code full}, reduced for the small size. */
+    /** Scales a full-size quantity to this size. */
     int of(int full) {
         return Math.max(1, full / divisor);
     }

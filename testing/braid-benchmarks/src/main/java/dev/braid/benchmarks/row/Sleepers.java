@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures the time and the memory of very many tasks that sleep at once. */
+/** Measures the elapsed time and memory use of a large number of concurrently sleeping tasks. */
 final class Sleepers {
 
     /**

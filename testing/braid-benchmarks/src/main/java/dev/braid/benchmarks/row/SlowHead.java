@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures whether a slow first task holds up the others. */
+/** Measures whether a slow first task delays the others. */
 final class SlowHead {
 
     private static final int LIMIT = 4;

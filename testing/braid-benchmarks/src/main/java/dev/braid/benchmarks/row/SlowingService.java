@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Measures permits that find their own number beside fixed ones, on a service that loses three quarters of its capacity. */
+/** Compares adaptive permits with fixed permits on a service that loses three quarters of its capacity. */
 final class SlowingService {
 
     private static final int CAPACITY_BEFORE = 40;
@@ -76,8 +76,8 @@ final class SlowingService {
     /**
      * The measured calls.
      *
-     * @param millis how long all took together
-     * @param latencies those of the calls after the service has slowed down, in ms, sorted
+     * @param millis the total elapsed time
+     * @param latencies the sorted latencies, in milliseconds, of the calls made after the service slowed down
      */
     private record Calls(double millis, List<Double> latencies) {
 

@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.row;
 
-/** Computes for a given time: the number of dependent steps per microsecond is measured once, at the start. */
+/** Burns CPU for a given time. The number of data-dependent steps per microsecond is calibrated once, during class initialization. */
 final class Spin {
 
     private static final double STEPS_PER_MICRO = stepsPerMicro();

@@ -11,7 +11,7 @@ import dev.braid.benchmarks.pipeline.NumberPipeline;
 import dev.braid.benchmarks.pipeline.Squares;
 import java.util.List;
 
-/** Measures the first pipeline of the Go blog: gen → 2 × square → merge. */
+/** Measures the first example in the Go blog's article on pipelines: gen → 2 × square → merge. */
 final class SquaresInParallel {
 
     /** The capacity of each channel. */

@@ -3,7 +3,7 @@ package dev.braid.benchmarks.row;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.pipeline.NumberPipeline;
 
-/** Measures pipelines that must add up their results to the expected sum. */
+/** Measures pipelines and checks that their results add up to the expected sum. */
 record SumMeasurement(int elements, long expected) {
 
     /** Measures the average time per element. */

@@ -68,7 +68,10 @@ record TaskSizes(String id, String name, FanOut policy, int window, double targe
                 micros < 4 ? List.of() : targets);
     }
 
-    /** A few long tasks would never get the code compiled, and the compiler would take a core during the measurement. */
+    /**
+     * Warms up with many short tasks. A few long tasks would not trigger JIT compilation in advance, so the compiler would occupy a core
+     * during the measurement.
+     */
     private void warmUp(Size size) {
         List<Candidate> candidates = candidates(size.of(10_000), 2);
         for (int round = 0; round < size.of(12); round++) {

@@ -29,10 +29,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 
-/** Measures what observers add to the cost of a task that does almost nothing. */
+/** Measures the overhead that observers add to a trivial task. */
 final class Telemetry {
 
-    /** The name of a candidate that makes no spans at all. */
+    /** The name of the candidate that creates no spans. */
     static final String UNTRACED = RawThreads.NAME + ", untraced";
 
     private static final int LIMIT = 64;
@@ -78,7 +78,10 @@ final class Telemetry {
                 .toList();
     }
 
-    /** Starts a recording that lasts until this process, which measures no other row, ends. */
+    /**
+     * Starts a JFR recording and returns the candidates. The recording is never stopped, which is safe because this process measures no
+     * other row.
+     */
     private static List<Candidate> recorded(MapMeasurement measurement) {
         Recording recording = new Recording();
         recording.enable("dev.braid.Run");

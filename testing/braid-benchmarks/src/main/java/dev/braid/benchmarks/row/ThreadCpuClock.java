@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * Sums the CPU time of this JVM's Java threads, including the carriers of virtual threads. Unlike {@link CpuTime}, it excludes garbage
- * collection and JIT compilation, and is precise enough for a nearly idle process. A thread that has exited counts as last read.
+ * collection and JIT compilation, and is precise enough for a nearly idle process. A thread that has exited contributes the last value read
+ * for it.
  */
 final class ThreadCpuClock {
 

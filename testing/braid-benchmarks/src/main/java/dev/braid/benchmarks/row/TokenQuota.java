@@ -139,7 +139,7 @@ final class TokenQuota {
         }
     }
 
-    /** Enforces the token quota independently of both libraries. Needs no lock, because threads take turns in virtual time. */
+    /** Enforces the token quota independently of both libraries. Needs no lock, because virtual time runs one thread at a time. */
     private static final class Provider {
 
         private double tokens = TOKENS_PER_MINUTE;

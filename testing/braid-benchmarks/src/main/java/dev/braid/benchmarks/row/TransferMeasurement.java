@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Measures the transfer of elements through a topology of channels. */
 record TransferMeasurement(Topology topology) {
 
-    /** The Go program's name in tables of channels. */
+    /** The name shown for the Go program in the channel result tables. */
     static final String GO = "Go channel";
 
     /** Measures the average time per element or, in a chain, per element and stage. */
@@ -16,7 +16,7 @@ record TransferMeasurement(Topology topology) {
         return new Candidate(transport.name(), () -> nanos(transport) / handOvers());
     }
 
-    /** Returns the same measurement of the Go program; empty if the program is missing. */
+    /** Returns a candidate that runs the same measurement in the Go program, or an empty stream if the program is missing. */
     Stream<Candidate> goCandidate() {
         return GoProcess.candidate(body(), topology.elements(), topology.capacity(), 1, nanos -> nanos / handOvers())
                 .map(go -> new Candidate(GO, go.measurement()));

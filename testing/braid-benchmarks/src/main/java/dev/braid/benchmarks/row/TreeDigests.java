@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the other program of the Go blog: the MD5 of all files below a folder. */
+/** Measures the Go blog's MD5All example, which digests every file in a directory tree. */
 final class TreeDigests {
 
     private static final int LIMIT = 20;
@@ -66,7 +66,7 @@ final class TreeDigests {
         return took / 1e6;
     }
 
-    /** Returns a tree that is made at its first use and deleted when this process ends. */
+    /** Returns a supplier of a tree that is created on first use and deleted when this process exits. */
     private static Callable<FileTree> onceUntilExit(int files) {
         return new Callable<>() {
             private @Nullable FileTree made;

@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** Measures the heap that sleeping tasks hold. */
+/** Measures the heap retained by sleeping tasks. */
 final class WaitingHeap {
 
     private static final int TRIES = 5;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures how much slower a run is that people can watch. */
+/** Measures the overhead of visualizing a run with a report, a trace file or the live dashboard. */
 final class WatchedRuns {
 
     private static final int LIMIT = 64;

@@ -1,4 +1,4 @@
-/** The comparisons, with their work, candidates and targets. */
+/** The benchmark definitions. Each row specifies a workload, the candidates that run it, and Braid's performance targets. */
 @NullMarked
 package dev.braid.benchmarks.row;
 

@@ -14,10 +14,10 @@ import kotlinx.coroutines.flow.map
 import kotlinx.coroutines.flow.toList
 import kotlinx.coroutines.runBlocking
 
-/** Runs a coroutine for each task, as Kotlin's users write it. */
+/** Runs a coroutine for each task, in idiomatic Kotlin. */
 object Coroutines {
 
-    /** Runs the tasks on the dispatcher for computing. */
+    /** Runs the tasks on the default dispatcher, which is meant for CPU-bound work. */
     @JvmStatic
     fun computing(tasks: List<Int>, body: Function<Int, Int>): List<Int> = map(Dispatchers.Default, tasks, body)
 
@@ -26,23 +26,23 @@ object Coroutines {
     fun on(threads: Executor, tasks: List<Int>, body: Function<Int, Int>): List<Int> =
         map(threads.asCoroutineDispatcher(), tasks, body)
 
-    /** Adds one to each task after a `delay`, which holds no thread. */
+    /** Adds one to each task after a `delay`, which does not block a thread. */
     @JvmStatic
     fun delaying(tasks: List<Int>, millis: Long): List<Int> = runBlocking(Dispatchers.Default) {
         tasks.map { async { delay(millis); it + 1 } }.awaitAll()
     }
 
-    /** Runs the tasks in a flow of deferred results, ordered, on the dispatcher for computing. */
+    /** Runs the tasks on the default dispatcher, as an ordered flow of deferred results. */
     @JvmStatic
     fun flowComputing(tasks: List<Int>, limit: Int, body: Function<Int, Int>): List<Int> =
         flow(Dispatchers.Default, tasks, limit, body)
 
-    /** As [flowComputing], on threads that may block. */
+    /** Like [flowComputing], but on threads that may block. */
     @JvmStatic
     fun flowOn(threads: Executor, tasks: List<Int>, limit: Int, body: Function<Int, Int>): List<Int> =
         flow(threads.asCoroutineDispatcher(), tasks, limit, body)
 
-    // The buffer holds the running tasks except two: one is being awaited, and one waits to enter the buffer.
+    // The buffer holds all but two of the running tasks: one is being awaited, and one is waiting to enter the buffer.
     private fun flow(dispatcher: CoroutineDispatcher, tasks: List<Int>, limit: Int, body: Function<Int, Int>): List<Int> =
         runBlocking(dispatcher) {
             tasks.asFlow().map { async { body.apply(it) } }.buffer(limit - 2).map { it.await() }.toList()

@@ -20,7 +20,7 @@ class ThreadTransportTest {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     @Test
-    void a_lost_element_ends_in_an_error_and_not_in_a_hang() {
+    void a_lost_element_fails_the_transfer_instead_of_hanging_it() {
         assertThatThrownBy(() -> transport(new FaultyPipe() {
                             @Override
                             public void send(Integer element) {
@@ -36,7 +36,7 @@ class ThreadTransportTest {
     }
 
     @Test
-    void a_failing_thread_ends_the_others() {
+    void a_failure_in_one_thread_stops_the_other_threads() {
         assertThatThrownBy(() -> transport(new FaultyPipe() {
                             @Override
                             public void send(Integer element) {
@@ -97,9 +97,9 @@ class ThreadTransportTest {
         assertThat(sent.values()).hasSize(6).allMatch(count -> count.get() == 7);
     }
 
-    /** The types of one kind of pipe must not affect how the compiler treats calls of another. */
+    /** The JIT compiler's type profile for one pipe implementation must not affect calls to another. */
     @Test
-    void each_transport_has_a_copy_of_the_loops_class() {
+    void each_copy_of_the_loops_is_a_distinct_class() {
         assertThat(Loops.copy().getClass()).isNotEqualTo(Loops.copy().getClass()).isNotEqualTo(PipeLoops.class);
     }
 
@@ -126,7 +126,7 @@ class ThreadTransportTest {
         return thread;
     }
 
-    /** Waits for the thread: it ends a moment after its executor. */
+    /** Joins the thread, which may still be exiting just after its executor has terminated. */
     private static boolean joins(Thread thread) {
         try {
             return thread.join(LONG);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TopologyTest {
 
     @Test
-    void all_elements_change_the_sum_and_are_cached_integers() {
+    void all_elements_are_positive_and_within_the_integer_cache() {
         assertThat(IntStream.range(0, 1_000).mapToObj(Topology::element)).allMatch(element -> element > 0 && element <= 127);
     }
 
@@ -22,7 +22,7 @@ class TopologyTest {
     }
 
     @Test
-    void elements_that_cannot_be_shared_equally_are_refused() {
+    void an_element_count_that_cannot_be_divided_evenly_is_rejected() {
         assertThatThrownBy(() -> new Topology.ManyToMany(0, 4, 1, 10))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("10 elements cannot be shared equally by 4 senders and 1 receivers");

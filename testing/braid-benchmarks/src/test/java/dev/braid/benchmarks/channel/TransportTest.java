@@ -34,7 +34,7 @@ class TransportTest {
 
     @ParameterizedTest
     @MethodSource("queues")
-    void a_queue_refuses_to_select(PipeFactory<?> queues) {
+    void queues_do_not_support_select(PipeFactory<?> queues) {
         assertThatThrownBy(() -> ThreadTransport.virtual(queues).transfer(new Topology.TwoWaySelect(0, 2)))
                 .isInstanceOf(UnsupportedOperationException.class)
                 .hasMessage(queues.name() + " cannot wait for two at once");

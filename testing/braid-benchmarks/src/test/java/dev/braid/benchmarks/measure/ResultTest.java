@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class ResultTest {
 
     @Test
-    void the_median_is_the_middle_value_or_halfway_between_the_two_in_the_middle() {
+    void the_median_is_the_middle_value_or_the_mean_of_the_two_middle_values() {
         assertThat(result(row(), samples("a", 9, 1, 5)).median("a")).isEqualTo(5);
         assertThat(result(row(), samples("a", 9, 1, 5, 6)).median("a")).isEqualTo(5.5);
     }
 
     @Test
-    void quartiles_hold_the_middle_half_between_them() {
+    void the_quartiles_bound_the_middle_half_of_the_samples() {
         Result result = result(row(), samples("a", 50, 10, 40, 20, 30));
 
         assertThat(result.quartile("a", 1)).isEqualTo(20);
@@ -25,7 +25,7 @@ class ResultTest {
     }
 
     @Test
-    void candidates_come_in_the_order_of_their_medians() {
+    void candidates_are_sorted_by_median() {
         Result result = result(row(), samples("slow", 5, 6, 7), samples("fast", 1, 100, 2), samples("middle", 3, 3, 3));
 
         assertThat(result.candidates()).containsExactly("fast", "middle", "slow");
@@ -33,7 +33,7 @@ class ResultTest {
     }
 
     @Test
-    void a_ratio_is_taken_within_each_round_so_that_a_noisy_round_affects_both() {
+    void ratios_are_computed_per_round_so_that_shared_noise_cancels_out() {
         // The second round was slow for both; the ratio of the medians would be 2 / 4.
         Result result = result(row(), samples("one", 2, 40, 2), samples("other", 1, 10, 4));
 
@@ -44,14 +44,14 @@ class ResultTest {
     }
 
     @Test
-    void only_rounds_in_which_both_took_part_count_for_a_ratio() {
+    void a_ratio_uses_only_rounds_in_which_both_candidates_were_measured() {
         Result result = result(row(), samples("one", 2, 3, 1_000), samples("other", 1, 1));
 
         assertThat(result.ratio("one", "other")).isEqualTo(2.5);
     }
 
     @Test
-    void a_candidate_that_took_no_part_has_neither_a_median_nor_a_ratio() {
+    void an_unmeasured_candidate_has_neither_a_median_nor_a_ratio() {
         Result result = result(row(), samples("one", 1));
 
         assertThat(result.median("nobody")).isNaN();

@@ -14,7 +14,7 @@ class RowRunnerTest {
     private final List<String> turns = new ArrayList<>();
 
     @Test
-    void candidates_take_turns_and_each_round_starts_with_another_one() throws Exception {
+    void the_order_of_the_candidates_rotates_with_each_round() throws Exception {
         Row row = Rows.row(List.of(candidate("a", () -> 1.0), candidate("b", () -> 2.0), candidate("c", () -> 3.0)), Turns.ONE);
 
         RowRunner.run(row, 0, 0, 4, sample -> {});
@@ -23,7 +23,7 @@ class RowRunnerTest {
     }
 
     @Test
-    void warmups_do_not_count_and_rounds_are_numbered_from_the_first() throws Exception {
+    void warmups_are_discarded_and_round_numbers_start_at_the_given_value() throws Exception {
         Iterator<Double> values = List.of(100.0, 100.0, 1.0, 2.0).iterator();
         List<Sample> samples = new ArrayList<>();
 
@@ -33,7 +33,7 @@ class RowRunnerTest {
     }
 
     @Test
-    void a_turn_of_several_runs_skips_the_first_and_gives_the_median_of_the_rest() throws Exception {
+    void a_sample_is_the_median_of_the_runs_that_follow_the_unmeasured_run() throws Exception {
         Iterator<Double> values = Arrays.asList(1_000.0, 5.0, 9.0, 1.0).iterator();
         List<Sample> samples = new ArrayList<>();
 

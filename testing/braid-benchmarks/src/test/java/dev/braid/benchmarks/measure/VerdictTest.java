@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     @Test
-    void ahead_means_a_ratio_below_095() {
+    void the_ahead_target_requires_a_ratio_below_95_percent() {
         assertThat(judge(Target.ahead("peer"), 94, 100).isMet()).isTrue();
         assertThat(judge(Target.ahead("peer"), 95, 100).isMet()).isFalse();
         assertThat(judge(Target.ahead("peer"), 99, 100).isMet()).isFalse();
     }
 
     @Test
-    void at_most_includes_the_bound() {
+    void a_ratio_equal_to_the_maximum_meets_the_target() {
         var target = new Target.Ratio("peer", 1.25);
 
         assertThat(judge(target, 125, 100).isMet()).isTrue();
@@ -26,26 +26,26 @@ class VerdictTest {
     }
 
     @Test
-    void times_faster_is_the_inverse_of_the_ratio() {
+    void a_speedup_target_limits_the_ratio_to_the_inverse_of_the_factor() {
         assertThat(judge(Target.faster(40, "peer"), 1, 40).isMet()).isTrue();
         assertThat(judge(Target.faster(40, "peer"), 1, 39).isMet()).isFalse();
     }
 
     @Test
-    void a_value_is_compared_without_a_peer() {
+    void an_absolute_target_ignores_the_peer() {
         assertThat(judge(new Target.Value(10), 10, 1).isMet()).isTrue();
         assertThat(judge(new Target.Value(10), 10.1, 1).isMet()).isFalse();
     }
 
     @Test
-    void the_ratio_of_a_variant_is_its_own() {
+    void a_variant_target_uses_the_ratio_of_the_variant_to_the_peer() {
         var target = new Target.VariantRatio("variant", "peer", 2);
 
         assertThat(Verdict.of(result(row(), samples("variant", 3), samples("peer", 2)), target).measured()).isEqualTo(1.5);
     }
 
     @Test
-    void there_is_no_verdict_if_the_peer_took_no_part() {
+    void there_is_no_verdict_if_the_peer_was_not_measured() {
         assertThat(result(row(Target.ahead("peer")), samples(Braid.NAME, 1)).verdicts()).isEmpty();
     }
 

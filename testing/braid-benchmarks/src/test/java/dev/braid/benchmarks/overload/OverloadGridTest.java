@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A quick subset of the grid. Each bound is about 3 points below the better baseline or, where both collapse, close to the capacity. */
+/**
+ * Runs a quick subset of the overload workloads. Each minimum goodput is about 3 percentage points below the better of the two baseline
+ * versions. Where both baselines collapse, the minimum is close to the capacity.
+ */
 class OverloadGridTest {
 
     @ParameterizedTest(name = "{0}")
@@ -41,7 +44,7 @@ class OverloadGridTest {
             constant, 2×                       | 890
             constant, 2×, `withMaxWaiting(10)` | 290
             """)
-    void half_of_the_requests_are_answered_with_the_latency_in_the_manual(String name, double millis) throws Exception {
+    void half_of_the_requests_are_answered_with_the_documented_latency(String name, double millis) throws Exception {
         Result result = run(name);
 
         assertThat(result.percentAnswered()).isCloseTo(50, within(1.0));

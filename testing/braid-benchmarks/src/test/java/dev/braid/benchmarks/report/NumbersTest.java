@@ -12,7 +12,7 @@ class NumbersTest {
 
     @ParameterizedTest
     @CsvSource({"0.04567, 0.05", "1.2345, 1.23", "12.345, 12.3", "123.45, 123", "-42.16, -42.2"})
-    void values_have_significant_digits_only(double value, String text) {
+    void values_are_rounded_to_about_three_digits(double value, String text) {
         assertThat(Numbers.value(value)).isEqualTo(text);
     }
 
@@ -22,21 +22,21 @@ class NumbersTest {
     }
 
     @Test
-    void small_ratios_have_more_digits_and_missing_ones_are_a_dash() {
+    void small_ratios_get_an_extra_digit_and_missing_ratios_print_as_a_dash() {
         assertThat(Numbers.ratio(1.0456)).isEqualTo("1.046");
         assertThat(Numbers.ratio(0.02345)).isEqualTo("0.0235");
         assertThat(Numbers.ratio(Double.NaN)).isEqualTo("–");
     }
 
     @Test
-    void a_target_says_whether_it_was_met() {
+    void a_verdict_shows_the_target_and_whether_it_was_met() {
         assertThat(verdict(Target.faster(40, "peer"), 0.02)).isEqualTo("at least 40 × faster: met");
         assertThat(verdict(Target.ahead("peer"), 1.2)).isEqualTo("ahead: **missed**");
         assertThat(verdict(new Target.Value(2_000), 1_900)).isEqualTo("at most 2,000: met");
     }
 
     @Test
-    void a_variant_has_its_ratio_to_the_peer_beside_its_target() {
+    void the_verdict_for_a_variant_includes_its_ratio_to_the_peer() {
         assertThat(verdict(new Target.VariantRatio("variant", "peer", 2), 1.25)).isEqualTo("at most 2.00 × peer: 1.250, met");
     }
 

@@ -30,7 +30,7 @@ class ResultsPageTest {
     }
 
     @Test
-    void a_page_holds_the_machine_and_a_table_with_the_best_first() throws IOException {
+    void a_page_describes_the_machine_and_lists_the_best_candidate_first() throws IOException {
         write(10, 100);
 
         assertThat(page.file()).content()
@@ -42,14 +42,14 @@ class ResultsPageTest {
     }
 
     @Test
-    void missed_targets_are_named_before_the_sections() throws IOException {
+    void missed_targets_are_listed_before_the_sections() throws IOException {
         write(100, 10);
 
         assertThat(page.file()).content().containsSubsequence("| A section | peer |", "## A section", "| ahead: **missed** |");
     }
 
     @Test
-    void what_a_page_says_can_be_read_again() throws IOException {
+    void a_table_can_be_read_back_from_the_written_page() throws IOException {
         Result result = write(10, 100);
 
         assertThat(page.file()).content().containsPattern("(?m)^2026-11-25. a processor.*Medians of 15 rounds.$");

@@ -14,7 +14,7 @@ class ChannelsTest {
 
     @ParameterizedTest
     @EnumSource
-    void no_two_sections_and_no_two_rows_have_the_same_id_or_title(Size size) {
+    void section_titles_row_ids_and_row_titles_are_unique(Size size) {
         assertThat(sections(size)).extracting(Section::title).doesNotHaveDuplicates();
         assertThat(sections(size)).flatExtracting(Section::rows).extracting(Row::id).doesNotHaveDuplicates();
         assertThat(sections(size)).flatExtracting(Section::rows).extracting(Row::title).doesNotHaveDuplicates();
@@ -22,7 +22,7 @@ class ChannelsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_peers_of_all_targets_take_part(Row row) {
+    void every_target_refers_to_a_candidate_in_its_row(Row row) {
         List<String> names = row.candidates().get().stream().map(Candidate::name).toList();
 
         assertThat(names).doesNotHaveDuplicates();
@@ -34,7 +34,7 @@ class ChannelsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void a_row_gives_the_same_candidates_each_time(Row row) {
+    void a_row_supplies_the_same_candidates_each_time(Row row) {
         List<Candidate> once = row.candidates().get();
         List<Candidate> again = row.candidates().get();
 

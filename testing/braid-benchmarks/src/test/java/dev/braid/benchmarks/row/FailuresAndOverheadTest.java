@@ -22,7 +22,7 @@ class FailuresAndOverheadTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void the_peers_of_all_targets_and_claims_take_part(Row row) {
+    void every_target_and_claim_refers_to_a_candidate_in_its_row(Row row) {
         assertThat(row.candidates().get())
                 .extracting(Candidate::name)
                 .contains(Braid.NAME)

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that the page of pipelines can be measured, and that each candidate does the work. */
+/** Checks that the pipeline benchmarks run and that every candidate computes the correct result. */
 class PipelinesTest {
 
     @Test
-    void no_two_sections_and_no_two_rows_have_the_same_id_or_title() {
+    void section_titles_row_ids_and_row_titles_are_unique() {
         List<Section> sections = Stream.of(Page.CHANNELS, Page.PIPELINES)
                 .flatMap(page -> page.sections(Size.FULL).stream())
                 .toList();
@@ -39,7 +39,7 @@ class PipelinesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void braid_and_the_candidates_of_all_targets_take_part(Row row) {
+    void every_row_includes_braid_and_the_candidates_that_its_targets_refer_to(Row row) {
         List<String> names = row.candidates().get().stream().map(Candidate::name).toList();
 
         assertThat(names).doesNotHaveDuplicates().contains(Braid.NAME);
@@ -48,10 +48,10 @@ class PipelinesTest {
                         .matches(name -> names.contains(name) || name.equals(GoProcess.NAME) || name.equals(Digesters.XARGS)));
     }
 
-    /** A candidate with a wrong result throws, and gives no time. */
+    /** A measurement throws if the result is wrong, so any reported time implies a correct result. */
     @ParameterizedTest
     @MethodSource("rows")
-    void every_candidate_does_the_work(Row row) {
+    void every_candidate_computes_the_correct_result(Row row) {
         assertThat(row.candidates().get()).allSatisfy(candidate -> assertThat(candidate.measurement().call()).isPositive());
     }
 
@@ -61,7 +61,7 @@ class PipelinesTest {
 
     @ParameterizedTest
     @MethodSource("squaring")
-    void squares_are_right_for_few_elements(NumberPipeline pipeline) throws Exception {
+    void the_sum_of_squares_is_correct_for_small_inputs(NumberPipeline pipeline) throws Exception {
         assertThat(pipeline.flow().sum(4)).isEqualTo(0 + 1 + 4 + 9).isEqualTo(Squares.expected(4));
         assertThat(pipeline.flow().sum(1)).isZero();
     }
@@ -72,7 +72,7 @@ class PipelinesTest {
 
     @ParameterizedTest
     @MethodSource("fused")
-    void five_stages_give_the_same_sum_in_every_candidate(NumberPipeline pipeline) throws Exception {
+    void every_five_stage_pipeline_computes_the_same_sum(NumberPipeline pipeline) throws Exception {
         assertThat(pipeline.flow().sum(1_000)).isEqualTo(FiveStages.expected(1_000)).isPositive();
     }
 
@@ -81,7 +81,7 @@ class PipelinesTest {
     }
 
     @Test
-    void a_wrong_sum_is_no_measurement() {
+    void a_wrong_sum_fails_the_measurement() {
         var lossy = new NumberPipeline("lossy", elements -> elements - 1);
 
         assertThatThrownBy(() -> new SumMeasurement(10, 10).nanosPerElement(lossy).measurement().call())
@@ -90,7 +90,7 @@ class PipelinesTest {
     }
 
     @Test
-    void results_out_of_order_are_no_measurement() {
+    void out_of_order_results_fail_the_measurement() {
         Peer reversing = new Peer() {
             @Override
             public String name() {
@@ -109,7 +109,7 @@ class PipelinesTest {
     }
 
     @Test
-    void wrong_digests_are_no_measurement() throws Exception {
+    void wrong_digests_fail_the_measurement() throws Exception {
         try (FileTree tree = FileTree.make(3, 10)) {
             var forgetful = new Digester("forgetful", _ -> new Digests(2, tree.expected().combined()));
 
@@ -120,7 +120,7 @@ class PipelinesTest {
     }
 
     @Test
-    void a_tree_is_the_same_each_time_and_is_deleted() throws Exception {
+    void a_file_tree_is_deterministic_and_is_deleted_on_close() throws Exception {
         Path root;
         try (FileTree tree = FileTree.make(150, 10);
                 FileTree again = FileTree.make(150, 10)) {

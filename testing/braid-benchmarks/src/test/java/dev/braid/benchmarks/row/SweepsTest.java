@@ -11,20 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The sweeps over task sizes and over cores. */
+/** Tests the benchmarks that vary the task size and the number of cores. */
 class SweepsTest {
 
-    /** The last row of callers uses all cores, so it leaves this JVM's scheduler as it is. */
+    /**
+     * Returns the rows to test. Only the last {@link ConcurrentCallers} row is included, because it uses all cores and so does not change
+     * the parallelism of this JVM's scheduler.
+     */
     static Stream<Row> rows() {
         return Stream.concat(
                 Page.STREAMING.sections(Size.QUICK).stream().map(section -> section.rows().get(1)),
                 Stream.of(ConcurrentCallers.section(Size.QUICK).rows().getLast()));
     }
 
-    /** A candidate with a wrong result throws. */
+    /** A measurement throws if the result is wrong, so any reported time implies a correct result. */
     @ParameterizedTest
     @MethodSource("rows")
-    void every_candidate_does_the_work(Row row) {
+    void every_candidate_computes_the_correct_result(Row row) {
         List<Candidate> candidates = row.candidates().get();
 
         assertThat(candidates).allSatisfy(candidate -> assertThat(candidate.measurement().call()).isPositive());
@@ -32,7 +35,7 @@ class SweepsTest {
     }
 
     @Test
-    void callers_are_measured_from_one_core_to_all() {
+    void core_counts_double_from_one_up_to_the_number_of_cores() {
         assertThat(ConcurrentCallers.coreCounts(1)).containsExactly(1);
         assertThat(ConcurrentCallers.coreCounts(8)).containsExactly(1, 2, 4, 8);
         assertThat(ConcurrentCallers.coreCounts(12)).containsExactly(1, 2, 4, 8, 12);

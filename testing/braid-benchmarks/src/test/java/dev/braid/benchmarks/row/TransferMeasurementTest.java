@@ -12,14 +12,14 @@ class TransferMeasurementTest {
     private final TransferMeasurement measurement = new TransferMeasurement(new Topology.ManyToMany(0, 1, 1, 4));
 
     @Test
-    void a_wrong_sum_is_no_measurement() {
+    void a_wrong_sum_fails_the_measurement() {
         assertThatThrownBy(() -> measurement.nanosPerElement(transport(11)).measurement().call())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("some: the received elements add up to 11 instead of 10, ManyToMany[");
     }
 
     @Test
-    void the_right_sum_gives_a_time() throws Exception {
+    void a_correct_sum_yields_a_positive_time() throws Exception {
         assertThat(measurement.nanosPerElement(transport(10)).measurement().call()).isPositive();
     }
 

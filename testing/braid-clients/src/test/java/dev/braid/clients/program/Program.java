@@ -14,7 +14,10 @@ import java.util.function.IntSupplier;
 /** A way to use a client: a policy, a task that sends one request and returns the reply's text, and the client that they share. */
 public record Program(FanOut policy, Callable<String> task, Closeable client, IntSupplier waitingForPermits) {
 
-    /** Also replaces the clients' short default timeouts. It exceeds the build's timeout, so it can neither fail nor rescue a test. */
+    /**
+     * The maximum time to wait for a server, which also replaces the clients' short default timeouts. It is longer than the build's
+     * timeout, so its expiry can never affect the outcome of a test.
+     */
     static final Duration MAX_WAIT = ofHours(1);
 
     static final Retry RETRY = Retry.times(2).backoff(ofMillis(50), 2.0).jitter(0.2).onTimeout();

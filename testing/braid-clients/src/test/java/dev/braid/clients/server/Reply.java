@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Reply {
     /** Answers "ok". */
     OK,
-    /** Answers "late". Held requests get this reply, so a test notices if it reaches the wrong caller. */
+    /** Answers "late". Tests use this reply for held requests, to detect a response that reaches the wrong caller. */
     LATE,
     UNAVAILABLE,
     THROTTLED,

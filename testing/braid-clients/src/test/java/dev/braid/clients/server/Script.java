@@ -8,7 +8,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts a server's requests and decides how it replies. Once the planned replies are used up, requests are held for the test. */
+/**
+ * Counts a server's requests and decides how it replies. Once the planned replies are used up, requests are held until the test replies to
+ * them.
+ */
 public final class Script {
 
     private final Queue<Reply> planned = new LinkedBlockingQueue<>();

@@ -34,14 +34,14 @@ import org.openjdk.jcstress.infra.results.ZI_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P5: an attempt's timeout reaches neither the next attempt nor the next task, and cancellation of the run is never lost. */
+/** P5: an attempt's timeout affects neither the next attempt nor the next task, and cancellation of the run is never lost. */
 public final class AttemptStress {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private AttemptStress() {}
 
-    /** P5: a timeout that fires as its attempt fails does not reach the task's next attempt. */
+    /** P5: a timeout that fires just as its attempt fails does not affect the task's next attempt. */
     @JCStressTest
     @Outcome(id = "true, false, false", expect = ACCEPTABLE, desc = "the second attempt ran undisturbed")
     @Outcome(expect = FORBIDDEN, desc = "the second attempt did not run or was stopped, or an interrupt outlasts it")
@@ -67,7 +67,7 @@ public final class AttemptStress {
         }
     }
 
-    /** P5: a timeout that fires as its task succeeds does not reach the next task. */
+    /** P5: a timeout that fires just as its task succeeds does not affect the next task. */
     @JCStressTest
     @Outcome(id = "true, false, false", expect = ACCEPTABLE, desc = "the second task ran undisturbed")
     @Outcome(expect = FORBIDDEN, desc = "the second task did not run or was stopped, or an interrupt outlasts it")
@@ -138,7 +138,7 @@ public final class AttemptStress {
         }
     }
 
-    /** P3: cancelling the run between two attempts reaches the second one, or keeps it from starting. */
+    /** P3: cancelling the run between two attempts either interrupts the second attempt or prevents it from starting. */
     @JCStressTest
     @Outcome(id = {"false, false", "true, true"}, expect = ACCEPTABLE, desc = "the second attempt did not start, or was stopped")
     @Outcome(expect = FORBIDDEN, desc = "the second attempt missed the cancel")
@@ -187,7 +187,10 @@ public final class AttemptStress {
         }
     }
 
-    /** P1, P5: when two hedged attempts finish at once, one supplies the result; by then neither runs, and no interrupt is pending. */
+    /**
+     * P1, P5: when two hedged attempts finish simultaneously, one of them supplies the result. When the run finishes, neither attempt is
+     * still running and no interrupt is pending.
+     */
     @JCStressTest
     @Outcome(id = "[12], 0, 0", expect = ACCEPTABLE, desc = "the answer of one attempt, and nothing left behind")
     @Outcome(expect = FORBIDDEN, desc = "no answer, an attempt that still runs, or an interrupt that outlasts its attempt")
@@ -293,12 +296,13 @@ public final class AttemptStress {
                 fanIn);
 
         HedgeState() {
-            run.whenTasksEnd(() -> {}).start(); // nothing concludes the run
+            // The test never concludes the run, so have it leave the list of live runs as soon as its tasks finish.
+            run.whenTasksEnd(() -> {}).start();
         }
 
         abstract Integer attempt(int number) throws StacklessException;
 
-        /** Releases the second attempt, as the hedge's timer does; returns whether it was still wanted. */
+        /** Lets the second attempt start, as the hedge's timer would. Returns false if that attempt is no longer needed. */
         final boolean releaseSecond() {
             boolean released = source.releaseSecond();
             if (released) {
@@ -336,7 +340,8 @@ public final class AttemptStress {
                     ThreadlessRun.list(tasks),
                     AttemptLayers.<Integer, Integer>wrap(function, settings, parent),
                     fanIn);
-            run.whenTasksEnd(() -> {}).start(); // nothing concludes the run
+            // The test never concludes the run, so have it leave the list of live runs as soon as its tasks finish.
+            run.whenTasksEnd(() -> {}).start();
             return run;
         }
 
@@ -352,7 +357,7 @@ public final class AttemptStress {
             }
         }
 
-        /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the CPU. */
+        /** Waits briefly for another actor. Yields after many {@code spins}, because that actor may need the CPU. */
         static void pause(int spins) {
             if (spins < SPINS) {
                 Thread.onSpinWait();

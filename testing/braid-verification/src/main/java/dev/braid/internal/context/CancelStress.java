@@ -24,7 +24,7 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** P3: the tasks, child contexts and listeners that cancellation reaches. */
+/** P3: checks that cancellation reaches tasks, child contexts and listeners, even when it races with them. */
 public final class CancelStress {
 
     private CancelStress() {}
@@ -35,7 +35,7 @@ public final class CancelStress {
     @Outcome(expect = FORBIDDEN, desc = "a task began that the cancel did not reach")
     @State
     public static class NothingBeginsAfterCancel {
-        // Enough tasks that threads eventually claim batches, where a cancellation may find that its task has just finished.
+        // Use enough tasks that workers eventually claim them in batches. Within a batch, the task being cancelled may have just finished.
         private static final int TASKS = 64;
 
         private static int turn; // varies the timing of the cancellation; lost updates do no harm
@@ -94,7 +94,7 @@ public final class CancelStress {
 
         @Arbiter
         public void arbiter(Z_Result r) {
-            r.r1 = child.ownCause() != null; // recorded in the child itself
+            r.r1 = child.ownCause() != null; // the cause must be recorded in the child, not just inherited
         }
     }
 
@@ -113,7 +113,7 @@ public final class CancelStress {
         }
 
         @Actor
-        @SuppressWarnings("NonAtomicVolatileUpdate") // two threads here at once are a failure
+        @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread may call the listener
         public void listener() {
             var _ = context.onCancel(cause -> calls++);
         }
@@ -205,7 +205,7 @@ public final class CancelStress {
         @Arbiter
         public void arbiter(Z_Result r) {
             outer.cancel(new CancellationException());
-            r.r1 = child.ownCause() != null; // recorded in the child itself
+            r.r1 = child.ownCause() != null; // the cause must be recorded in the child, not just inherited
         }
     }
 

@@ -11,12 +11,14 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.III_Result;
 
 /**
- * Each task of a batch runs once, in its worker or in a thief, and none stays reserved. Results: lost tasks; surplus runs plus tasks that
- * are still reserved; stolen tasks.
+ * Checks that each task in a batch runs exactly once, either on the worker that claimed the batch or on a worker that steals from it (a
+ * thief), and that no task stays reserved.
+ *
+ * <p>Each result consists of three counts: lost tasks, extra executions plus tasks that are still reserved, and stolen tasks.
  */
 public final class BatchStress {
 
-    // Not 0: an index computed from unset fields would be right by chance.
+    // Start at a nonzero index, so that an index computed from uninitialized fields cannot be correct by accident.
     private static final int FIRST = 5;
     private static final int COUNT = 6;
     private static final int END = FIRST + COUNT;
@@ -77,7 +79,7 @@ public final class BatchStress {
         }
     }
 
-    /** A thief that steals while a batch is assigned gets tasks of that batch, with the correct indices. */
+    /** A thief that steals while a batch is being assigned gets tasks from that batch, with the correct indices. */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -85,7 +87,7 @@ public final class BatchStress {
     public static class StealAgainstAssign extends StealState {
         private static final int BORDER = FIRST + COUNT / 2;
 
-        /** Runs two batches, the one with higher indices first, so that state that a thief read for one batch is wrong for the other. */
+        /** Runs two batches, starting with the higher indices, so that a thief that mixes up their state computes wrong indices. */
         @Actor
         public void worker() {
             claim(BORDER, END - BORDER);
@@ -135,7 +137,7 @@ public final class BatchStress {
         }
     }
 
-    /** Cancellation keeps the remaining tasks of the batch, except those that a thief steals. */
+    /** Cancelling a worker's current task while a thief steals from it does not lose or duplicate the remaining tasks in the batch. */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -202,7 +204,7 @@ public final class BatchStress {
         final TaskRunCounts workers = new TaskRunCounts();
         final TaskRunCounts thieves = new TaskRunCounts();
 
-        /** Reserves all but one of the tasks and assigns them, as a crew's claim does. */
+        /** Assigns a batch to the worker and reserves all its tasks but the first, as a real claim does. */
         void claim(int first, int count) {
             worker.begin();
             reserve(count);
@@ -213,7 +215,10 @@ public final class BatchStress {
             crew().claimer().reserve(count - 1);
         }
 
-        /** Returns how many tasks are reserved though all have started. The crew would start threads for them forever. */
+        /**
+         * Returns the number of tasks still counted as reserved. If this is nonzero after all tasks have started, the crew would keep
+         * starting threads forever.
+         */
         int stillReserved() {
             return crew().claimer().reserved();
         }
@@ -252,7 +257,7 @@ public final class BatchStress {
         }
     }
 
-    /** Lengthens the time between a canceller's two writes. */
+    /** A thread with a slow {@code interrupt()}, which widens the race window between the cancelling thread's two writes. */
     private static final class SlowToInterrupt extends Thread {
         @Override
         public void interrupt() {

@@ -16,14 +16,14 @@ import org.openjdk.jcstress.infra.results.II_Result;
 import org.openjdk.jcstress.infra.results.JJ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P3: claims that race with other claims, or with closing their source. */
+/** P3: races claiming a task against other claims, and against closing the source. */
 public final class ClaimStress {
 
     private static final int TASKS = 4;
 
     private ClaimStress() {}
 
-    /** P3: a claim from a list fails, or the thread that closes the list finds the worker busy and cancels it. */
+    /** P3: either a claim from a list fails, or the thread that closes the source sees that the worker is busy and cancels it. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -44,7 +44,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: a claim from an iterator fails, or the thread that closes the source finds the worker busy and cancels it. */
+    /** P3: either a claim from an iterator fails, or the thread that closes the source sees that the worker is busy and cancels it. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -65,7 +65,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: the claim of a fork fails, or the thread that closes the source finds the worker busy and cancels it. */
+    /** P3: either claiming a fork fails, or the thread that closes the source sees that the worker is busy and cancels it. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -92,7 +92,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: the claim of a task with a key fails, or the thread that closes the source finds the worker busy and cancels it. */
+    /** P3: either claiming a keyed task fails, or the thread that closes the source sees that the worker is busy and cancels it. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -133,7 +133,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: a closed list counts every claimed task: no later claim succeeds. */
+    /** P3: once a list source is closed, its count of claimed tasks is final, because no later claim succeeds. */
     @JCStressTest
     @Outcome(id = "([0-4]), \\1", expect = ACCEPTABLE, desc = "the source counts all claimed tasks")
     @Outcome(expect = FORBIDDEN, desc = "the source's count is wrong")
@@ -187,7 +187,7 @@ public final class ClaimStress {
         }
     }
 
-    /** Two threads that claim from an iterator, which need not be thread-safe, get each task once and with its own index. */
+    /** When two threads claim from an iterator that is not thread-safe, each task is claimed exactly once and gets the correct index. */
     @JCStressTest
     @Outcome(id = "4, 0", expect = ACCEPTABLE, desc = "each task was claimed once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, claimed twice, or has another task's index")

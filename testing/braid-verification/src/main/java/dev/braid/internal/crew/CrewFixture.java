@@ -2,7 +2,7 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.SystemHost;
 
-/** Creates workers without a crew's threads: the test's threads stand in for them. */
+/** Creates workers that have no threads of their own, so that the test's threads can drive them. */
 final class CrewFixture {
 
     private static final int SPINS = 1_000;
@@ -17,7 +17,7 @@ final class CrewFixture {
         return workerOf(crew());
     }
 
-    /** Returns an idle worker of the crew of {@code colleague}. */
+    /** Returns a new idle worker in the same crew as {@code colleague}. */
     static Worker colleagueOf(Worker colleague) {
         Crew crew = colleague.claimer == null ? crew() : colleague.claimer.crew;
         return workerOf(crew);
@@ -48,7 +48,7 @@ final class CrewFixture {
         }
     }
 
-    /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the CPU. */
+    /** Waits briefly for another actor. Yields after many {@code spins}, because that actor may need the CPU. */
     static void pause(int spins) {
         if (spins < SPINS) {
             Thread.onSpinWait();

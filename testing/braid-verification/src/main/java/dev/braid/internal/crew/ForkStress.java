@@ -14,14 +14,17 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Forks that are added while others finish, while their source closes, and while the scope's owner waits for all of them. */
+/** Stress tests that add forks while other forks finish, while the source closes, and while the scope's owner is joining. */
 public final class ForkStress {
 
     private static final int FORKS = 3;
 
     private ForkStress() {}
 
-    /** P3: a fork that is added or claimed while the source closes is either claimed before the close or dropped, once. */
+    /**
+     * P3: a fork that is added or claimed while the source is closing is handled exactly once: it is either claimed before the source
+     * closes or dropped.
+     */
     @JCStressTest
     @Outcome(id = "3, 0, true", expect = ACCEPTABLE, desc = "each fork ended once, and the source is quiet")
     @Outcome(expect = FORBIDDEN, desc = "a fork was lost, ended twice, or was claimed after the close; or the source is not quiet")
@@ -65,7 +68,7 @@ public final class ForkStress {
         }
     }
 
-    /** Two threads claim each fork once while more forks are added. */
+    /** Each fork is claimed exactly once when two threads claim forks while more are being added. */
     @JCStressTest
     @Outcome(id = "3, 0, true", expect = ACCEPTABLE, desc = "each fork ended once, and the source is quiet")
     @Outcome(expect = FORBIDDEN, desc = "a fork was lost or claimed twice, two share an index, or the source is not quiet")
@@ -102,7 +105,7 @@ public final class ForkStress {
         }
     }
 
-    /** The source is not quiet while a task forks and then finishes, because its fork has yet to run. */
+    /** If the last running task forks another and then finishes, the source never reports that all forks have finished. */
     @JCStressTest
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never quiet")
     @Outcome(expect = FORBIDDEN, desc = "quiet though a fork had not ended")
@@ -147,7 +150,7 @@ public final class ForkStress {
         public void thread() {
             end(0);
             end(1);
-            source.onIdle(); // the thread leaves
+            source.onIdle(); // as a worker does before it exits
         }
 
         private void end(int fork) {
@@ -166,7 +169,10 @@ public final class ForkStress {
         }
     }
 
-    /** P4: either the owner that seals the source or the last fork to finish finds it exhausted, and so closes the crew. */
+    /**
+     * P4: if the owner seals the source just as the last fork finishes, at least one of them sees that the source is exhausted and can
+     * close the crew.
+     */
     @JCStressTest
     @Outcome(id = "false, false", expect = FORBIDDEN, desc = "neither finds it exhausted: the crew would never close")
     @Outcome(expect = ACCEPTABLE, desc = "one of them finds it exhausted, or both")
@@ -189,7 +195,7 @@ public final class ForkStress {
         }
     }
 
-    /** A source of forks that are numbers. Counts how often each fork finishes. */
+    /** A source whose forks are integers. It counts how many times each fork finishes or is dropped. */
     abstract static class ForkState {
         private final AtomicIntegerArray ends = new AtomicIntegerArray(FORKS);
         private final AtomicIntegerArray indices = new AtomicIntegerArray(FORKS);

@@ -11,12 +11,12 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.JI_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** A thread becomes idle while another thread has a reason to wake it. A lost wakeup hangs the test. */
+/** Races a worker that is going idle against a thread that needs to wake it. A lost wakeup hangs the test. */
 public final class IdleStress {
 
     private IdleStress() {}
 
-    /** The thread that finds the window full also runs the next task (P4). */
+    /** A worker that goes idle because the window is full is woken to run the next task once there is space (P4). */
     @JCStressTest
     @Outcome(id = "2, 1", expect = ACCEPTABLE, desc = "one thread ran both tasks")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, or another thread ran it")

@@ -21,7 +21,10 @@ public final class InterruptStress {
 
     private InterruptStress() {}
 
-    /** P5: the worker and the canceller agree on whether the task was cancelled, and no interrupt comes after its end. */
+    /**
+     * P5: the worker and the cancelling thread agree on whether the task was cancelled, and no interrupt arrives after the task has
+     * finished.
+     */
     @JCStressTest
     @Outcome(id = {"false, false, false", "true, true, false"}, expect = ACCEPTABLE, desc = "both agree, and the interrupt flag is clear")
     @Outcome(expect = FORBIDDEN, desc = "they disagree, or an interrupt outlasts its task")
@@ -40,7 +43,7 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: a cancel of the task that runs at that moment does not reach the next task. */
+    /** P5: cancelling the currently running task does not affect the next task. */
     @JCStressTest
     @Outcome(id = "0, 0, 0, 0", expect = ACCEPTABLE, desc = "no task ran, so none was cancelled")
     @Outcome(id = "1, 0, 1, 0", expect = ACCEPTABLE, desc = "the first task was cancelled")
@@ -67,7 +70,7 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: the next task of a batch begins without the interrupt for the previous one, or does not begin. */
+    /** P5: the next task in a batch either does not start, or starts without receiving the interrupt meant for the previous task. */
     @JCStressTest
     @Outcome(id = "true, false, false, false", expect = ACCEPTABLE, desc = "the next task has begun, and the cancel came too late")
     @Outcome(id = "false, true, true, false", expect = ACCEPTABLE, desc = "the task was cancelled, and the next has not begun")
@@ -88,7 +91,7 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: an interrupt that comes before, during or after a shield is delivered once, outside of it. */
+    /** P5: an interrupt sent before, during or after a shielded block is delivered exactly once, outside the block. */
     @JCStressTest
     @Outcome(id = "true, true, false", expect = ACCEPTABLE, desc = "one cancel, one interrupt")
     @Outcome(expect = FORBIDDEN, desc = "the interrupt was lost, came twice, or outlasts its task")
@@ -110,7 +113,7 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: a shield keeps the interrupt from its block and delivers it at the end. */
+    /** P5: an interrupt sent during a shielded block is deferred until the block exits. */
     @JCStressTest
     @Outcome(id = "true, false, true, true", expect = ACCEPTABLE, desc = "delivered at the end of the shield")
     @Outcome(expect = FORBIDDEN, desc = "the interrupt reached the shielded block, or was lost")
@@ -133,7 +136,7 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: the second interrupt of a task that swallowed the first does not outlast the task. */
+    /** P5: if a task swallows its interrupt and is interrupted again, the second interrupt does not outlast the task. */
     @JCStressTest
     @Outcome(id = "true, false", expect = ACCEPTABLE, desc = "cancelled, and the interrupt flag is clear")
     @Outcome(expect = FORBIDDEN, desc = "the interrupt outlasts its task")
@@ -152,7 +155,10 @@ public final class InterruptStress {
         }
     }
 
-    /** P5: a shield also holds back the second interrupt of a task; the first, which the task has taken, does not come again. */
+    /**
+     * P5: a repeated interrupt does not reach a shielded block either. The first interrupt, which the task has already consumed, is not
+     * redelivered.
+     */
     @JCStressTest
     @Outcome(id = "false, true", expect = ACCEPTABLE, desc = "the second interrupt came before the shield, and is delivered at its end")
     @Outcome(id = "false, false", expect = ACCEPTABLE, desc = "no second interrupt, because the task was shielded")
@@ -176,7 +182,7 @@ public final class InterruptStress {
         }
     }
 
-    /** A worker whose thread is one actor, and whose first task another actor cancels. */
+    /** A worker that runs in one actor while another actor cancels its first task. */
     abstract static class InterruptState {
         private static int turn; // varies how long the task works; written by the task's thread
 
@@ -185,10 +191,10 @@ public final class InterruptStress {
 
         private volatile boolean begun; // written by the worker's thread when the canceller may start
 
-        /** Written by the canceller when it is done: no interrupt comes after that. */
+        /** Set by the cancelling actor when it is done, after which no further interrupt can arrive. */
         volatile boolean cancelled;
 
-        /** How many tasks the worker's batch has. */
+        /** The number of tasks in the worker's batch. */
         private final int tasks;
 
         InterruptState() {
@@ -199,7 +205,7 @@ public final class InterruptStress {
             this.tasks = tasks;
         }
 
-        /** Begins a batch and works for a varying time, so that the cancel comes at different points. */
+        /** Starts a batch and spins for a varying time, so that cancellation arrives at different points. */
         void beginTask() {
             begin();
             begun = true;

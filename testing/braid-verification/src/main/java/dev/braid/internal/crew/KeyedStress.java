@@ -16,14 +16,17 @@ import org.openjdk.jcstress.infra.results.IIZ_Result;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Tasks with keys: slots that are returned while other threads look ahead for tasks. */
+/** Stress tests for per-key concurrency limits, in which one thread releases a key's slot while others scan ahead for runnable tasks. */
 public final class KeyedStress {
 
     private static final int TASKS = 6;
 
     private KeyedStress() {}
 
-    /** P8: no task is lost, and no key exceeds its limit, while one thread returns a key's slot and another looks ahead. */
+    /**
+     * P8: no task is lost, and no key exceeds its limit, while one thread releases a key's slot and another scans ahead for a runnable
+     * task.
+     */
     @JCStressTest
     @Outcome(id = "6, 0, true", expect = ACCEPTABLE, desc = "each task ran once, and one per key at a time")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost or ran twice, or two with one key ran at once")
@@ -48,14 +51,17 @@ public final class KeyedStress {
 
         @Arbiter
         public void arbiter(IIZ_Result r) {
-            while (run(worker) == Claim.TASK) {} // no other thread runs: a task that cannot be claimed now is lost
+            while (run(worker) == Claim.TASK) {} // no other thread is running, so any task that cannot be claimed now is lost
             r.r1 = withOneEnd();
             r.r2 = keyCollisions.get();
             r.r3 = source.exhausted();
         }
     }
 
-    /** P3: a task that is deferred or becomes ready while the source closes is either claimed before the close or dropped, once. */
+    /**
+     * P3: a task that is deferred or becomes ready while the source is closing is handled exactly once: it is either claimed before the
+     * source closes or dropped.
+     */
     @JCStressTest
     @Outcome(id = "6, true", expect = ACCEPTABLE, desc = "each task ended once, and the source is quiet")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost or ended twice, so a join would hang")
@@ -115,7 +121,7 @@ public final class KeyedStress {
             super(new ListSource(List.of(0, 2)), 2);
             worker.begin();
             CrewFixture.claim(source, worker, 1);
-            worker.task(); // runs until the end
+            worker.task(); // this task holds its key's slot for the rest of the test
             worker.end();
         }
 
@@ -132,14 +138,14 @@ public final class KeyedStress {
         }
     }
 
-    /** A source of numbers, with one key for even and one for odd numbers, and a limit of one per key. */
+    /** A source of integers keyed by parity, with a concurrency limit of one per key. */
     abstract static class KeyedState {
         private static final int MAX_TRIES = 50;
 
         private final AtomicIntegerArray ends;
         private final AtomicIntegerArray running = new AtomicIntegerArray(2);
 
-        /** How often two tasks with the same key ran at once. */
+        /** The number of times that two tasks with the same key ran concurrently. */
         final AtomicInteger keyCollisions = new AtomicInteger();
 
         final KeyedSource source;
@@ -153,7 +159,7 @@ public final class KeyedStress {
             this.source = new KeyedSource(tasks, task -> (Integer) task % 2, _ -> 1, window);
         }
 
-        /** Runs tasks until none is left, or until none was ready in many tries. */
+        /** Runs tasks until none is left, or until many consecutive claims find no runnable task. */
         void runMost(Worker worker) {
             for (int tries = 0; tries < MAX_TRIES; tries++) {
                 Claim claim = run(worker);

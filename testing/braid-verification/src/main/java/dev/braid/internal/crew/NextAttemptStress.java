@@ -10,12 +10,14 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IIII_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 
-/** P5: an interrupt for one attempt of a task does not reach the next attempt, and one for the next attempt is not lost. */
+/**
+ * P5: an interrupt meant for one attempt does not reach the task's next attempt, and an interrupt meant for the next attempt is not lost.
+ */
 public final class NextAttemptStress {
 
     private NextAttemptStress() {}
 
-    /** P5: a cancel that meets the end of its attempt is complete before the next attempt begins. */
+    /** P5: if an attempt is cancelled just as it finishes, the cancellation completes before the next attempt starts. */
     @JCStressTest
     @Outcome(id = "false, false, false", expect = ACCEPTABLE, desc = "the next attempt is not affected")
     @Outcome(expect = FORBIDDEN, desc = "the next attempt is interrupted or cancelled, or has another task")
@@ -38,7 +40,7 @@ public final class NextAttemptStress {
         }
     }
 
-    /** P5: a cancel of the attempt that runs at that moment reaches only that attempt. */
+    /** P5: cancelling the currently running attempt affects only that attempt. */
     @JCStressTest
     @Outcome(id = "[01], 0, 0, 0", expect = ACCEPTABLE, desc = "the first attempt was cancelled, or none")
     @Outcome(id = "2, 1, 1, 0", expect = ACCEPTABLE, desc = "the second attempt was cancelled")
@@ -64,7 +66,7 @@ public final class NextAttemptStress {
         }
     }
 
-    /** P5: the second interrupt of an attempt that swallowed the first does not reach the next one. */
+    /** P5: if an attempt swallows its interrupt and is interrupted again, the second interrupt does not reach the next attempt. */
     @JCStressTest
     @Outcome(id = "false, false, false", expect = ACCEPTABLE, desc = "the next attempt is not affected")
     @Outcome(expect = FORBIDDEN, desc = "the next attempt is interrupted")
@@ -86,7 +88,7 @@ public final class NextAttemptStress {
         }
     }
 
-    /** A worker with a single task, because tasks of a batch are not retried. */
+    /** A worker with a single task, because batched tasks are not retried. */
     abstract static class AttemptState extends InterruptStress.InterruptState {
         AttemptState() {
             super(1);

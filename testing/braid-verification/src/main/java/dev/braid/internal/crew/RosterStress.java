@@ -10,12 +10,12 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/** The roster of a crew, as threads arrive and leave. */
+/** Stress tests for a crew's list of workers (its {@link Roster}) while threads start and exit. */
 public final class RosterStress {
 
     private RosterStress() {}
 
-    /** Each thread has a worker of its own, and the crew has no more workers than threads at once. */
+    /** No two threads share a worker, and the number of workers never exceeds the peak number of concurrent threads. */
     @JCStressTest
     @Outcome(id = "0, [12]", expect = ACCEPTABLE, desc = "one worker for each thread")
     @Outcome(expect = FORBIDDEN, desc = "two threads shared a worker, or free workers were not reused")

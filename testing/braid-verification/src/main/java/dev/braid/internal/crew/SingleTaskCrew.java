@@ -4,7 +4,7 @@ import dev.braid.internal.host.SystemHost;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A crew with endless work, whose threads are the callers of {@link #runThread}; each runs one task and exits. */
+/** A crew with an endless supply of tasks. Each call to {@link #runThread} acts as a crew thread that runs one task and exits. */
 final class SingleTaskCrew extends NoWork {
 
     private static final int WARM_UP_THREADS = 8;
@@ -26,7 +26,7 @@ final class SingleTaskCrew extends NoWork {
 
     private final AtomicInteger collisions = new AtomicInteger();
 
-    /** Starts the crew and lets a few threads run, so that it expects several at once. */
+    /** Starts the crew and runs a few threads, so that the crew ramps up to starting several threads at a time. */
     SingleTaskCrew() {
         crew.start();
         for (int i = 0; i < WARM_UP_THREADS; i++) {
@@ -34,14 +34,14 @@ final class SingleTaskCrew extends NoWork {
         }
     }
 
-    /** Acts as one thread of the crew, from start to exit. Returns whether no other thread had the same worker. */
+    /** Acts as one thread of the crew, from start to exit. Returns true if no worker was shared between threads in the meantime. */
     boolean runThread() {
         int before = collisions.get();
         crew.run();
         return collisions.get() == before;
     }
 
-    /** Returns how often a thread got a worker that another thread was using. */
+    /** Returns how many times a thread got a worker that another thread was using. */
     int collisions() {
         return collisions.get();
     }
@@ -74,7 +74,8 @@ final class SingleTaskCrew extends NoWork {
     public ScopedValue.Carrier attach(WorkerLoop loop) {
         if (((ExclusiveWorker) loop.worker()).inUse.getAndSet(true)) {
             collisions.incrementAndGet();
-            throw new IllegalStateException("two threads share a worker"); // they might never terminate
+            // Fail fast, because threads that share a worker might never terminate.
+            throw new IllegalStateException("two threads share a worker");
         }
         return super.attach(loop);
     }

@@ -5,7 +5,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A crew that keeps its one thread, which is the caller of {@link #runThread}. Its second task is not claimable until {@link #makeRoom}. */
+/**
+ * A crew with a single thread that parks when idle instead of exiting. The caller of {@link #runThread} acts as that thread. The second
+ * task cannot be claimed until {@link #makeRoom} is called.
+ */
 final class StalledCrew extends NoWork {
 
     private static final int TASKS = 2;
@@ -31,7 +34,7 @@ final class StalledCrew extends NoWork {
 
     private Thread newThread() {
         if (threads.incrementAndGet() > 1) {
-            runThread(); // a later thread only has to wake the first one, so its starter can stand in for it
+            runThread(); // an additional thread would only wake the first one, so run its body inline
         }
         return UNSTARTED_THREAD;
     }
@@ -41,7 +44,7 @@ final class StalledCrew extends NoWork {
         crew.run();
     }
 
-    /** Keeps the caller from running so far ahead of the crew's thread that they never race. */
+    /** Waits for the first claim. Otherwise, the caller could get so far ahead of the crew's thread that the two never race. */
     void awaitFirstClaim() {
         for (int spins = 0; claimed.get() == 0; spins++) {
             CrewFixture.pause(spins);

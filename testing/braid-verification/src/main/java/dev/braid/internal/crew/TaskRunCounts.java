@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** Counts how often one thread has run each task. */
+/** Counts how many times one thread has run each task. */
 final class TaskRunCounts {
 
     private static final int MAX_TASKS = 16;
@@ -11,7 +11,7 @@ final class TaskRunCounts {
         times[(int) worker.index() & (MAX_TASKS - 1)]++;
     }
 
-    /** Runs the current task of {@code worker}, which has begun, and the rest of its batch. */
+    /** Runs the task that {@code worker} has already started, followed by the rest of its batch. */
     void runAll(Worker worker) {
         run(worker);
         while (worker.advance()) {
@@ -29,7 +29,7 @@ final class TaskRunCounts {
         }
     }
 
-    /** Returns how many tasks from {@code first} to before {@code end} no thread has run. */
+    /** Returns the number of tasks from {@code first} (inclusive) to {@code end} (exclusive) that no thread has run. */
     static int lost(int first, int end, TaskRunCounts... all) {
         int lost = 0;
         for (int index = first; index < end; index++) {
@@ -38,7 +38,7 @@ final class TaskRunCounts {
         return lost;
     }
 
-    /** Returns the number of surplus runs: repeated ones, and those of tasks that do not exist. */
+    /** Returns the number of extra executions, counting both duplicates and executions of indices outside the range. */
     static int surplus(int first, int end, TaskRunCounts... all) {
         int surplus = 0;
         for (int index = 0; index < MAX_TASKS; index++) {

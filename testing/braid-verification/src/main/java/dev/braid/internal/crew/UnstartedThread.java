@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** Stands in for the threads of a crew when other threads run their bodies. */
+/** A thread that never starts, for tests that run a crew's worker loops on their own threads. */
 public final class UnstartedThread extends Thread {
 
     @Override

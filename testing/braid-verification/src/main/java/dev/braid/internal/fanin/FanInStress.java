@@ -26,12 +26,12 @@ import org.openjdk.jcstress.infra.results.II_Result;
 import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** Results that several threads deliver at once. */
+/** Stress tests in which several threads deliver results to a fan-in concurrently. */
 public final class FanInStress {
 
     private FanInStress() {}
 
-    /** P12: no result is lost while two threads make the array grow. */
+    /** P12: no result is lost while two threads grow the array concurrently. */
     @JCStressTest
     @Outcome(id = "4", expect = ACCEPTABLE, desc = "all results are there")
     @Outcome(expect = FORBIDDEN, desc = "a result was lost")
@@ -90,7 +90,7 @@ public final class FanInStress {
         }
     }
 
-    /** P7, P12: like {@link CollectedInOrder}, but without a concurrency limit, so that the ring grows. */
+    /** P7, P12: like {@link CollectedInOrder}, but without a concurrency limit, so that the ring buffer has to grow. */
     @JCStressTest
     @Outcome(id = "true, true", expect = ACCEPTABLE, desc = "all results in order, and the window is empty")
     @Outcome(expect = FORBIDDEN, desc = "a result was lost or is out of order, or part of the window is still occupied")
@@ -118,7 +118,10 @@ public final class FanInStress {
         }
     }
 
-    /** Two threads deliver every second result each. The last result comes first, beyond the end of a ring that grows. */
+    /**
+     * One thread delivers the even results and another the odd ones. The last result is delivered early, which forces a growable ring
+     * buffer to expand.
+     */
     abstract static class CollectorState {
         static final List<Integer> ORDERED = IntStream.range(0, 18).boxed().toList();
 
@@ -176,7 +179,9 @@ public final class FanInStress {
         }
     }
 
-    /** P2: when the end of its source and another failure make a quorum impossible, it fails once, with all failures so far. */
+    /**
+     * P2: if the source is exhausted just as another task fails, an unreachable quorum fails exactly once and reports all failures so far.
+     */
     @JCStressTest
     @Outcome(id = "0, [23]", expect = ACCEPTABLE, desc = "failed once, with two or three failures")
     @Outcome(expect = FORBIDDEN, desc = "did not fail once, or a failure was lost or reported twice")
@@ -208,7 +213,7 @@ public final class FanInStress {
         }
     }
 
-    /** P8: of two threads that claim when the window has room for one result, one gets a task. */
+    /** P8: when the window has space for only one more result, exactly one of two competing threads claims a task. */
     @JCStressTest
     @Outcome(id = {"true, false", "false, true"}, expect = ACCEPTABLE, desc = "one thread got a task")
     @Outcome(expect = FORBIDDEN, desc = "both threads got a task, or neither")
@@ -230,7 +235,7 @@ public final class FanInStress {
         }
     }
 
-    /** P4: a thread gets a task, or the consumer that makes room learns that it must start a thread. */
+    /** P4: either the worker claims a task, or the consumer that frees space in the window is told to start a thread. */
     @JCStressTest
     @Outcome(id = "false, false", expect = FORBIDDEN, desc = "no task, and the consumer starts no thread for it")
     @Outcome(expect = ACCEPTABLE, desc = "the thread got a task, or the consumer starts one")
@@ -254,7 +259,7 @@ public final class FanInStress {
         }
     }
 
-    /** Tasks that can be claimed only while the window has room for their results. */
+    /** Tasks that can be claimed only while the window has space for their results. */
     abstract static class WindowState {
         final Window window;
         private final ListSource tasks = new ListSource(List.of(0, 1, 2));

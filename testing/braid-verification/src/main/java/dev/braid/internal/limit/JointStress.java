@@ -18,12 +18,18 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 
-/** Attempts that yield, take back and reserve the permits of one pool while they wait for another. */
+/**
+ * Stress tests for attempts that need permits from two pools. While waiting for one pool, an attempt may yield, reclaim or reserve its
+ * permits in the other.
+ */
 public final class JointStress {
 
     private JointStress() {}
 
-    /** P4, P12: an attempt gets both pools, although another thread keeps taking them and makes its leases expire. */
+    /**
+     * P4, P12: an attempt eventually acquires permits from both pools, even though another thread keeps taking them alternately and
+     * advances the clock so that the attempt's leases expire.
+     */
     @JCStressTest
     @Outcome(id = "8, true", expect = ACCEPTABLE, desc = "one holder at a time, and both pools are free")
     @Outcome(expect = FORBIDDEN, desc = "two held a permit at once, or a permit was lost or added")
@@ -42,7 +48,8 @@ public final class JointStress {
                 writes[1 - turn % 2]++;
                 PermitPool next = turn % 2 == 0 ? first : second;
                 host.advance(1_000L << turn);
-                PermitContext early = tryTake(next); // before the release, so that the other thread misses its turn
+                // Try to take the next permit before releasing this one, so that the other thread cannot get both.
+                PermitContext early = tryTake(next);
                 held.close();
                 held = early != null ? early : take(next);
             }
@@ -55,7 +62,7 @@ public final class JointStress {
         }
     }
 
-    /** An attempt that is cancelled while its permits are yielded, or are being returned to it, leaves nothing behind. */
+    /** An attempt leaks no permits if it is cancelled after yielding its permits, or while it is getting them back. */
     @JCStressTest
     @Outcome(id = {"1, true", "3, true"}, expect = ACCEPTABLE, desc = "the attempt ran or gave up, and both pools are free")
     @Outcome(expect = FORBIDDEN, desc = "a permit was lost or added, or still counts as yielded")
@@ -83,7 +90,7 @@ public final class JointStress {
         }
     }
 
-    /** Two pools with one permit each, which guards one element of {@link #writes}. */
+    /** Two pools with one permit each. Each permit guards one element of {@link #writes}. */
     abstract static class TwoPools {
         final ManualClockHost host = new ManualClockHost();
         final CancellableContextNode context = new CancellableContextNode(new ContextNode(host));

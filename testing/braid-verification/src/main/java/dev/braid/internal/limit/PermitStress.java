@@ -20,19 +20,19 @@ import org.openjdk.jcstress.infra.results.II_Result;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 import org.openjdk.jcstress.infra.results.ZII_Result;
 
-/** Permits that are released while waiting tasks give up. */
+/** Stress tests that release permits while waiting tasks are being cancelled. */
 public final class PermitStress {
 
     private PermitStress() {}
 
-    /** A wait that is cancelled as a permit is released either gets the permit or takes none. */
+    /** If a waiter is cancelled just as a permit is released, it either acquires the permit or leaves it free. */
     @JCStressTest
     @Outcome(id = "true, 0, 0", expect = ACCEPTABLE, desc = "the waiting task has the permit")
     @Outcome(id = "false, 1, 0", expect = ACCEPTABLE, desc = "the waiting task gave up, and the permit is free")
     @Outcome(expect = FORBIDDEN, desc = "a permit was lost or added, or the queue still holds a task that gave up")
     @State
     public static class ReleaseAgainstAbandonedWait extends WaitState {
-        private static int turn; // decides whether the release or the cancel comes first; lost updates do no harm
+        private static int turn; // alternates the order of release and cancellation; lost updates do no harm
 
         private final PermitPool pool = pool(1);
         private final CancellableContext context = context();
@@ -61,7 +61,7 @@ public final class PermitStress {
         }
     }
 
-    /** When a task that waits for many permits gives up, the tasks behind it in the queue get theirs. */
+    /** When a task waiting for several permits is cancelled, the tasks queued behind it acquire the free permits. */
     @JCStressTest
     @Outcome(id = "0, true", expect = ACCEPTABLE, desc = "the next task has its permit")
     @Outcome(expect = FORBIDDEN, desc = "the next task still waits although a permit is free")
@@ -73,21 +73,21 @@ public final class PermitStress {
 
         @Actor
         public void heavy(IZ_Result r) {
-            acquire(pool, 2, heavy); // in vain: only one is free
-            r.r1 = pool.waiting(); // later tasks need not wait
+            acquire(pool, 2, heavy); // waits until cancelled, because only one permit is free
+            r.r1 = pool.waiting(); // the other task must no longer be waiting
             if (r.r1 > 0) {
-                light.cancel(new CancellationException()); // or it would wait forever
+                light.cancel(new CancellationException()); // unblock the other actor, so that the test fails instead of hanging
             }
         }
 
         @Actor
         public void light(IZ_Result r) {
             heavy.cancel(new CancellationException());
-            r.r2 = acquire(pool, 1, light); // may join the queue before the other has left it
+            r.r2 = acquire(pool, 1, light); // may join the queue before the cancelled task has left it
         }
     }
 
-    /** P4, P12: a release wakes the next task, which sees the writes of the one before. */
+    /** P4, P12: releasing a permit wakes the next waiter, which sees the previous holder's writes. */
     @JCStressTest
     @Outcome(id = "8, 1", expect = ACCEPTABLE, desc = "one holder at a time")
     @Outcome(expect = FORBIDDEN, desc = "two held the permit at once, or one missed the other's write")
@@ -137,7 +137,7 @@ public final class PermitStress {
             return new CancellableContextNode(new ContextNode(new ThreadlessHost()));
         }
 
-        /** Waits for permits in {@code context}; returns false if that is cancelled first. */
+        /** Acquires permits in {@code context}. Returns false if the context is cancelled first. */
         static boolean acquire(PermitPool pool, int weight, Context context) {
             try {
                 PermitRequest request = PermitRequest.of(pool).withCost(new Cost.Fixed(weight));

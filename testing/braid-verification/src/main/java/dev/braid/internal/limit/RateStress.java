@@ -21,21 +21,21 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 import org.openjdk.jcstress.infra.results.ZZI_Result;
 
-/** Turns of a rate that come due while waiting tasks give up. */
+/** Stress tests in which rate limit tokens become available while waiting tasks are being cancelled. */
 public final class RateStress {
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
     private RateStress() {}
 
-    /** A wait that is cancelled as its turn comes due either takes the turn or leaves it to the next task. */
+    /** If a waiter is cancelled just as its token becomes available, it either takes the token or leaves it for the next task. */
     @JCStressTest
     @Outcome(id = "true, false, 0", expect = ACCEPTABLE, desc = "the waiting task took the turn")
     @Outcome(id = "false, true, 0", expect = ACCEPTABLE, desc = "the waiting task gave up, and the turn is free")
     @Outcome(expect = FORBIDDEN, desc = "a turn was lost or added, or a queue entry or timer is left of a task that gave up")
     @State
     public static class TurnAgainstAbandonedWait extends WaitState {
-        private static int turn; // decides whether the turn or the cancel comes first; lost updates do no harm
+        private static int turn; // alternates the order of token and cancellation; lost updates do no harm
 
         private final CancellableContext context = context();
 
@@ -63,7 +63,9 @@ public final class RateStress {
         }
     }
 
-    /** P4: when the first waiting task gives up, the next one moves up, gets a timer, and has its turn in time. */
+    /**
+     * P4: when the first waiter is cancelled, the next waiter moves to the head of the queue, gets a timer, and receives its token on time.
+     */
     @JCStressTest
     @Outcome(id = "0, true", expect = ACCEPTABLE, desc = "the next task had its turn")
     @Outcome(expect = FORBIDDEN, desc = "the next task waits without a timer")
@@ -73,22 +75,22 @@ public final class RateStress {
 
         private final CancellableContext first = context();
         private final CancellableContext next = context();
-        private volatile boolean nextFinishedWaiting; // written by the next task when its wait has ended
+        private volatile boolean nextFinishedWaiting; // written by the second task when it stops waiting
 
         @Actor
         public void next(IZ_Result r) {
             first.cancel(new CancellationException());
-            r.r2 = acquire(next); // may join the queue before the other has left it
+            r.r2 = acquire(next); // may join the queue before the cancelled task has left it
             nextFinishedWaiting = true;
         }
 
         @Actor
         public void first(IZ_Result r) {
             acquire(first);
-            for (int spins = 0; !nextFinishedWaiting; spins++) { // from here on this actor moves the clock
+            for (int spins = 0; !nextFinishedWaiting; spins++) { // this actor now drives the clock
                 if (rate.waiting() > 0 && host.pendingTimers() == 0) {
                     r.r1++;
-                    next.cancel(new CancellationException()); // or it would wait forever
+                    next.cancel(new CancellationException()); // unblock the other actor, so that the test fails instead of hanging
                 }
                 host.advance(PERIOD.toNanos());
                 if (spins > SPINS) {
@@ -98,7 +100,7 @@ public final class RateStress {
         }
     }
 
-    /** A rate whose first turn is taken. */
+    /** A rate limiter whose first token has already been taken. */
     abstract static class WaitState {
         final ManualClockHost host = new ManualClockHost();
         private final Rate publicRate = Rate.of(1, PERIOD);
@@ -112,7 +114,7 @@ public final class RateStress {
             return new CancellableContextNode(new ContextNode(host));
         }
 
-        /** Waits for a turn in {@code context}; returns false if that is cancelled first. */
+        /** Acquires a token in {@code context}. Returns false if the context is cancelled first. */
         final boolean acquire(Context context) {
             try {
                 context.run(() -> publicRate.run(() -> {}));
@@ -124,7 +126,7 @@ public final class RateStress {
             }
         }
 
-        /** Returns whether a turn is free. Call it last: if none is, the attempt to wait stays in the queue. */
+        /** Returns whether a token is available. Call this method last, because it leaves a waiter in the queue if there is no token. */
         final boolean isTurnFree() {
             host.refuseTimers();
             try {

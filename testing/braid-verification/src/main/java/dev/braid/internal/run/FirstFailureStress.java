@@ -22,12 +22,15 @@ import org.openjdk.jcstress.infra.results.III_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P2: which failure is thrown, and which are suppressed in it. */
+/** P2: checks which of several concurrent failures is thrown, and which are added as suppressed exceptions. */
 public final class FirstFailureStress {
 
     private FirstFailureStress() {}
 
-    /** P2: when two tasks throw at once, one exception is thrown with the other suppressed, even if its task was already cancelled. */
+    /**
+     * P2: when two tasks throw at once, one exception is thrown with the other suppressed, even if the second task had already been
+     * cancelled.
+     */
     @JCStressTest
     @Outcome(id = "1, 2, [12]", expect = ACCEPTABLE, desc = "one was thrown, and both were reported")
     @Outcome(id = "1, 1, 1", expect = ACCEPTABLE, desc = "one was thrown, and the other task never ran")
@@ -66,7 +69,7 @@ public final class FirstFailureStress {
         }
     }
 
-    /** P2: when a task is interrupted because another one failed, that failure is already recorded, so its own exception cannot mask it. */
+    /** P2: a failure is recorded before the other tasks are interrupted, so their exceptions cannot mask it. */
     @JCStressTest
     @Outcome(id = "true, true, true", expect = ACCEPTABLE, desc = "interrupted, and the failure was recorded")
     @Outcome(id = "false, false, true", expect = ACCEPTABLE, desc = "the other task ended before, or never ran")
@@ -128,7 +131,10 @@ public final class FirstFailureStress {
         }
     }
 
-    /** P2: when a task fails as the run is cancelled, one of the two is thrown, and the failure is reported in both cases. */
+    /**
+     * P2: if a task fails just as the run is cancelled, the run throws either the failure or a cancellation exception with the failure
+     * suppressed.
+     */
     @JCStressTest
     @Outcome(id = {"true, true", "false, true"}, expect = ACCEPTABLE, desc = "the failure was thrown or suppressed")
     @Outcome(expect = FORBIDDEN, desc = "the failure was lost, or the loser was thrown")

@@ -155,7 +155,10 @@ public final class JoinStress {
         }
     }
 
-    /** P4: threads that run one task each, and find the iterator in use, leave no task without a thread, and the run closes once. */
+    /**
+     * P4: with a thread per task, every task runs and the run closes exactly once, even if a thread finds that another is using the
+     * iterator.
+     */
     @JCStressTest
     @Outcome(id = "3, 0, 1", expect = ACCEPTABLE, desc = "each task ran once, and the run ended once")
     @Outcome(expect = FORBIDDEN, desc = "a task never ran or ran twice, or the run did not end once")
@@ -184,7 +187,7 @@ public final class JoinStress {
 
         @Arbiter
         public void arbiter(III_Result r) {
-            run.host.runAllThreads(); // only the threads that the run has started by now
+            run.host.runAllThreads(); // runs only the threads that the run itself has started
             for (int each : times) {
                 r.r1 += each == 0 ? 0 : 1;
                 r.r2 += Math.max(0, each - 1);

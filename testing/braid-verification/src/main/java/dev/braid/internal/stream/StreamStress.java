@@ -13,12 +13,12 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.I_Result;
 
-/** Results that a reader takes while tasks deliver them. */
+/** Stress tests in which a reader consumes results while tasks are delivering them. */
 public final class StreamStress {
 
     private StreamStress() {}
 
-    /** P12: the reader of a stream gets all results before the end. */
+    /** P12: a stream's reader receives all results before it sees the end of the stream. */
     @JCStressTest
     @Outcome(id = "2", expect = ACCEPTABLE, desc = "all results, then the end")
     @Outcome(expect = FORBIDDEN, desc = "the end came before a result")

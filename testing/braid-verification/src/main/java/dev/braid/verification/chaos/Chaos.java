@@ -15,13 +15,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** Plays one history after the other, until one breaks a promise. Exits with 0 if none does. */
+/**
+ * Runs randomly generated {@linkplain History fault histories} against a cluster until one violates a guarantee. Exits with status 0 if
+ * none does.
+ */
 public final class Chaos {
 
     private static final String USAGE = "chaos [--for 10m | --virtual N] [--seed N]";
     private static final int MAX_FINDINGS = 20;
 
-    /** A strong reference: the JDK would otherwise discard the logger with its level. */
+    /** Held strongly, because the logger would otherwise be garbage-collected and lose its level. */
     private static final Logger LOG = Logger.getLogger("dev.braid");
 
     private final Map<Fault.Kind, Integer> faults = new TreeMap<>();
@@ -63,7 +66,7 @@ public final class Chaos {
         return true;
     }
 
-    /** Plays histories until {@code time} has passed since the first began. */
+    /** Runs histories against real processes until {@code time} has elapsed. At least one history always runs. */
     private boolean playWithProcesses(long first, Duration time) throws IOException, InterruptedException {
         Path logs = Files.createTempDirectory("braid-chaos-");
         var testbed = new ProcessTestbed(logs);

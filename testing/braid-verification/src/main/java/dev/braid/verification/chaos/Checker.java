@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the journal of one history against P1 to P9, as {@code docs/guarantees.md} states them for clusters, and checks resources, shared
+ * Checks the journal of one history against P1 to P9, as they apply to clusters, and checks resources, shared
  * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains it; a slow link does not. After
  * each history, every caller must reach every member again. In addition:
  *
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A task's exception identifies the member that threw it.
  * <li>Tasks start no faster than their rate limit allows, reruns and retries included, unless a fault has delayed them in transit.
  * <li>A retry avoids the members where its task has failed, unless the task is hedged or the other members are unreachable, slow or
- *     recently broken. If they may be busy, it may use its spare attempts anywhere.
+ *     recently broken. If those members may be busy, a task with attempts to spare may be retried anywhere.
  * <li>A task with affinity stays on its key's owner even after failing there, unless another fault is in effect.
  * </ul>
  *
@@ -43,10 +43,13 @@ final class Checker {
     /** Callers avoid a member that has been silent for this long. */
     private static final long SILENCE = SECOND;
 
-    /** A task that ignores its cancel is interrupted again after this time. */
+    /** A task that ignores cancellation is interrupted again after this time. */
     private static final long CLEAN_UP = SECOND;
 
-    /** A call or one run of a task. One whose node has died has that as its end; null if it has none. */
+    /**
+     * The journal entries that start and end a call or one execution of a task. If the node died first, {@code end} is the node's
+     * {@code DOWN} entry. If the span never finished, {@code end} is null.
+     */
     private record Span(Entry start, @Nullable Entry end) {
 
         String node() {
@@ -80,8 +83,8 @@ final class Checker {
     /**
      * Creates a checker.
      *
-     * @param slack by how much a busy machine may be late
-     * @param mayBeRested the members with a full disk in this history or a recent one
+     * @param slack the scheduling delay to tolerate on a busy machine
+     * @param mayBeRested the members that callers may be avoiding because their disks were full in this or a recent history
      */
     Checker(History history, long start, List<Entry> journal, Duration slack, Set<String> mayBeRested) {
         this.mayBeRested = mayBeRested;
@@ -115,9 +118,9 @@ final class Checker {
         return spans(journal, Entry.Type.BEGUN).stream().anyMatch(run -> run.end == null);
     }
 
-    /** Returns the broken promises. */
+    /** Returns a description of each guarantee violation. */
     List<String> check() {
-        // With a full heap, a node may fail to write the end of a task.
+        // A node whose heap is full may fail to record that a task has finished.
         List<Span> recorded = runs.stream().filter(run -> (run.end != null && !hasDied(run)) || !hadFullHeap(run)).toList();
         Map<String, List<Span>> runsByCall = recorded.stream().collect(Collectors.groupingBy(run -> run.word(0)));
         Map<PlannedCall.Kind, List<Span>> runsByKind = new EnumMap<>(PlannedCall.Kind.class);
@@ -160,7 +163,7 @@ final class Checker {
         return troubles.hasFullHeap(span.node(), span.from(), span.until());
     }
 
-    /** Returns whether the call had contact with all members all the time. */
+    /** Returns whether the caller stayed alive and could reach every member throughout the call. */
     private boolean isUndisturbed(Span call) {
         return Node.MEMBERS.stream().noneMatch(member -> troubles.separates(call.node(), member, call.from(), call.until())) && !hasDied(call);
     }
@@ -169,11 +172,12 @@ final class Checker {
         return span.end != null && span.end.type() == Entry.Type.DOWN;
     }
 
-    /** P4, P9, and nothing is lost: a call ends, in time, and fails only for a reason. */
+    /** P4, P9: checks that the call finishes on time, loses no results, and fails only if a fault explains the failure. */
     private void checkEnd(Span call, List<Span> own) {
         Entry end = call.end;
         if (hadFullHeap(call)) {
-            return; // any line of the caller may throw. A call that hangs keeps its node from settling
+            // With a full heap, the caller can throw anywhere. A hung call is still detected, because its node never records SETTLED.
+            return;
         }
         if (end == null) {
             report(call, "P4: has not ended");
@@ -211,7 +215,7 @@ final class Checker {
         return run.end != null && run.end.type() == Entry.Type.DISK_FULL;
     }
 
-    /** No fault excuses running a task for a caller that lacks the secret. */
+    /** Checks that no task ran for a caller that lacks the secret. No fault excuses this violation. */
     private void checkOutsider(Span call) {
         if (kind(call) == PlannedCall.Kind.OUTSIDER) {
             runs.stream()
@@ -220,7 +224,10 @@ final class Checker {
         }
     }
 
-    /** P1, P3, P5: no task outlasts its call, unless contact was lost; then none outlasts the lease. */
+    /**
+     * P1, P3, P5: checks that the task did not outlive its call. If the caller lost contact with the member, the task may run until its
+     * lease expires.
+     */
     private void checkJoin(Span call, Span run) {
         long late = run.until() - call.until();
         boolean hadContact = !hasDied(call) && !hasDied(run) && !troubles.separates(call.node(), run.node(), call.from(), call.until());
@@ -233,7 +240,10 @@ final class Checker {
         }
     }
 
-    /** A task begins again only after a fault, and can tell. Each retry counts its attempts from 1 again. */
+    /**
+     * Checks that a task is rerun only after a fault, and that each rerun has a new attempt number. Attempt numbers restart at 1 with each
+     * retry.
+     */
     private void checkRepetitions(Span call, List<Span> own) {
         if (kind(call) == PlannedCall.Kind.HEDGED) {
             return;
@@ -249,7 +259,7 @@ final class Checker {
         }
     }
 
-    /** Returns the members at which the task of {@code run} has hit a full disk before, once for each failure. */
+    /** Returns the members on which earlier executions of the same task failed because of a full disk, with one element per failure. */
     private static List<String> diskFailures(Span run, List<Span> own) {
         return own.stream()
                 .takeWhile(other -> !other.equals(run))
@@ -258,7 +268,9 @@ final class Checker {
                 .toList();
     }
 
-    /** A retry returns to a member where its task has failed only if the caller reaches no other healthy, suitable member. */
+    /**
+     * Checks that a task is retried on a member where it has already failed only if the caller can reach no other healthy, suitable member.
+     */
     private void checkRetries(Span call, List<Span> own) {
         if (kind(call) == PlannedCall.Kind.AFFINITY || kind(call) == PlannedCall.Kind.HEDGED) {
             return;
@@ -282,7 +294,9 @@ final class Checker {
         return kind(call) == PlannedCall.Kind.RESOURCE || own.stream().map(run -> run.word(1)).distinct().count() > Node.SLOTS;
     }
 
-    /** While the cluster is stable, neither retries nor later tasks leave the owner of their key because its disk is full. */
+    /**
+     * Checks that, while the cluster is stable, retries and later tasks stay on the member that owns their key even if its disk is full.
+     */
     private void checkAffinity(List<Span> keyed) {
         Map<String, Span> latestByKey = new HashMap<>();
         for (Span run : keyed) {
@@ -298,7 +312,10 @@ final class Checker {
         }
     }
 
-    /** On a busy machine, a healthy member may fall silent briefly. Misplaced tasks count unless one such stall explains them all. */
+    /**
+     * Reports tasks that ran on the wrong member, unless a single stall could explain them all. On a busy machine, even a healthy member
+     * may briefly stop responding.
+     */
     private void reportMisplaced() {
         LongSummaryStatistics times = misplaced.keySet().stream().mapToLong(Span::from).summaryStatistics();
         if (times.getMax() - times.getMin() >= slack - SILENCE) {
@@ -313,7 +330,7 @@ final class Checker {
         }
     }
 
-    /** P8. */
+    /** P8: checks that a call unaffected by faults exceeded neither its concurrency limit nor any member's slots. */
     private void checkLimits(Span call, List<Span> own) {
         if (isUndisturbed(call)) {
             beyond(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
@@ -321,7 +338,10 @@ final class Checker {
         }
     }
 
-    /** A busy machine may delay a start by a second without any caller noticing. */
+    /**
+     * Checks that tasks started no faster than the rate limit allows. With real processes, the allowance is doubled, because a busy machine
+     * can delay a task's start by a second without the caller noticing.
+     */
     private void checkRate(Span call, List<Span> own) {
         if (kind(call) != PlannedCall.Kind.RATED) {
             return;
@@ -339,7 +359,7 @@ final class Checker {
         return runs.stream().filter(run -> run.node().equals(member)).toList();
     }
 
-    /** Returns the runs that began while {@code limit} others ran. */
+    /** Returns the task executions that started while at least {@code limit} others were running. */
     private static List<Span> beyond(int limit, List<Span> runs) {
         List<Span> beyond = new ArrayList<>();
         var ends = new PriorityQueue<Long>();

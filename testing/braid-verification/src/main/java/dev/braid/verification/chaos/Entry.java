@@ -4,48 +4,54 @@ import dev.braid.internal.host.Host;
 import java.util.List;
 
 /**
- * One line of the journal.
+ * An event in the journal, which is the combined log of all nodes.
  *
  * @param time in nanoseconds, on the clock that all nodes share
- * @param subject the name of a call, or of one run of a task; empty if the entry is about its node
+ * @param subject the name of a call, or of one execution of a task; empty if the entry is about its node
  */
 record Entry(long time, Type type, String node, String subject, String text) {
 
     enum Type {
 
-        /** The process of a node is started. */
+        /** A node's process was started. */
         UP,
         DOWN,
 
-        /** The text has the members that a node lists from now on. */
+        /** A node's view of the cluster has changed. The text lists the members that it now sees. */
         VIEW,
 
-        /** The calls of a node have ended, and it reaches all members. */
+        /** All of a node's calls have finished, and it can reach every member. */
         SETTLED,
 
-        /** The text has the kind of the call, its limit, its timeout in milliseconds, and the members that can run its tasks. */
+        /**
+         * A call has started. The text contains its kind, its concurrency limit, its timeout in milliseconds, and the members that can run
+         * its tasks.
+         */
         CALL,
 
-        /** A call has ended as it must. */
+        /** A call has finished with the expected result. */
         RETURNED,
 
-        /** A call has ended as it may after some faults. The text has the exception. */
+        /** A call has failed in a way that some faults can explain. The text contains the exception. */
         FAILED,
 
-        /** A call has failed with an error about the cluster secret. The text has the exception. */
+        /** A call has failed with an error about the cluster secret. The text contains the exception. */
         REJECTED,
 
-        /** A call has ended as it never may. The text says how. */
+        /** A call has finished with a result that no fault can explain. The text describes the problem. */
         WRONG,
 
-        /** The text has the call of a task, its index, and its attempt. */
+        /** A task has started. The text contains the name of its call, its index and its attempt number. */
         BEGUN,
         ENDED,
 
         /** Replaces {@link #ENDED} for a task that failed because of a full disk. */
         DISK_FULL,
 
-        /** A caller has received a task's exception. The text has the task, the member that threw it, and its suppressed messages. */
+        /**
+         * A caller has received a task's exception. The text contains the task's name, the member on which it failed, and the messages of
+         * the suppressed exceptions.
+         */
         CAUGHT
     }
 

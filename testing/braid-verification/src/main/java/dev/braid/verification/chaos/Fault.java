@@ -5,19 +5,19 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * One fault of a history.
+ * A fault that is injected during a {@link History}.
  *
- * @param other the second node of a broken link; otherwise {@code node} again
- * @param from milliseconds since the history began
+ * @param other the node at the other end of a broken link; for all other faults, the same as {@code node}
+ * @param from when the fault starts, in milliseconds since the start of the history
  */
 record Fault(Kind kind, String node, String other, long from, long until) {
 
     enum Kind {
 
-        /** By SIGKILL; the node starts again at the end. */
+        /** The node is killed with SIGKILL and restarted when the fault ends. */
         KILL,
 
-        /** A member drains, leaves and starts again. */
+        /** A member drains its tasks, leaves the cluster and restarts. */
         RESTART,
         PAUSE,
         SLOW_LINK,
@@ -25,24 +25,24 @@ record Fault(Kind kind, String node, String other, long from, long until) {
         /** Packets from one node to another are lost. */
         BROKEN_LINK,
 
-        /** A member reaches no other member; clients reach both sides. */
+        /** A member is partitioned from the other members, but clients can reach both sides. */
         SPLIT_MEMBERS,
 
-        /** A client reaches no member. */
+        /** A client is partitioned from all members. */
         SPLIT_CALLER,
         FULL_HEAP,
 
-        /** Every task at a member fails immediately, so that member always has a free slot. */
+        /** Every task on a member fails immediately, so that member always has a free slot. */
         FULL_DISK,
 
-        /** The node makes a call with a task that kills each member that runs it. */
+        /** The node submits a task that crashes every member that runs it. */
         POISON
     }
 
-    /** A direction between two nodes. */
+    /** One direction of the link between two nodes. */
     record Route(String from, String to) {}
 
-    /** Returns whether both faults strike one node at the same time. */
+    /** Returns whether the two faults affect the same node at overlapping times. */
     boolean collidesWith(Fault second) {
         return node.equals(second.node) && from <= second.until && second.from <= until;
     }

@@ -8,12 +8,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The faults of half a minute, as a seed determines them. The same seed determines the calls. */
+/** A 30-second schedule of faults, generated from a seed. The same seed also determines the calls that the nodes make. */
 record History(long seed, List<Fault> faults) {
 
     static final long MILLIS = 30_000;
 
-    /** The first seconds are calm, for the promises that hold only then. */
+    /** No fault starts before this time, so that every history also tests the guarantees that hold only in a healthy cluster. */
     private static final long FIRST_FAULT_MILLIS = 2_000;
 
     /** Longer than the 20 s after which Hazelcast expels a silent member. */
@@ -21,7 +21,7 @@ record History(long seed, List<Fault> faults) {
 
     private static final int MAX_FAULTS = 5;
 
-    /** One history in this many has a poison task, and no other fault: it kills all members. */
+    /** One in this many histories has a poison task. Such a history has no other faults, because the task kills every member. */
     private static final int POISONED = 10;
 
     static History of(long seed) {

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The element of a task.
+ * The input to a remote task, which specifies how the task behaves.
  *
- * @param millis how long it works first
- * @param luggage travels to the member, and back if the task returns
+ * @param millis how long the task sleeps, to simulate work, before it performs its {@code ending}
+ * @param luggage a payload that is sent to the member, and sent back if the task returns
  */
 record Job(String call, int index, Ending ending, int millis, Serializable luggage) implements Serializable {
 
@@ -19,13 +19,13 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
     enum Ending {
         RETURN,
 
-        /** As {@link #RETURN}, with an object of the member's version of {@link Machine.Parcel}. */
+        /** Like {@link #RETURN}, but returns an instance of the member's own version of {@link Machine.Parcel}. */
         RETURN_PARCEL,
         RETURN_HUGE,
         THROW,
         AWAIT_CANCEL,
 
-        /** Ends only when it is interrupted a second time (P5). */
+        /** Ignores the first interrupt and finishes only when interrupted again (P5). */
         IGNORE_CANCEL,
         CRASH
     }
@@ -33,12 +33,12 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
     /**
      * The result of a task.
      *
-     * @param isWhole false if the task was cancelled during its work, and has returned all the same
-     * @param remainingMillis the time that remained of the deadline when the task began; negative if there was none
+     * @param isWhole false if the task was cancelled partway through its work but returned anyway
+     * @param remainingMillis the time left until the deadline when the task started; negative if there was no deadline
      */
     record Reply(String call, int index, boolean isWhole, long remainingMillis, Serializable luggage) implements Serializable {}
 
-    /** Remembers where it was thrown, so that the caller can verify the member that Braid reports. */
+    /** An exception that records the member on which it was thrown, so that the caller can verify the member that Braid reports. */
     abstract static class JobException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -50,7 +50,7 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
         }
     }
 
-    /** The exception of {@link Fault.Kind#FULL_DISK}. */
+    /** Thrown by every task on a member that has a {@link Fault.Kind#FULL_DISK} fault. */
     static final class DiskFullException extends JobException {
 
         private static final long serialVersionUID = 1;
@@ -60,7 +60,7 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
         }
     }
 
-    /** The exception of {@link Ending#THROW}. */
+    /** Thrown by a task whose ending is {@link Ending#THROW}. */
     static final class PlannedException extends JobException {
 
         private static final long serialVersionUID = 1;

@@ -11,16 +11,19 @@ import java.lang.classfile.FieldTransform;
 import java.lang.classfile.attribute.ConstantValueAttribute;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The surroundings of one start of a node. It is the class loader of its member, so that tasks find it. */
+/**
+ * The environment of a node, from when it starts until it dies. It doubles as the member's class loader, so that tasks can find it through
+ * the context class loader.
+ */
 abstract class Machine extends ClassLoader {
 
-    /** An element and a result whose class has another version at the member {@link Node#UPDATED}. */
+    /** A task input or result whose class has an incompatible version on the member {@link Node#UPDATED}. */
     public static final class Parcel implements Serializable {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** An element whose class no member has. */
+    /** A task input whose class is missing on every member. */
     record Stranger() implements Serializable {}
 
     private final String start;
@@ -29,18 +32,22 @@ abstract class Machine extends ClassLoader {
     /** Written by the thread that injects faults; tasks that start before this time fail. */
     private volatile long diskFullUntil = Host.ofCaller().nanoTime();
 
-    /** @param start how often the node has been started */
+    /**
+     * Creates the environment for a node.
+     *
+     * @param start how many times the node has been started
+     */
     Machine(String node, int start) {
         super(node, Machine.class.getClassLoader());
         this.start = node + start;
     }
 
-    /** Returns the machine of the calling task. */
+    /** Returns the machine on which the calling task is running. */
     static Machine current() {
         return (Machine) Thread.currentThread().getContextClassLoader();
     }
 
-    /** Returns a name that no other call or task has. */
+    /** Returns a unique name for a call or a task execution. */
     final String newName() {
         return start + "-" + names.incrementAndGet();
     }
@@ -62,13 +69,13 @@ abstract class Machine extends ClassLoader {
         return Host.ofCaller().nanoTime() - diskFullUntil < 0;
     }
 
-    /** Kills the node. May return. */
+    /** Kills the node. This method may return if the crash is only simulated. */
     abstract void crash();
 
-    /** Returns a result that the heap has no room for once it is serialized. */
+    /** Returns a result whose serialized form does not fit in the heap. */
     abstract Serializable hugeResult();
 
-    /** Throws if the heap is full, where it cannot really be. */
+    /** Throws {@link OutOfMemoryError} if a full heap is being simulated. Does nothing in a real process, whose heap is actually filled. */
     void allocate() {}
 
     @Override

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A network namespace for each node, on one bridge. Only for a process in a network namespace of its own, as {@code bench/chaos} makes it:
- * all ends with that.
+ * Gives each node its own network namespace and connects them all to a bridge. This process must itself run in a private network namespace,
+ * such as the one that {@code bench/chaos} creates, because nothing is cleaned up until that namespace is destroyed.
  */
 final class Network {
 
     private static final String PREFIX = "10.55.0.";
 
-    /** No node has this address, so packets for it are lost without a trace. */
+    /** A MAC address that no node uses, so packets sent to it are silently dropped. */
     private static final String NOWHERE = "02:00:00:00:00:ff";
 
     private static final String SLOW = "root tbf rate 10mbit burst 32kb latency 200ms";
@@ -44,7 +44,7 @@ final class Network {
         return Node.ALL.get(Integer.parseInt(address.substring(PREFIX.length())) - 1);
     }
 
-    /** Returns the words before a command that runs at a node. */
+    /** Returns the prefix that runs a command in the given node's network namespace. */
     static List<String> at(String node) {
         return List.of("ip", "netns", "exec", node);
     }
@@ -72,7 +72,7 @@ final class Network {
         return all.stream().filter(element -> !others.contains(element)).toList();
     }
 
-    /** Runs a command, whose words have spaces between them, and returns its output. */
+    /** Splits {@code command} at spaces, runs it, and returns its output. */
     static String run(String command) throws InterruptedException {
         try {
             Process process = new ProcessBuilder(command.split(" ", -1)).redirectErrorStream(true).start();

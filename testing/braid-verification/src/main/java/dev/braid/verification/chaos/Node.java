@@ -15,10 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The callers of one process. Each member is a caller too, as the replicas of a service are; the clients have the other seven.
+ * The callers in one process. Each of the three members is also a caller, like a replica of a service. The other seven callers run in the
+ * two clients.
  *
- * @param engines one for each caller
- * @param outsiders one for each additional caller that lacks the cluster's secret
+ * @param engines one engine per caller
+ * @param outsiders one engine per additional caller that lacks the cluster's secret
  */
 record Node(Machine machine, List<? extends Engine> engines, List<? extends Engine> outsiders) {
 
@@ -26,10 +27,10 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
     static final List<String> CLIENTS = List.of("x", "y");
     static final List<String> ALL = Stream.concat(MEMBERS.stream(), CLIENTS.stream()).toList();
 
-    /** The member with another version of the classes. */
+    /** The member that has a different version of {@link Machine.Parcel}. */
     static final String UPDATED = "c";
 
-    /** The client whose outsider has no secret; the other client's outsider has a wrong one. */
+    /** The client whose unauthorized caller has no secret at all. On the other client, that caller has the wrong secret. */
     static final String WITHOUT_SECRET = "x";
 
     static final int SLOTS = 8;
@@ -58,10 +59,10 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
     }
 
     /**
-     * Makes the calls of a history, and then waits until it reaches all members.
+     * Makes this node's calls for one history, and then waits until the node can reach every member.
      *
-     * @param until when the last call may begin, on the clock of the journal
-     * @param poisonAt when the first caller makes a call with a poison task; {@code until} if it does not
+     * @param until the latest time at which a call may start, on the journal's clock
+     * @param poisonAt the time at which the first caller submits a poison task, or {@code until} if it should not submit one
      */
     void play(long seed, long until, long poisonAt) throws InterruptedException {
         List<Engine> all = Stream.<Engine>concat(engines.stream(), outsiders.stream()).toList();
@@ -87,7 +88,7 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
                 new PlannedCall(machine, poisons ? PlannedCall.Kind.POISON : History.pick(kinds, random), random).run(engine);
                 Context.sleep(Duration.ofMillis(random.nextInt(MAX_PAUSE_MILLIS)));
             } catch (OutOfMemoryError e) {
-                // the heap was full outside of a call
+                // An injected fault filled the heap between calls, so keep going.
             }
         }
     }

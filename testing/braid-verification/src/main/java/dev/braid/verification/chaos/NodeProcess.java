@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A node in a JVM of its own, with a member or a client of Hazelcast. It reads orders, and writes its entries to standard output. */
+/**
+ * A node that runs a Hazelcast member or client in its own JVM. It reads commands from standard input and writes journal entries to
+ * standard output.
+ */
 final class NodeProcess extends Machine {
 
     static final int HEAP_MEGABYTES = 256;
@@ -48,7 +51,7 @@ final class NodeProcess extends Machine {
         super(node, start);
     }
 
-    /** Runs a node until standard input ends. Its arguments are its name, and how often it has been started. */
+    /** Runs a node until standard input is closed. The arguments are the node's name and the number of times that it has been started. */
     static void main(String[] arguments) throws IOException {
         var process = new NodeProcess(arguments[0], Integer.parseInt(arguments[1]));
         try {
@@ -84,12 +87,15 @@ final class NodeProcess extends Machine {
         }
     }
 
-    /** The outsider shares a connected client, so only Braid's authentication keeps it out, not the cluster's name. */
+    /**
+     * Returns an engine that lacks the correct secret. It shares an already connected client, so it is rejected only by Braid's
+     * authentication and not because of the cluster name.
+     */
     private HazelcastEngine outsider(HazelcastInstance client) {
         return getName().equals(Node.WITHOUT_SECRET) ? HazelcastEngine.of(client) : HazelcastEngine.of(client, Node.WRONG_SECRET);
     }
 
-    /** A thread that fails ends the process, which then starts again. */
+    /** Runs {@code work} on a new thread. If it fails, the process exits and the testbed restarts it. */
     private void start(TaskRunnable<RuntimeException> work) {
         Thread.ofPlatform().start(() -> {
             try {
@@ -104,7 +110,10 @@ final class NodeProcess extends Machine {
         });
     }
 
-    /** As {@code braid member} does and the guide advises: a thread of Hazelcast may have died of the error. */
+    /**
+     * Halts the JVM when Hazelcast runs out of memory, because the error may have killed one of Hazelcast's threads. This is the
+     * recommended practice, which {@code braid member} also follows.
+     */
     private void crashWhenHazelcastLacksMemory() {
         var handler = new OutOfMemoryHandler() {
             @Override
@@ -116,7 +125,7 @@ final class NodeProcess extends Machine {
         HazelcastClient.setOutOfMemoryHandler(handler);
     }
 
-    /** With the times of {@code braid member}. */
+    /** Starts a Hazelcast member with the same heartbeat and merge timings as {@code braid member}. */
     private HazelcastInstance startMember() {
         var config = new Config().setClassLoader(this).setClusterName(CLUSTER);
         MemberConfigs.requireSecret(config, Node.SECRET);
@@ -153,18 +162,20 @@ final class NodeProcess extends Machine {
         return Node.MEMBERS.stream().map(member -> Network.addressOf(member) + ":" + PORT).toList();
     }
 
-    /** Connects without the secret, which the outsider's engine would otherwise inherit from the client. */
+    /**
+     * Connects a client without the secret, because the unauthorized caller's engine would otherwise inherit the secret from the client.
+     */
     private static HazelcastInstance connect() {
         while (true) {
             try {
                 return HazelcastEngine.connectToCluster(CLUSTER, addresses().toArray(String[]::new)).hazelcast();
             } catch (EngineException e) {
-                // the members are starting, or cut off
+                // The members are still starting or are unreachable, so try again.
             }
         }
     }
 
-    /** Records the members that are listed, and ends the process with Hazelcast, as {@code braid member} does. */
+    /** Records every change in cluster membership. Like {@code braid member}, exits the process when Hazelcast shuts down. */
     private void watch(HazelcastInstance hazelcast) throws InterruptedException {
         for (String recorded = null; hazelcast.getLifecycleService().isRunning(); Thread.sleep(20)) {
             try {
@@ -176,13 +187,13 @@ final class NodeProcess extends Machine {
                     recorded = view;
                 }
             } catch (OutOfMemoryError | HazelcastInstanceNotActiveException e) {
-                // as planned
+                // Expected during an injected fault.
             }
         }
         crash();
     }
 
-    /** Takes all memory again and again, until a time of {@link System#nanoTime}. */
+    /** Keeps the heap full until {@link System#nanoTime} reaches {@code until}. */
     private void fillHeap(long until) {
         while (System.nanoTime() - until < 0) {
             try {
@@ -202,7 +213,7 @@ final class NodeProcess extends Machine {
                 journal.write(line);
             }
         } catch (IOException e) {
-            crash(); // the run has ended
+            crash(); // the testbed has exited
         }
     }
 
@@ -216,7 +227,7 @@ final class NodeProcess extends Machine {
         runtime.halt(1);
     }
 
-    /** One megabyte, written more often than the heap has room for. */
+    /** An object that writes the same megabyte repeatedly when it is serialized, so that its serialized form does not fit in the heap. */
     private static final class HugeResult implements Serializable {
 
         private static final long serialVersionUID = 1;

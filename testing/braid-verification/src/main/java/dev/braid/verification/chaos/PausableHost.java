@@ -8,12 +8,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
-/** The host of one process in virtual time. While it is paused, none of its timers runs and none of its threads begins. */
+/** The host of one simulated process in virtual time. While it is paused, its timers do not fire and its new threads do not start. */
 final class PausableHost implements Host {
 
     private final Host host = Host.ofCaller();
 
-    /** Completed unless this is paused. All threads share one carrier. */
+    /** Incomplete while this host is paused. The field needs no synchronization, because all threads share one carrier. */
     private CompletableFuture<Boolean> running = CompletableFuture.completedFuture(true);
 
     void pause() {
@@ -24,7 +24,7 @@ final class PausableHost implements Host {
         running.complete(true);
     }
 
-    /** Runs {@code block} at once, as code of this process. */
+    /** Runs {@code block} immediately, with this host as the current host. */
     void run(Runnable block) {
         ScopedValue.where(CURRENT, this).run(block);
     }
@@ -62,7 +62,7 @@ final class PausableHost implements Host {
         host.execute(whenRunning(action));
     }
 
-    // As the other host
+    // The remaining methods simply delegate.
 
     @Override
     public long nanoTime() {

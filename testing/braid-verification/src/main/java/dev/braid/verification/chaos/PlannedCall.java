@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One call, as a seed determines it. It checks its own answer; {@link Checker} checks what its tasks have done. */
+/** A randomly generated cluster call. The call verifies its own result, while {@link Checker} verifies how its tasks were executed. */
 final class PlannedCall {
 
     static final int SHARED_LIMIT = 3;
@@ -42,7 +42,7 @@ final class PlannedCall {
         MAP,
         STREAM,
 
-        /** With tasks that outlast a lease. */
+        /** A call whose tasks may run for longer than a lease. */
         LONG,
         OUTCOMES,
         FAIL_FAST,
@@ -50,31 +50,31 @@ final class PlannedCall {
         DEADLINE,
         HEDGED,
 
-        /** With elements and results that travel in parts. */
+        /** A call whose inputs and results are large enough to be sent in several parts. */
         LARGE,
         RESOURCE,
         SHARED_LIMIT,
         TAGGED,
         AFFINITY,
 
-        /** Under a rate limit, with short tasks and then with tasks that stall until the same moment. */
+        /** A rate-limited call in which short tasks are followed by long tasks that all finish at the same moment. */
         RATED,
 
-        /** With elements and results whose class differs at one member. */
+        /** A call whose inputs and results use a class that has a different version on one member. */
         VERSIONS,
 
-        /** With an element that no member can read, and now and then a result that none can send. */
+        /** A call with an input that no member can deserialize, and occasionally a result that is too large to send. */
         MISFITS,
 
         /** Local tasks that each make a cluster call, and are retried as a whole, as in {@code braid run --cluster}. */
         NESTED,
 
-        /** From a caller that has no cluster secret, or a wrong one. */
+        /** A call from a caller that has no cluster secret or the wrong one. */
         OUTSIDER,
         POISON
     }
 
-    /** The call has ended as it never may. */
+    /** Thrown when a call has a result that no fault can explain. */
     private static final class WrongResult extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -95,7 +95,10 @@ final class PlannedCall {
     private final List<Job> jobs;
     private final Map<Long, Integer> ends = new ConcurrentHashMap<>();
 
-    /** Ends a quorum whose answers have failed for a fault: it would wait for the other tasks, which never end. */
+    /**
+     * Cancels a quorum call if a fault fails one of the two tasks that should succeed. The call would otherwise wait forever for its other
+     * tasks, which never finish.
+     */
     private final CancellableContext quorum = Context.current().withCancel();
 
     PlannedCall(Machine machine, Kind kind, RandomGenerator random) {
@@ -115,7 +118,7 @@ final class PlannedCall {
             case MAP, STREAM, OUTCOMES -> random.nextInt(1, 100);
             case LARGE -> 2;
             case RATED -> 60;
-            default -> random.nextInt(3, Node.SLOTS + 1); // all run at once, also at one member
+            default -> random.nextInt(3, Node.SLOTS + 1); // few enough to all run at once, even on a single member
         };
         this.jobs = IntStream.range(0, size).mapToObj(this::job).toList();
     }

@@ -14,14 +14,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Plays histories on processes of {@link NodeProcess}, each in a network namespace. */
+/** Runs histories on real {@link NodeProcess} JVMs, each in its own network namespace. */
 final class ProcessTestbed extends Testbed {
 
     private final Path logs;
     private final Network network = new Network();
     private final Map<String, Process> processes = new HashMap<>();
 
-    /** @param logs the folder for the standard error of each node */
+    /** Creates a testbed that writes each node's standard error to a file in the directory {@code logs}. */
     ProcessTestbed(Path logs) throws InterruptedException {
         this.logs = logs;
     }
@@ -53,7 +53,7 @@ final class ProcessTestbed extends Testbed {
         try (Stream<String> lines = process.inputReader(StandardCharsets.UTF_8).lines()) {
             lines.map(Entry::ofLine).forEach(this::record);
         } catch (UncheckedIOException e) {
-            // the process has ended
+            // The process has exited.
         }
         process.onExit().join();
         record(Entry.now(Entry.Type.DOWN, node, "", ""));
@@ -69,7 +69,7 @@ final class ProcessTestbed extends Testbed {
             process(node).getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process(node).getOutputStream().flush();
         } catch (IOException e) {
-            // the node has died, and starts again
+            // The node has died and will be restarted.
         }
     }
 
@@ -97,7 +97,8 @@ final class ProcessTestbed extends Testbed {
 
     private void signal(String node, String signal) throws InterruptedException {
         try {
-            new ProcessBuilder("sh", "-c", "kill -s $0 $1", signal, String.valueOf(process(node).pid())).start().waitFor(); // fails if it has died
+            // Ignore the exit status, because kill fails if the node is already dead.
+            new ProcessBuilder("sh", "-c", "kill -s $0 $1", signal, String.valueOf(process(node).pid())).start().waitFor();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -113,7 +114,7 @@ final class ProcessTestbed extends Testbed {
         return Duration.ofSeconds(5);
     }
 
-    /** Has each node write the stacks of its threads into the folder of the logs. */
+    /** Tells each node to write a thread dump to the log directory. */
     void dumpThreads() throws InterruptedException {
         Node.ALL.forEach(node -> order(node, "dump " + logs.resolve(node + ".threads")));
         Context.sleep(slack());

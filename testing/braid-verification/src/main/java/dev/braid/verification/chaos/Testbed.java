@@ -11,24 +11,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plays histories on five nodes, one after the other, and starts each node again that has died. */
+/** Runs histories one at a time on five nodes, restarting any node that dies. */
 abstract class Testbed {
 
     private static final Duration STEP = Duration.ofMillis(100);
 
-    /** How long after a history the calls may take to end, and the members to find each other. */
+    /** How long to wait after a history for all calls to finish and for the members to reconnect. */
     private static final Duration MAX_SETTLING = Duration.ofMinutes(3);
 
-    /** How long after that the tasks of lost callers may take to end. */
+    /** How much longer to wait, once the nodes have settled, for tasks whose callers were lost to finish. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(15);
 
-    /** For how many histories callers may rest a member that had a full disk. They need several probes to notice its recovery. */
+    /**
+     * The number of histories during which callers may keep avoiding a member whose disk was full. Callers need several probes to notice
+     * that the member has recovered.
+     */
     private static final int MAX_REST_HISTORIES = 4;
 
     /**
-     * What a history has brought.
+     * The outcome of running a history.
      *
-     * @param findings the broken promises
+     * @param findings a description of each guarantee violation
      */
     record Report(History history, List<Entry> journal, List<String> findings) {
 
@@ -44,21 +47,21 @@ abstract class Testbed {
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<History> played = new ArrayList<>();
 
-    /** Starts a node. Its end is recorded as {@link Entry.Type#DOWN}. */
+    /** Starts a node. When the node exits, a {@link Entry.Type#DOWN} entry is recorded. */
     abstract void start(String node, int start) throws InterruptedException;
 
-    /** Has a node call {@link Node#play}. Does not block. */
+    /** Tells a node to call {@link Node#play}, without waiting for it to finish. */
     abstract void play(String node, long seed, long until, long poisonAt);
 
-    /** Begins a fault of a node that is up, other than of the network. Does not block for long. */
+    /** Injects a fault into a running node and returns promptly. Network faults are applied by {@link #setNetwork} instead. */
     abstract void inject(Fault fault) throws InterruptedException;
 
-    /** Ends a pause. */
+    /** Resumes a paused node. */
     abstract void resume(String node) throws InterruptedException;
 
     abstract void setNetwork(Set<Fault.Route> broken, Set<String> slow) throws InterruptedException;
 
-    /** Returns by how much a busy machine may be late. */
+    /** Returns the scheduling delay to tolerate on a busy machine. */
     abstract Duration slack();
 
     final synchronized void record(Entry entry) {
@@ -72,7 +75,7 @@ abstract class Testbed {
         return states.getOrDefault(node, Entry.Type.DOWN);
     }
 
-    /** Plays a history, after the nodes have settled. */
+    /** Waits until all nodes are idle and connected, and then runs the history. */
     final Report play(History history) throws InterruptedException {
         played.add(history);
         if (!settle(history.seed())) {

@@ -5,23 +5,29 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which failures the faults of a history excuse, in journal time. Slow links and full disks do not count as lost contact. */
+/**
+ * Determines which failures can be explained by a history's faults. Times are on the journal's clock. Slow links and full disks do not
+ * count as lost contact.
+ */
 final class Troubles {
 
-    /** How long it takes until each side has given the other up. */
+    /** How long the effects of a fault can outlast it: the time that both sides need to declare each other lost. */
     private static final long AFTERMATH_NANOS = 13_000_000_000L;
 
-    /** A fault is injected at the next step of the testbed, and a death is noticed after it has happened. */
+    /**
+     * The tolerance for a fault's start time. The testbed injects faults only at its next polling step, and it notices a node's death with
+     * some delay.
+     */
     private static final long BLUR_NANOS = 1_000_000_000;
 
     private static final long NEVER = Long.MAX_VALUE / 2;
 
     /**
-     * A time of trouble.
+     * An interval during which a caller may be unable to reach a member.
      *
-     * @param caller the node whose calls have it; empty for all
-     * @param member the member that they have it with; empty for all
-     * @param kind null for a member that is down or not listed
+     * @param caller the affected calling node, or an empty string for all nodes
+     * @param member the affected member, or an empty string for all members
+     * @param kind the fault, or null if the member is down or missing from the caller's view of the cluster
      */
     private record Trouble(String caller, String member, Fault.@Nullable Kind kind, long from, long until) {
 
@@ -30,13 +36,14 @@ final class Troubles {
         }
 
         boolean overlaps(long start, long end) {
-            boolean breaksConnections = kind != null && kind != Fault.Kind.FULL_HEAP; // TCP pauses about as long again
+            // After an outage, TCP's retransmission backoff can stall a connection for about as long as the outage lasted.
+            boolean breaksConnections = kind != null && kind != Fault.Kind.FULL_HEAP;
             return from - BLUR_NANOS <= end && start <= until + AFTERMATH_NANOS + (breaksConnections ? until - from : 0);
         }
     }
 
     private final List<Trouble> troubles = new ArrayList<>();
-    private final List<Trouble> deadly = new ArrayList<>(); // by the node that may die
+    private final List<Trouble> deadly = new ArrayList<>(); // faults that may kill a node, which is stored as the member
     private final List<Trouble> slowLinks = new ArrayList<>();
 
     Troubles(History history, long start, List<Entry> journal) {
@@ -72,7 +79,7 @@ final class Troubles {
         }
     }
 
-    /** Adds the times from an entry that does not list the member to the next one that does. */
+    /** Adds each interval from an entry that does not list the member until the next entry that does. */
     private void addAbsences(String caller, String member, List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             if (!entries.get(i).words().contains(member)) {
@@ -81,12 +88,15 @@ final class Troubles {
         }
     }
 
-    /** Returns whether the calls of {@code node} may have lost contact with {@code member} in this time. */
+    /** Returns whether callers on {@code node} may have lost contact with {@code member} during the given interval. */
     boolean separates(String node, String member, long from, long until) {
         return troubles.stream().anyMatch(trouble -> trouble.affects(node, member) && trouble.overlaps(from, until));
     }
 
-    /** Returns whether {@code node} may have missed {@code member} in this time. Its own pause is no reason to. */
+    /**
+     * Returns whether {@code node} had reason to consider {@code member} lost during the given interval. Being paused itself is not a valid
+     * reason.
+     */
     boolean hides(String node, String member, long from, long until) {
         return troubles.stream()
                 .filter(trouble -> !(trouble.kind == Fault.Kind.PAUSE && trouble.member.isEmpty()))
@@ -98,7 +108,7 @@ final class Troubles {
         return separates(node, member, time, time) || hasSlowLink(node, time) || hasSlowLink(member, time);
     }
 
-    /** Returns whether a node may have died of a fault. */
+    /** Returns whether an injected fault can explain the node's death at the given time. */
     boolean kills(String node, long time) {
         return deadly.stream().anyMatch(trouble -> trouble.member.equals(node) && trouble.from - BLUR_NANOS <= time);
     }
@@ -116,7 +126,7 @@ final class Troubles {
         return slowLinks.stream().anyMatch(trouble -> trouble.member.equals(node) && trouble.overlaps(time, time));
     }
 
-    /** Returns for how long a node was paused, in all. */
+    /** Returns the total time for which the node was paused. */
     long pauses(String node) {
         return troubles.stream()
                 .filter(trouble -> trouble.kind == Fault.Kind.PAUSE && trouble.member.equals(node))

@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Plays a history on a {@link TestCluster} in virtual time. The seed also determines the order of threads, so a failure can be repeated. */
+/** Runs a history on a {@link TestCluster} in virtual time. The seed also determines the thread schedule, so failures are reproducible. */
 final class VirtualTestbed extends Testbed {
 
     private static final long SLOW_BYTES_PER_SECOND = 300_000;
 
-    /** One history in this many runs on a cluster without a secret, whose messages are not wrapped. */
+    /** One in this many histories runs on a cluster without a secret, where messages are not wrapped for authentication. */
     private static final int OPEN_CLUSTER = 4;
 
     private final boolean hasSecret;
     private final TestCluster cluster;
-    private final Map<String, VirtualMachine> machines = new TreeMap<>(); // those that are up
+    private final Map<String, VirtualMachine> machines = new TreeMap<>(); // only the machines that are running
     private final List<VirtualMachine> all = new ArrayList<>();
 
     private VirtualTestbed(long seed) {
@@ -43,7 +43,7 @@ final class VirtualTestbed extends Testbed {
         });
     }
 
-    /** A dead machine is paused until the end, and records nothing. */
+    /** A simulated machine. Once it dies, it records nothing and stays paused until the testbed is closed. */
     private final class VirtualMachine extends Machine {
 
         private final PausableHost host = new PausableHost();
@@ -141,7 +141,8 @@ final class VirtualTestbed extends Testbed {
         });
         machines.put(node, machine);
         all.add(machine);
-        machine.record(Entry.Type.VIEW, "", String.join(" ", Node.MEMBERS)); // a member that is not listed is down or cut off
+        // One fixed view is enough: a simulated member is missing from the real view only while it is down or unreachable.
+        machine.record(Entry.Type.VIEW, "", String.join(" ", Node.MEMBERS));
     }
 
     @Override
@@ -206,7 +207,7 @@ final class VirtualTestbed extends Testbed {
         return Duration.ofSeconds(1);
     }
 
-    /** Ends all machines, so that virtual time can check that no thread and no timer is left. */
+    /** Stops all machines, so that {@link VirtualTime} can check that no threads or timers have leaked. */
     private void close() throws InterruptedException {
         List.copyOf(machines.values()).forEach(VirtualMachine::crash);
         for (VirtualMachine machine : all) {

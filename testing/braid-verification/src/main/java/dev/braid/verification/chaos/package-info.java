@@ -1,10 +1,10 @@
 /**
- * The chaos run: ten callers use three members while faults strike, and a checker knows what must come out. Start with {@link
- * dev.braid.verification.chaos.Chaos}.
+ * The chaos test, in which ten callers use three members while faults are injected, and a checker verifies Braid's guarantees. Start with
+ * {@link dev.braid.verification.chaos.Chaos}.
  *
- * <p>A seed gives a {@code History} of {@code Fault}s. A {@code Testbed} plays it, with processes or in virtual time. Each {@code Node} makes
- * {@code PlannedCall}s, whose {@code Job}s run at the members; both write an {@code Entry} for each beginning and end, which the {@code
- * Checker} reads.
+ * <p>A seed determines a {@code History}, which is a schedule of {@code Fault}s. A {@code Testbed} runs the history, either with real
+ * processes or in virtual time. Each {@code Node} makes {@code PlannedCall}s, whose {@code Job}s run on the members. Calls and jobs write
+ * an {@code Entry} to a journal when they start and finish, and the {@code Checker} analyzes that journal.
  *
  * <p>A history lasts 30 seconds and contains up to five faults: a kill, a graceful restart, a pause, a slow or broken link, a network
  * partition among members or between members and a caller, a full heap, a full disk that makes every task on a member fail immediately, or

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a shape once, and checks Braid's promises during the run and after it. */
+/** Executes the run that a {@link Shape} describes, and checks Braid's guarantees during and after the run. */
 final class CheckedRun {
 
     private final Shape shape;
@@ -41,24 +41,24 @@ final class CheckedRun {
     /** How many attempts of each task have started; written by the attempts. */
     private final AtomicIntegerArray started;
 
-    /** How many attempts run at the moment, for each key. */
+    /** The number of attempts currently running for each key. */
     private final AtomicIntegerArray runningByKey;
 
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicInteger attempts = new AtomicInteger();
 
-    /** How many tasks have started: those whose first attempt has. */
+    /** The number of tasks whose first attempt has started. */
     private final AtomicInteger startedTasks = new AtomicInteger();
 
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
-    /** For each group of tasks that wait for one another, the latch at which they meet. */
+    /** One latch for each group of tasks that wait for one another. */
     private final List<CountDownLatch> groups;
 
-    /** Written by the tasks without synchronization, to test that Braid publishes it. */
+    /** Written by the tasks without synchronization, to test that Braid makes their writes visible to the caller. */
     private final int[] written;
 
-    private volatile boolean returned; // written by the caller when the call has ended
+    private volatile boolean returned; // written by the caller once the call has returned or thrown
 
     // Both guarded by this, so that the caller is interrupted only during the call.
     private boolean inCall = true;
@@ -77,14 +77,16 @@ final class CheckedRun {
         this.written = new int[shape.tasks()];
     }
 
-    /** Runs the shape in the calling thread. Checks what the run throws, and counts it by its class. */
+    /**
+     * Executes and checks the run on the calling thread. Any exception that the run throws is counted by class instead of being propagated.
+     */
     static void run(Shape shape, Findings findings, SharedLimits shared, DelayedFaults faults) {
         try {
             new CheckedRun(shape, findings, shared, faults, false).call();
         } catch (Throwable expected) {
             findings.ended(expected);
         } finally {
-            Thread.interrupted(); // from DelayedFaults
+            Thread.interrupted(); // clears any interrupt injected by DelayedFaults
         }
     }
 
@@ -128,7 +130,7 @@ final class CheckedRun {
         }
     }
 
-    // A task
+    // Running a task
 
     private Integer perform(int task) throws Exception {
         require(!returned, "P1 a task starts after the return");
@@ -198,7 +200,7 @@ final class CheckedRun {
         return random.nextInt(100) < chance;
     }
 
-    /** Waits for the other tasks of the group. If a cancel does not interrupt, it ends the wait through the context. */
+    /** Waits for the other tasks in the group. If the policy disables interrupts, a cancellation listener releases the latch instead. */
     private void meet(CountDownLatch others) throws InterruptedException {
         others.countDown();
         if (shape.interrupts()) {
@@ -222,12 +224,12 @@ final class CheckedRun {
             try {
                 Thread.sleep(Duration.ofNanos(left));
             } catch (InterruptedException swallowed) {
-                // a deaf task ignores interrupts
+                // Simulate a task that ignores interrupts.
             }
         }
     }
 
-    // The result
+    // Checking the result
 
     private void checkResult(@Nullable Object result, @Nullable Throwable thrown) {
         synchronized (this) {
@@ -266,14 +268,14 @@ final class CheckedRun {
         }
     }
 
-    /** Returns whether the answer may be incomplete because a deadline passed: the run's own, or that of an outer run. */
+    /** Returns whether the result may be incomplete because the deadline of this run or an enclosing run has passed. */
     private boolean mayBePartial() {
         boolean maybe = shape.form() == Form.OUTCOMES || shape.form() == Form.SCOPE;
         return maybe && shape.policies().partial() && (shape.timeout() != 0 || inTask);
     }
 
     private void checkOutcomes(List<?> outcomes, boolean partial) {
-        boolean onlyClaimed = partial && shape.input() != Shape.Input.COLLECTION; // then only claimed tasks have outcomes
+        boolean onlyClaimed = partial && shape.input() != Shape.Input.COLLECTION; // unread input elements have no outcomes
         require(onlyClaimed ? outcomes.size() <= shape.tasks() : outcomes.size() == shape.tasks(), "P6 wrong number of outcomes");
         int failed = 0;
         for (int i = 0; i < outcomes.size(); i++) {
@@ -296,7 +298,10 @@ final class CheckedRun {
         return matches && outcome.attempts() <= shape.policies().retries() + 1;
     }
 
-    /** Checks that each fork has ended as its task did and, if the scope succeeded, that only forks it may skip have not run. */
+    /**
+     * Checks that every fork has finished with an outcome that matches its task. If the scope succeeded, also checks that no fork was
+     * skipped without a reason.
+     */
     private void checkForks(boolean succeeded) {
         int failed = 0;
         int done = 0;

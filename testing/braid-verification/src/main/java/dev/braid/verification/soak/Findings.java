@@ -9,10 +9,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the runs and tasks of a soak, and keeps its broken promises. Thread-safe. */
+/** Collects the statistics and guarantee violations of a soak test. Thread-safe. */
 final class Findings {
 
-    /** How many broken promises are kept; one is enough to look into. */
+    /** The maximum number of violations to keep. A few suffice, since one is enough to start investigating. */
     private static final int MAX_KEPT = 20;
 
     private final LongAdder runs = new LongAdder();

@@ -12,15 +12,15 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the tasks of a shape as a binary tree of forks: each task forks the next two. */
+/** Runs the tasks of a {@link Shape} as a binary tree of forks, in which each task forks its two children. */
 final class ForkTree {
 
     private final Shape shape;
 
-    /** The fork of each task; written by the attempt that forked it, which is the first one of the parent task to get there. */
+    /** The fork for each task; written by whichever attempt of the parent task forks it first. */
     private final AtomicReferenceArray<@Nullable Fork<Integer>> forks;
 
-    private final AtomicReferenceArray<@Nullable Boolean> claimed; // true once an attempt of the parent task forks this one
+    private final AtomicReferenceArray<@Nullable Boolean> claimed; // true once an attempt of the parent task has forked the task
 
     ForkTree(Shape shape) {
         this.shape = shape;
@@ -28,7 +28,7 @@ final class ForkTree {
         this.claimed = new AtomicReferenceArray<>(shape.tasks());
     }
 
-    /** Runs the scope. Returns the outcomes of its forks if the shape settles them, else null. */
+    /** Runs the scope. Returns the outcomes of its forks if the shape specifies {@link Shape.End#SETTLED}, and null otherwise. */
     @Nullable Object run(FanOut policy, TaskFunction<Integer, Integer, Exception> function) throws Exception {
         return policy.<@Nullable Object, Exception>scope((Scope<Exception> scope) -> {
             fork(scope, 0, function);
@@ -36,7 +36,7 @@ final class ForkTree {
                 case NOT_JOINED, CANCELLED -> {}
                 case JOINED -> scope.join();
                 case SETTLED -> {
-                    scope.joinOutcomes(all()); // these may fork more meanwhile
+                    scope.joinOutcomes(all()); // these tasks may fork more, so a second join is needed
                     return scope.joinOutcomes(all());
                 }
             }
@@ -58,7 +58,7 @@ final class ForkTree {
         }
     }
 
-    /** Returns all forks. Complete only when no task runs: a fork is recorded a moment after it was made. */
+    /** Returns all forks. The list is complete only when no task is running, because each fork is recorded just after it is created. */
     List<Fork<Integer>> all() {
         return IntStream.range(0, shape.tasks()).mapToObj(forks::get).<Fork<Integer>>mapMulti((fork, to) -> {
             if (fork != null) {

@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds what is left when nothing runs: virtual threads, in a thread dump, and the heap after a collection. */
+/**
+ * Detects leaks while the JVM is idle, by looking for virtual threads in a thread dump and by measuring the heap after garbage collection.
+ */
 final class LeakProbe {
 
-    /** How long threads may take to end. Spare ones that found no task leave by themselves, which takes a while on a busy machine. */
+    /**
+     * How long to wait for threads to exit. Spare threads that found no task exit on their own, which can take a while on a busy machine.
+     */
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Pattern VIRTUAL = Pattern.compile("^#\\d+ \".*\" virtual.*", Pattern.MULTILINE);
@@ -24,7 +28,7 @@ final class LeakProbe {
 
     private LeakProbe() {}
 
-    /** Waits until no virtual thread is left, or for {@link #EXIT_TIMEOUT}; returns those that are left. */
+    /** Waits up to {@link #EXIT_TIMEOUT} for all virtual threads to exit, and returns any that remain. */
     static List<String> virtualThreads() throws IOException, InterruptedException {
         long until = System.nanoTime() + EXIT_TIMEOUT.toNanos();
         List<String> left = dump();
@@ -39,7 +43,7 @@ final class LeakProbe {
         return VIRTUAL.matcher(dumpAll()).results().map(match -> match.group()).toList();
     }
 
-    /** Returns the stacks of some virtual threads. */
+    /** Returns the stack traces of up to {@link #MAX_STACKS} virtual threads. */
     static String virtualStacks() throws IOException {
         return Arrays.stream(dumpAll().split("\n\n"))
                 .filter(thread -> VIRTUAL.matcher(thread.strip()).find())
@@ -60,7 +64,7 @@ final class LeakProbe {
         }
     }
 
-    /** Returns whether thread dumps show virtual threads; if not, a dump without any proves nothing. */
+    /** Returns whether thread dumps include virtual threads. If they do not, a dump cannot reveal leaked threads. */
     static boolean seesVirtualThreads() throws IOException, InterruptedException {
         Thread sleeper = Thread.startVirtualThread(() -> {
             try {
@@ -77,7 +81,7 @@ final class LeakProbe {
         }
     }
 
-    /** Returns the next thread's number, and so how many threads have been made. */
+    /** Returns the next thread ID, which indicates how many threads have been created. */
     static long nextThreadId() {
         return Thread.ofVirtual().unstarted(() -> {}).threadId();
     }
@@ -91,7 +95,7 @@ final class LeakProbe {
         long min = Long.MAX_VALUE;
         for (int i = 0; i < 3; i++) {
             System.gc();
-            Thread.sleep(100); // for cleaners and reference handlers
+            Thread.sleep(100); // gives cleaners and reference handlers time to run
             min = Math.min(min, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
         return min;

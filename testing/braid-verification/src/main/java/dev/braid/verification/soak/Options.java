@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The options of the command line.
+ * The command-line options.
  *
- * @param shape the seed of the only shape to run, again and again; empty for random shapes
+ * @param shape the seed of a single {@link Shape} to run repeatedly, or empty to run random shapes
  */
 record Options(Duration time, long seed, OptionalLong shape) {
 

@@ -7,16 +7,17 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
- * The part of a shape that says how attempts, failures and the deadline are handled. Times are in milliseconds, 0 for none.
+ * The part of a {@link Shape} that specifies how attempts, failures and the deadline are handled. Times are in milliseconds, with 0 meaning
+ * none.
  *
- * @param retries how often a failed task is retried
+ * @param retries how many times a failed task is retried
  * @param backOff the delay before the first retry; later ones wait longer
  * @param budget whether the run's retries have a budget
  * @param hedge the delay before a second attempt
  * @param weight how many of the shared permits each attempt takes
- * @param rate whether attempts are subject to the shared rate
- * @param keys how many keys tasks have
- * @param perKey how many tasks of a key may run at once; 0 for any number
+ * @param rate whether attempts are subject to the shared rate limit
+ * @param keys the number of distinct keys
+ * @param perKey the concurrency limit per key; 0 for unlimited
  * @param tolerated how many failures are tolerated; -1 for the form's default
  * @param partial whether a run whose deadline passes returns partial outcomes
  */
@@ -36,10 +37,12 @@ record PolicyShape(
     private static final double BUDGET_PER_TASK = 0.2;
 
     /**
-     * Draws a policy.
+     * Generates a random policy.
      *
-     * @param waiting whether tasks wait for one another, so that no permits or keys may keep one from running
-     * @param outermost whether the run is not nested; a nested run may not use permits, because Braid rejects it if its caller holds some
+     * @param waiting whether tasks wait for one another, in which case permits and per-key limits are omitted because they could cause a
+     *     deadlock
+     * @param outermost whether this is a top-level run; nested runs do not use the shared permits, because Braid rejects a run whose caller
+     *     already holds them
      */
     static PolicyShape draw(SplittableRandom random, boolean waiting, boolean outermost) {
         boolean anyPermits = random.nextInt(6) == 0;
@@ -98,13 +101,16 @@ record PolicyShape(
         return (retries + 1) * concurrentAttempts();
     }
 
-    /** Returns how many attempts {@code tasks} tasks may have together. */
+    /** Returns the maximum total number of attempts for the given number of tasks. */
     long maxAttemptsOf(int tasks) {
         long all = (long) tasks * maxAttempts();
         return retries == 0 || !budget ? all : Math.min(all, (long) ((tasks + BUDGET + BUDGET_PER_TASK * tasks) * concurrentAttempts()));
     }
 
-    /** Returns whether a task may start before its function is called: because it waits first, or because its attempts are an inner run. */
+    /**
+     * Returns whether observers may see a task start before its function is called. This happens if the task first waits for permits or a
+     * rate limit, or if it is hedged, because hedged attempts execute in a nested run.
+     */
     boolean mayStartEarly() {
         return weight != 0 || rate || hedge != 0;
     }

@@ -5,17 +5,18 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
- * All parameters of one run, drawn from a seed. Times are in milliseconds, 0 for none; chances are per task, in percent.
+ * The randomly generated parameters of one run. Times are in milliseconds, with 0 meaning none. Chances are percentages per task.
  *
  * @param seed the seed of this shape and of its tasks' behavior
- * @param limit how many tasks run at once; 0 for unlimited
+ * @param limit the concurrency limit; 0 for unlimited
  * @param allMeet whether all tasks wait for one another
- * @param groupGap the number of tasks between two groups of tasks that wait for one another, each as large as the limit; 0 for no groups
+ * @param groupGap the number of ordinary tasks between groups, or 0 for no groups; a group consists of {@code limit} tasks that wait for
+ *     one another
  * @param fails the chance that a task throws an exception
- * @param errors the chance that it throws an Error
- * @param deaf the chance that it ignores interrupts for a while
- * @param nests the chance that it makes a run of its own
- * @param sleeps the chance that it sleeps
+ * @param errors the chance that a task throws an Error
+ * @param deaf the chance that a task ignores interrupts for a while
+ * @param nests the chance that a task starts a nested run
+ * @param sleeps the chance that a task sleeps
  * @param slow the chance that the source sleeps before a task
  * @param cancelAt when the run's context is cancelled from outside; -1 for before the call
  * @param interruptAt when the caller is interrupted
@@ -60,7 +61,7 @@ record Shape(
             return this == MAP || this == FOR_EACH || this == COLLECT || this == STREAM;
         }
 
-        /** Returns whether tasks start without regard to the results of others. */
+        /** Returns whether this form starts tasks regardless of whether earlier tasks have produced their results. */
         boolean startsAllTasks() {
             return this == MAP || this == FOR_EACH || this == OUTCOMES;
         }
@@ -90,12 +91,14 @@ record Shape(
         CANCELLED
     }
 
-    /** Returns the shape of {@code seed}. */
+    /** Generates the shape for the given seed. */
     static Shape of(long seed) {
         return draw(seed, 2_000, 10, true);
     }
 
-    /** Returns the shape of a run within a task of this one. It is small, so that a soak makes many runs. */
+    /**
+     * Generates the shape of a run nested in one of this run's tasks. Nested runs are kept small so that the soak test completes many runs.
+     */
     Shape nested(long seed) {
         return draw(seed, 8, nests / 2, false);
     }
@@ -150,7 +153,7 @@ record Shape(
         return form == Form.FIRST_SUCCESS ? 1 : Math.max(1, tasks / 2);
     }
 
-    /** Returns how many tasks wait for one another: all, or as many as the limit. */
+    /** Returns the number of tasks in each group that waits together, which is either all tasks or the concurrency limit. */
     int groupSize() {
         return allMeet ? tasks : limit;
     }

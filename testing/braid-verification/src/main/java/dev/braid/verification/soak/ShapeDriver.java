@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Executes a {@link Shape}, either as a tree of forks or with a source that sleeps at random. */
 final class ShapeDriver {
 
-    /** The message of the exception that a source throws when it is interrupted in its sleep. */
+    /** The message of the exception that a source throws when it is interrupted while sleeping. */
     static final String SOURCE_INTERRUPTED = "the source was interrupted";
 
     private final Shape shape;

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The permits and the rate that all runs of a soak share. Counts their use, to check that Braid keeps to them. */
+/**
+ * The permits and the rate limit that all runs in a soak test share. Their use is counted independently, to check that Braid enforces them.
+ */
 final class SharedLimits {
 
     private static final int PERMIT_COUNT = 16;
@@ -25,7 +27,7 @@ final class SharedLimits {
         this.findings = findings;
     }
 
-    /** Records the start of an attempt, which then holds its permits. */
+    /** Records the start of an attempt, which holds its permits at this point. */
     void attemptStarted(Shape shape) {
         PolicyShape policies = shape.policies();
         int now = heldPermits.addAndGet(policies.weight());
@@ -42,7 +44,7 @@ final class SharedLimits {
         heldPermits.addAndGet(-shape.policies().weight());
     }
 
-    /** Checks that all permits are back and the rate was kept. Call it when nothing runs. */
+    /** Checks that all permits were released and that the rate limit was not exceeded. No run may be in progress. */
     void check() {
         if (PERMITS.available() != PERMIT_COUNT || heldPermits.get() != 0) {
             findings.add("permits are lost: " + PERMITS.available() + " of " + PERMIT_COUNT + " are left, and " + heldPermits + " held");

@@ -11,10 +11,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Runs random shapes from several callers at once, in phases, until the time is up or a promise is broken. After each phase no thread may
- * be left, and at the end the heap may not be larger than after the first phase.
+ * Executes random runs from several concurrent callers until the time is up or a guarantee is violated. The test proceeds in phases. No
+ * threads may remain after a phase, and the final heap must not be significantly larger than it was after the first phase.
  *
- * <p>Exits with 0 if all promises held, 1 if one was broken, 2 for wrong arguments.
+ * <p>The exit status is 0 if all guarantees held, 1 if any was violated, and 2 if the arguments are invalid.
  */
 public final class Soak {
 
@@ -23,10 +23,11 @@ public final class Soak {
     private static final int PLATFORM_CALLERS = 2;
     private static final int VIRTUAL_CALLERS = 4;
 
-    /** How many bytes the heap may grow, for caches of the JDK, code, and classes that are loaded late. */
+    /** The tolerated heap growth in bytes, which allows for JDK caches, code and lazily loaded classes. */
     private static final long HEAP_SLACK = 16 << 20;
 
-    // Held here because the logging system holds loggers weakly. Braid logs observers that throw, and deaf tasks; the soak has many.
+    // This logger is disabled because Braid logs observers that throw and tasks that ignore interrupts, and the soak test has many of both.
+    // The field keeps it from being garbage-collected.
     private static final Logger LOGGER = Logger.getLogger("dev.braid");
 
     private final Options options;
@@ -37,7 +38,7 @@ public final class Soak {
         this.options = options;
     }
 
-    /** Takes {@value Options#USAGE}. */
+    /** Runs the soak test. Usage: {@value Options#USAGE}. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LOGGER.setLevel(Level.OFF);
         Options options;
@@ -81,18 +82,19 @@ public final class Soak {
         }
         long threads = LeakProbe.nextThreadId() - firstThread;
         System.out.printf("soak: %,d threads were made%n", threads);
-        // A third of this is usual. A kernel that starts threads in vain makes many times as many.
+        // The thread count is normally about a third of this bound. If Braid started threads needlessly, the count would be many times
+        // higher.
         if (threads > findings.tasks() + findings.runs()) {
             findings.add("too many threads: %,d for %,d tasks".formatted(threads, findings.tasks()));
         }
-        // Their number varies, because carriers come and go.
+        // Allow some slack, because the scheduler adds and removes carrier threads.
         if (LeakProbe.platformThreads() > threadsAtStart + Runtime.getRuntime().availableProcessors() + 4) {
             findings.add("platform threads: " + threadsAtStart + " at the start, " + LeakProbe.platformThreads() + " in the end");
         }
         return report(heapAtStart, heapAtEnd);
     }
 
-    /** Runs all callers at once until {@code end}; returns false if one hangs. */
+    /** Runs all callers concurrently until {@code end}. Returns false if a caller hangs. */
     private boolean phase(int phase, long end) throws IOException, InterruptedException {
         List<Thread> callers = new ArrayList<>();
         Map<Thread, Shape> current = new ConcurrentHashMap<>();

@@ -11,13 +11,16 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A host whose threads and clock a test drives: timers fire in the thread that advances the clock. Serves several crews at once. */
+/**
+ * A host whose threads and clock are driven by the test. Timers fire on the thread that advances the clock. One instance can serve several
+ * crews.
+ */
 public final class ManualClockHost implements Host {
 
     private static final int SPINS = 200;
     private static final Thread UNSTARTED_THREAD = new UnstartedThread();
 
-    /** Thrown for a new timer after {@link #refuseTimers}. */
+    /** Thrown by {@link #schedule} after {@link #refuseTimers} has been called. */
     public static final class TimerRefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -31,7 +34,7 @@ public final class ManualClockHost implements Host {
     private final AtomicLong now = new AtomicLong();
     private volatile boolean refusesTimers; // written by refuseTimers()
 
-    /** Runs the body of one started thread. Returns false if none is started within a moment. */
+    /** Runs the body of one started thread on the calling thread. Returns false if there is still none after a brief spin. */
     public boolean runThread() {
         for (int spins = 0; spins < SPINS; spins++) {
             Runnable threadBody = threadBodies.poll();
@@ -44,7 +47,7 @@ public final class ManualClockHost implements Host {
         return false;
     }
 
-    /** Runs all started threads, also those that they start. */
+    /** Runs all started threads, including any that they start in turn. */
     public void runAllThreads() {
         while (runThread()) {}
     }
@@ -55,12 +58,12 @@ public final class ManualClockHost implements Host {
         fire();
     }
 
-    /** Advances the clock to {@code nanos}, unless it is later already. Fires no timers. */
+    /** Advances the clock to {@code nanos}, unless it is already past that time. Fires no timers. */
     public void moveTo(long nanos) {
         now.accumulateAndGet(nanos, Math::max);
     }
 
-    /** Fires the timers that are due. As with real ones, a timer that is being cancelled may still fire. */
+    /** Fires the timers that are due. As with real timers, a timer that is being cancelled may still fire. */
     public void fire() {
         long until = now.get();
         for (PendingTimer timer = next(until); timer != null; timer = next(until)) {
@@ -70,7 +73,7 @@ public final class ManualClockHost implements Host {
 
     private @Nullable PendingTimer next(long until) {
         for (PendingTimer timer : List.copyOf(timers)) {
-            if (timer.at <= until && timers.remove(timer)) { // else another thread fired or cancelled it
+            if (timer.at <= until && timers.remove(timer)) { // removal fails if another thread fired or cancelled the timer
                 return timer;
             }
         }

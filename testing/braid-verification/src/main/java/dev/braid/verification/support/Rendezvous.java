@@ -2,7 +2,7 @@ package dev.braid.verification.support;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Lets two tasks wait for each other for a moment, so that they run at the same time more often. */
+/** A best-effort barrier at which two tasks briefly wait for each other, to make them more likely to overlap. */
 public final class Rendezvous {
 
     private static final int SPINS = 300;

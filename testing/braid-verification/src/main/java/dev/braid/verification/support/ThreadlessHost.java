@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A host that starts no threads: the body of each waits until a test's thread calls {@link #runThread}. No timer ever fires. */
+/** A host that starts no real threads. Instead, each thread's body runs when a test thread calls {@link #runThread}. Timers never fire. */
 public final class ThreadlessHost implements Host {
 
     private static final int SPINS = 200;
@@ -18,10 +18,10 @@ public final class ThreadlessHost implements Host {
     /** How many threads were started and have not run yet; written by the threads that start and run them. */
     private final AtomicInteger startedThreads = new AtomicInteger();
 
-    /** The body of all threads, which is the same for all of a run; written before {@link #startedThreads} first grows. */
+    /** The body that all threads of a run share; written before {@link #startedThreads} is first incremented. */
     private @Nullable Runnable threadBody;
 
-    /** Runs the body of one started thread. Returns false if none is started within a moment. */
+    /** Runs the body of one started thread on the calling thread. Returns false if there is still none after a brief spin. */
     public boolean runThread() {
         for (int spins = 0; spins < SPINS; spins++) {
             int now = startedThreads.get();
@@ -36,7 +36,7 @@ public final class ThreadlessHost implements Host {
         return false;
     }
 
-    /** Runs all started threads, also those that they start. */
+    /** Runs all started threads, including any that they start in turn. */
     public void runAllThreads() {
         while (startedThreads.get() > 0) {
             runThread();

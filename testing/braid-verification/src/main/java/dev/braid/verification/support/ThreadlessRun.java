@@ -23,7 +23,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     public final ThreadlessHost host = new ThreadlessHost();
     public final LocalRun<A> actual;
 
-    /** How often the run has reported that its tasks have finished. */
+    /** How many times the run has reported that its tasks have finished. */
     public final AtomicInteger closes = new AtomicInteger();
 
     public ThreadlessRun(FanOut policy, Source source, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
@@ -35,7 +35,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         return new ListSource(Arrays.asList(Arrays.copyOf(TASKS, tasks)));
     }
 
-    /** Returns a source with a slow iterator, so that threads often find it in use. */
+    /** Returns a source with a slow iterator, so that threads often contend for it. */
     public static Source slowIterator(int tasks) {
         Iterator<Object> quick = Arrays.asList(TASKS).subList(0, tasks).iterator();
         return new IteratorSource(new Iterator<Object>() {
@@ -54,7 +54,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         });
     }
 
-    /** Runs one thread of the run, if one is started soon, then waits for all threads to exit. */
+    /** Runs one of the run's threads, if any is started within a brief spin, and then waits for all threads to exit. */
     public void runThreadAndJoin() {
         host.runThread();
         actual.join();
@@ -68,7 +68,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         }
     }
 
-    /** Returns the exception that the run finally throws; null if it has a result. */
+    /** Returns the exception that the run throws, or null if it returns a result. */
     public @Nullable Throwable thrown() {
         try {
             actual.result();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RetryTokensLincheckTest {
 
     @Test
-    void a_retry_budget_is_filled_and_spent_as_if_by_one_thread() {
+    void deposits_to_and_withdrawals_from_a_retry_budget_are_linearizable() {
         Linearizability.check(Tokens.class, SequentialTokens.class);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ContextLincheckTest {
 
     @Test
-    void P2_the_first_cancel_wins_and_reaches_the_child() {
+    void P2_the_first_cancellation_wins_and_propagates_to_the_child() {
         Linearizability.check(Contexts.class, ContextsSpec.class);
     }
 

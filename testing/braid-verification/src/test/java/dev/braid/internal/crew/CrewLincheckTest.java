@@ -5,11 +5,11 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Test;
 
-/** The roster and the free list of a crew's workers, as threads arrive and leave. */
+/** Checks a crew's roster and free list of workers while threads start and exit concurrently. */
 class CrewLincheckTest {
 
     @Test
-    void each_thread_has_a_worker_of_its_own_and_free_workers_are_reused() {
+    void threads_never_share_a_worker_and_free_workers_are_reused() {
         Linearizability.check(Workers.class, WorkersSpec.class);
     }
 
@@ -18,7 +18,7 @@ class CrewLincheckTest {
 
         private final SingleTaskCrew crew = new SingleTaskCrew();
 
-        /** Returns whether the thread had a worker of its own from its start to its end. */
+        /** Runs one crew thread and returns whether it had exclusive use of its worker throughout. */
         @Operation
         public boolean runThread() {
             return crew.runThread();

@@ -4,7 +4,7 @@ import dev.braid.verification.Linearizability;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Test;
 
-/** The stack of a crew's idle threads. */
+/** Compares a crew's stack of idle threads with a sequential model. */
 class IdleLincheckTest {
 
     @Test

@@ -19,12 +19,12 @@ class SourceLincheckTest {
     private static final int TASKS = 5;
 
     @Test
-    void P3_a_list_is_claimed_closed_and_counted_as_if_by_one_thread() {
+    void P3_claiming_closing_and_counting_a_list_source_are_linearizable() {
         Linearizability.check(ListTasks.class, ListTasksSpec.class);
     }
 
     @Test
-    void an_iterator_is_claimed_and_counted_as_if_by_one_thread() {
+    void claiming_from_an_iterator_source_is_linearizable() {
         Linearizability.check(IteratorTasks.class, IteratorTasksSpec.class);
     }
 
@@ -34,12 +34,12 @@ class SourceLincheckTest {
     }
 
     @Test
-    void a_source_of_forks_is_quiet_and_exhausted_as_if_for_one_thread() {
+    void isQuiet_and_exhausted_are_linearizable_on_a_fork_source() {
         Linearizability.check(QuietForks.class, QuietForksSpec.class);
     }
 
     @Test
-    void P8_each_task_runs_once_and_alone_with_its_key_until_the_source_closes() {
+    void P8_each_keyed_task_runs_at_most_once_and_never_overlaps_a_task_with_the_same_key() {
         Linearizability.check(KeyedTasks.class, KeyedTasksSpec.class);
     }
 
@@ -104,7 +104,10 @@ class SourceLincheckTest {
     public static class IteratorTasks {
         private final Source source = new IteratorSource(IntStream.range(0, TASKS).iterator());
 
-        /** Claims until it gets a task or none is left: the sequential model knows no iterator that is in use by another thread. */
+        /**
+         * Retries until a task is claimed or none is left, because the sequential model cannot represent an iterator that another thread is
+         * using.
+         */
         @Operation
         public String claim() {
             Worker worker = CrewFixture.worker();
@@ -171,7 +174,10 @@ class SourceLincheckTest {
             source.close();
         }
 
-        /** {@link #add} and {@link #close} have dropped all tasks that they must drop when they return; until then the count may lag. */
+        /**
+         * Checks that no fork is still queued after the source has closed. This is checked only once all calls to {@link #add} and
+         * {@link #close} have returned, because the count may lag while they run.
+         */
         @Validate
         public void allWaitingForksAreDropped() {
             if (source.exhausted() && source.available() > 0) {
@@ -211,7 +217,7 @@ class SourceLincheckTest {
             source.add(TASK);
         }
 
-        /** Ends one of the added forks, if one runs. */
+        /** Finishes one of the added forks, if any is unfinished. */
         @Operation(nonParallelGroup = TASK)
         public void end() {
             if (!source.isQuiet()) {
@@ -272,7 +278,10 @@ class SourceLincheckTest {
             return (Integer) task % KEYS;
         }
 
-        /** Claims until it gets a task or none is left: a task waits only while another with its key runs. */
+        /**
+         * Runs the next task, retrying until a task is claimed or none is left. The loop terminates because a task is deferred only while
+         * another task with the same key is running.
+         */
         @Operation
         public String run() {
             Worker worker = CrewFixture.worker();

@@ -6,13 +6,15 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
-/** Compares the protocols of a worker's state with sequential models: one thread is the worker's, the others cancel or steal. */
+/**
+ * Compares a worker's state transitions with sequential models. One thread acts as the worker, while the others cancel or steal its tasks.
+ */
 class WorkerLincheckTest {
 
     private static final String OWNER = "owner";
 
     @Test
-    void each_task_of_a_batch_goes_to_its_worker_or_to_one_thief() {
+    void each_task_in_a_batch_is_either_run_by_its_worker_or_stolen_once() {
         Linearizability.check(Batches.class, BatchesSpec.class);
         Linearizability.checkProtocol(Batches.class, BatchesSpec.class);
     }
@@ -30,7 +32,10 @@ class WorkerLincheckTest {
         private boolean busy;
         private int next = COUNT;
 
-        /** Ends the task and begins the next one of the batch, as the worker's thread does; returns its index, or -1 if none is left. */
+        /**
+         * Finishes the current task and starts the next one in the batch, as the worker's thread does. Returns the new task's index, or -1
+         * if the batch is exhausted.
+         */
         @Operation(nonParallelGroup = OWNER)
         public long continueBatch() {
             if (busy && worker.advance()) {
@@ -41,7 +46,7 @@ class WorkerLincheckTest {
             return busy ? worker.index() : -1;
         }
 
-        /** Claims a batch if the worker has none; else continues the current one. */
+        /** Continues the current batch, or claims a new batch if no task is left. */
         @Operation(nonParallelGroup = OWNER)
         public long claim() {
             if (continueBatch() >= 0) {
@@ -54,7 +59,7 @@ class WorkerLincheckTest {
             return worker.index();
         }
 
-        /** Ends the current task, although its batch may have more. */
+        /** Finishes the current task without starting the next one in the batch. */
         @Operation(nonParallelGroup = OWNER)
         public boolean end() {
             boolean was = busy;
@@ -133,7 +138,7 @@ class WorkerLincheckTest {
             return worker.isBusy() && worker.end();
         }
 
-        /** Enters the shield, or leaves it. */
+        /** Toggles whether the current task is shielded. */
         @Operation(nonParallelGroup = OWNER)
         public boolean shield() {
             if (shielded) {
@@ -144,7 +149,7 @@ class WorkerLincheckTest {
             return shielded;
         }
 
-        /** Begins the next attempt of the task. */
+        /** Starts the task's next attempt. */
         @Operation(nonParallelGroup = OWNER)
         public void beginNextAttempt() {
             unshield();

@@ -10,10 +10,10 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
-/** Compares the queue of an executor's tasks with a sequential one. */
+/** Compares an executor's task queue with a sequential model. */
 class SubmissionQueueLincheckTest {
 
-    /** Tasks that are in the queue from the start, so that any thread may remove them. */
+    /** The number of tasks that are queued initially, so that any thread can try to remove them. */
     private static final int KNOWN = 3;
 
     @Test

@@ -26,13 +26,15 @@ class FanInLincheckTest {
     private static final int WINDOW = 2;
 
     @Test
-    void P8_a_window_allows_as_many_claims_as_with_one_thread() {
+    void P8_claims_bounded_by_a_window_are_linearizable() {
         Linearizability.check(WindowClaims.class, WindowClaimsSpec.class);
     }
 
     @Test
     void P12_the_array_keeps_every_result_while_it_grows() {
-        Linearizability.checkModel(GrowingArray.class, GrowingArraySpec.class); // visible only after a join, which real threads lack here
+        // Use only the model checker. On real threads, results are guaranteed to be visible only after a join, which this test does not
+        // perform.
+        Linearizability.checkModel(GrowingArray.class, GrowingArraySpec.class);
     }
 
     @Test

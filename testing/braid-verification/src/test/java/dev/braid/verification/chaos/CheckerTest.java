@@ -12,10 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The checker finds each kind of broken promise, and accepts it after a fault that excuses it. */
+/** Tests that the checker detects each kind of guarantee violation, and accepts the same behavior when a fault explains it. */
 class CheckerTest {
 
-    /** x reaches no member from second 1 to 5. */
+    /** A history in which client x is partitioned from all members from second 1 to second 5. */
     private static final History SPLIT = new History(0, List.of(new Fault(Fault.Kind.SPLIT_CALLER, "x", "x", 1_000, 5_000)));
 
     private static final History CALM = new History(0, List.of());
@@ -24,7 +24,10 @@ class CheckerTest {
         return check(history, journal, Duration.ZERO, Set.of());
     }
 
-    /** Reads entries such as {@code 2 BEGUN a t1 c 0 1}, with commas between them: second, type, node, subject and text. */
+    /**
+     * Checks a journal of comma-separated entries such as {@code 2 BEGUN a t1 c 0 1}. The fields are the time in seconds, type, node,
+     * subject and text.
+     */
     private static List<String> check(History history, String journal, Duration slack, Set<String> mayBeRested) {
         List<Entry> entries = Stream.of(journal.split(", ", -1))
                 .map(line -> (line + " ").split(" ", 5))
@@ -64,7 +67,8 @@ class CheckerTest {
             has left a, the owner       | true  | AFFINITY 9 0 a b | 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 1 BEGUN b u c 0 1, 2 ENDED b u, \
             2 RETURNED x c
             """)
-    void a_broken_promise_is_found(String finding, boolean isExcusedBySplit, String call, String entries) {
+    void a_violation_is_reported_unless_a_network_partition_explains_it(
+            String finding, boolean isExcusedBySplit, String call, String entries) {
         String journal = "0 CALL x c " + call + ", " + entries;
 
         assertThat(check(CALM, journal)).singleElement().asString().contains(finding);
@@ -73,7 +77,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @CsvSource({"MAP 9 0 a b c, abca", "MAP 9 0 a b, aba", "TAGGED 9 0 a, aa", "AFFINITY 9 0 a b c, aa"})
-    void a_retry_may_return_to_a_broken_member_that_is_the_owner_or_the_last_suitable_one(String call, String members) {
+    void a_retry_may_return_to_a_failing_member_that_owns_the_key_or_has_no_untried_alternative(String call, String members) {
         String attempts = IntStream.range(0, members.length())
                 .mapToObj(i -> "1 BEGUN %1$s t%2$d c 0 1, 1 DISK_FULL %1$s t%2$d, ".formatted(members.charAt(i), i))
                 .collect(Collectors.joining());
@@ -83,7 +87,8 @@ class CheckerTest {
 
     @ParameterizedTest
     @CsvSource({"1, a, 2, 2", "1, b, 2, 0", "5, a, 2, 0", "5, a, 9, 2"})
-    void a_wasted_retry_is_excused_by_a_rested_member_or_one_stall_of_a_busy_machine(int slack, String rested, int second, int findings) {
+    void a_wasted_retry_is_tolerated_if_the_other_member_recently_failed_or_stalled_once(
+            int slack, String rested, int second, int findings) {
         String journal = "0 CALL x c MAP 9 0 a b, 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 2 BEGUN a u c 0 1, 2 DISK_FULL a u, "
                 + second + " BEGUN a v c 0 1, 9 ENDED a v, 9 RETURNED x c";
 
@@ -92,7 +97,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PAUSE", "SLOW_LINK"})
-    void a_caller_that_was_paused_or_has_a_slow_link_must_not_fail(Fault.Kind kind) {
+    void a_paused_caller_or_a_slow_link_does_not_excuse_a_failed_call(Fault.Kind kind) {
         var history = new History(0, List.of(new Fault(kind, "x", "x", 1_000, 21_000)));
 
         assertThat(check(history, "0 CALL x c MAP 9 0 a b c, 21 FAILED x c no member")).singleElement().asString().contains("without a reason");
@@ -100,7 +105,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @CsvSource({"11, 0", "13, 2"})
-    void starts_beyond_the_rate_are_found_even_if_another_member_was_killed(int starts, int findings) {
+    void rate_limit_violations_are_reported_even_if_another_member_was_killed(int starts, int findings) {
         var killed = new History(0, List.of(new Fault(Fault.Kind.KILL, "b", "b", 1_000, 3_000)));
         String journal = IntStream.range(0, starts)
                 .mapToObj(i -> "2 BEGUN a t%1$d c %1$d 1, 2 ENDED a t%1$d, ".formatted(i))

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Histories of the chaos run in virtual time. {@code bench/chaos --virtual 1000} plays more, with new seeds. */
+/**
+ * Runs the chaos test in virtual time with a few fixed seeds. Use {@code bench/chaos --virtual 1000} to run more histories with new seeds.
+ */
 class VirtualChaosTest {
 
     static LongStream seeds() {
@@ -17,7 +19,7 @@ class VirtualChaosTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void P1_to_P9_hold_whatever_strikes(long seed) throws InterruptedException {
+    void P1_to_P9_hold_under_random_faults(long seed) throws InterruptedException {
         Testbed.Report report = VirtualTestbed.run(History.of(seed));
 
         assertThat(report.findings()).as("%s", report.history()).isEmpty();

@@ -11,14 +11,13 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.I_Result;
 
 /**
- * Stress test of {@link Lane}: each element arrives once and in order, with all that was written before it was put, and neither side waits
- * forever.
+ * Stress tests for {@link Lane}. Each element must arrive exactly once, in order and safely published, and neither side may block forever.
  */
 public final class LaneStress {
 
     private LaneStress() {}
 
-    /** A lane that is full and empty in turns. */
+    /** Transfers elements through a small lane that repeatedly fills and empties. */
     @JCStressTest
     @Outcome(id = "16", expect = ACCEPTABLE, desc = "all elements arrive in order, as they were written")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost, out of order, or not seen as it was written")
@@ -40,7 +39,7 @@ public final class LaneStress {
         }
     }
 
-    /** A lane of several blocks. */
+    /** Transfers elements through a lane whose buffer spans several blocks. */
     @JCStressTest
     @Outcome(id = "600", expect = ACCEPTABLE, desc = "all elements arrive in order, as they were written")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost, out of order, or not seen as it was written")
@@ -62,7 +61,7 @@ public final class LaneStress {
         }
     }
 
-    /** A reader that closes the lane while the writer waits for room. */
+    /** The writer stops if the reader closes the lane while the writer is waiting for space. */
     @JCStressTest
     @Outcome(id = "1", expect = ACCEPTABLE, desc = "the writer stops")
     @Outcome(expect = FORBIDDEN, desc = "the writer does not stop")
@@ -92,7 +91,7 @@ public final class LaneStress {
         }
     }
 
-    /** An element whose content is published by the lane only. */
+    /** An element with a plain field, which relies on the lane for safe publication. */
     static final class Letter {
 
         private int content;
@@ -102,11 +101,11 @@ public final class LaneStress {
         }
     }
 
-    /** One writer and one reader. */
+    /** A lane with one writer and one reader. */
     abstract static class Traffic {
 
         static {
-            var _ = FanOut.unlimited(); // its initialization installs what gates need
+            var _ = FanOut.unlimited(); // initializes FanOut before any Gate is created
         }
 
         private final Gate gate = new Gate();
