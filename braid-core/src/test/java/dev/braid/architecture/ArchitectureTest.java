@@ -47,7 +47,7 @@ class ArchitectureTest {
 
     private static final String ENGINE = "dev.braid.engine";
 
-    // Annotations for the compiler, which nothing needs at runtime.
+    // Compile-time annotations, which are not needed at runtime.
     private static final String NULLNESS = "org.jspecify.annotations..";
     private static final String ERROR_PRONE = "com.google.errorprone.annotations..";
 
@@ -57,11 +57,11 @@ class ArchitectureTest {
                 .matching("dev.braid.(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("dev.braid.internal.remote"), resideInAPackage(ENGINE)) // it is public, like dev.braid
+                .ignoreDependency(resideInAPackage("dev.braid.internal.remote"), resideInAPackage(ENGINE)) // public API, like dev.braid
                 .check(CORE);
     }
 
-    /** The layers of {@code dev.braid.internal}: each uses those before it in this list, and no other. */
+    /** The layers of {@code dev.braid.internal}, lowest first. A layer may use only the layers that precede it in this list. */
     private static final List<String> LAYERS =
             List.of(
                     "host", "text", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form",
@@ -89,7 +89,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_classes_of_a_run_have_no_cycles() {
+    void the_classes_in_the_run_package_have_no_cycles() {
         slices().assignedFrom(new SliceAssignment() {
                     @Override
                     public SliceIdentifier getIdentifierOf(JavaClass type) {
@@ -108,7 +108,7 @@ class ArchitectureTest {
                 .check(CORE);
     }
 
-    /** A type that is nested in the public API, such as {@code Observer.Run}, is always used with the name of its outer type. */
+    /** Nested public types, such as {@code Observer.Run}, are exempt, because they are always qualified by their outer type. */
     @Test
     void no_two_classes_share_a_name() {
         assertThat(CORE.stream()
@@ -118,9 +118,9 @@ class ArchitectureTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** See {@code FullHeap}. The cluster's layers are left out: they catch the error to reject a message that is too large. */
+    /** See {@code FullHeap}. The cluster layers are exempt, because they catch the error to reject a message that is too large. */
     @Test
-    void a_full_heap_is_handled_at_its_boundaries_only() {
+    void only_the_listed_methods_catch_OutOfMemoryError() {
         List<String> cancel = List.of(
                 "CancelPropagation.start", "CancellationEnforcer.run", "ContextEnd.of", "ContextState.applyOverdueCancellation",
                 "DriverCall.deferInterrupt", "Exceptions.cancelled");
@@ -145,7 +145,10 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrderElementsOf(Stream.of(cancel, join, release, reports).flatMap(List::stream).toList());
     }
 
-    /** javac warns about an annotation with a value that it cannot find, and it loads these classes when it compiles users' code. */
+    /**
+     * javac loads these classes when it compiles user code, and would warn if they used {@code GuardedBy}, which is not on the user's class
+     * path.
+     */
     @Test
     void users_need_no_lock_annotations_to_compile() {
         assertThat(CORE.stream().filter(ArchitectureTest::isSeenByUsers).flatMap(type -> type.getMembers().stream()))
@@ -196,7 +199,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_public_package_holds_the_public_api_alone() {
+    void the_root_package_contains_only_public_types() {
         assertThat(CORE.stream().filter(type -> type.getPackageName().equals("dev.braid") && type.isTopLevelClass()))
                 .filteredOn(type -> !type.getModifiers().contains(JavaModifier.PUBLIC))
                 .extracting(JavaClass::getSimpleName)
@@ -204,7 +207,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void channels_know_only_the_host_and_how_waits_end() {
+    void channels_depend_only_on_the_host_and_the_wait_utilities() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.channel")
@@ -240,7 +243,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void fan_out_does_not_know_channels_pipelines_and_monitoring() {
+    void fan_out_does_not_depend_on_channels_pipelines_or_monitoring() {
         noClasses()
                 .that()
                 .resideInAnyPackage("dev.braid", "dev.braid.internal..")
@@ -251,7 +254,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void diagnosis_uses_the_public_api_and_the_list_of_runs() {
+    void the_monitoring_package_uses_only_the_public_api_and_three_layers() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.observe")
@@ -282,7 +285,7 @@ class ArchitectureTest {
 
     /** The module {@code jdk.jfr} may be missing, so {@code Flight} checks for it before it loads a class that needs it. */
     @Test
-    void only_the_layer_for_its_events_uses_the_flight_recorder() {
+    void only_the_flight_layer_uses_the_flight_recorder() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("dev.braid.internal.flight")
@@ -304,7 +307,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void only_the_package_for_monitoring_uses_the_management_module() {
+    void only_the_monitoring_package_uses_the_management_module() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("dev.braid.observe")
@@ -315,7 +318,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_module_requires_nothing_at_run_time_and_hides_its_internals() throws IOException {
+    void the_module_requires_only_java_base_at_runtime_and_hides_its_internals() throws IOException {
         ModuleDescriptor module = descriptor();
 
         assertThat(module.requires())

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were compiled against an earlier Braid run against this one. */
+/** Programs that were compiled against an earlier version of Braid still run against the current version. */
 class CompatibilityTest {
 
-    /** Holds {@code EarlierProgram.java}, its class files as they were compiled then, and what it printed then. */
+    /** Contains {@code EarlierProgram.java}, with the class files and the output that it produced with the earlier version. */
     private static final Path EARLIER = Path.of("src/test/resources/compatibility");
 
     @Test
-    void a_program_compiled_against_an_earlier_version_runs_as_it_did_then() throws Exception {
+    void a_program_compiled_against_an_earlier_version_still_produces_the_same_output() throws Exception {
         try (var loader = new URLClassLoader(new URL[] {EARLIER.toUri().toURL()})) {
             Object lines = loader.loadClass("EarlierProgram").getMethod("run").invoke(null);
 

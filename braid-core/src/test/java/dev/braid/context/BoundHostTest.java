@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Outside of any context, code uses the host that is bound to {@link Host#CURRENT}, as the testing kit does. */
+/** Code outside any context uses the host that is bound to {@link Host#CURRENT}. The test kit relies on this. */
 class BoundHostTest {
 
     private final ManualHost host = new ManualHost();
 
     @Test
-    void contexts_outside_of_any_other_use_the_host_that_is_bound() {
+    void a_top_level_context_uses_the_bound_host() {
         ScopedValue.where(Host.CURRENT, host).run(() -> {
             Context context = Context.current().withTimeout(Duration.ofHours(1));
             host.advance(Duration.ofMinutes(59));
@@ -37,7 +37,7 @@ class BoundHostTest {
     }
 
     @Test
-    void the_host_of_a_context_goes_before_the_one_that_is_bound() throws InterruptedException {
+    void the_host_of_the_current_context_takes_precedence_over_the_bound_host() throws InterruptedException {
         Context real = Context.current().withCancel();
 
         ScopedValue.where(Host.CURRENT, host).call(() -> real.<Object, InterruptedException>call(() -> {

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Gatherers.mapConcurrent waits for its results uninterruptibly: an interrupted caller gets a full list, seconds later, with its flag set.
- * Seen with callers on platform threads and on virtual ones alike.
+ * Interrupting the caller cancels the run, whether the caller is a platform thread or a virtual thread. By contrast,
+ * {@code Gatherers.mapConcurrent} waits uninterruptibly: its caller gets the full list, seconds later, with its interrupt status set.
  */
 class CallerInterruptedTest {
 
@@ -47,7 +47,7 @@ class CallerInterruptedTest {
         assertThat(end.flag()).as("it is thrown, not left in the flag as well").isFalse();
     }
 
-    // Gatherers.mapConcurrent continues when its caller is interrupted.
+    // By contrast, Gatherers.mapConcurrent keeps running when its caller is interrupted.
     @Test
     void P1_interrupting_the_caller_from_a_task_stops_all_tasks() {
         Thread caller = Thread.currentThread();
@@ -70,7 +70,7 @@ class CallerInterruptedTest {
 
     @ParameterizedTest
     @MethodSource("callers")
-    void P1_an_interrupt_while_only_the_source_blocks_ends_the_source(Thread.Builder caller) throws Exception {
+    void P1_interrupting_the_caller_also_interrupts_a_blocked_source(Thread.Builder caller) throws Exception {
         var there = new CountDownLatch(1);
         Iterator<Integer> source = Stream.generate(() -> takeFromEmptyQueue(there)).iterator();
 
@@ -82,7 +82,7 @@ class CallerInterruptedTest {
 
     @ParameterizedTest
     @MethodSource("callers")
-    void P1_an_interrupted_reader_of_a_stream_gets_an_exception_and_keeps_its_flag(Thread.Builder caller) throws Exception {
+    void P1_an_interrupted_stream_reader_gets_an_exception_and_keeps_its_interrupt_status(Thread.Builder caller) throws Exception {
         var there = new CountDownLatch(2);
 
         CallEnd end = interruptWhen(there, caller, () -> {
@@ -98,7 +98,7 @@ class CallerInterruptedTest {
 
     @ParameterizedTest
     @MethodSource("callers")
-    void P3_after_an_interrupt_before_the_call_no_task_runs(Thread.Builder caller) throws Exception {
+    void P3_no_task_runs_if_the_caller_is_already_interrupted(Thread.Builder caller) throws Exception {
         var ran = new AtomicInteger();
         var end = new CompletableFuture<Throwable>();
 
@@ -117,7 +117,7 @@ class CallerInterruptedTest {
         var interrupting = new Observer() {
             @Override
             public void runEnded(Run run, Summary summary) {
-                Thread.currentThread().interrupt(); // the caller's thread, after its last wait
+                Thread.currentThread().interrupt(); // interrupts the caller, which has already finished waiting
             }
         };
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** A call throws {@link CancelledException} if the context of its caller is cancelled (P3, P4). */
 class CancelledCallTest {
 
-    // The usual hand-written fan-out in Go hangs: it waits for one result per task, but tasks that stop because of the parent send none.
+    // A typical hand-written fan-out in Go hangs here: it waits for one result per task, but cancelled tasks never send a result.
     @Test
     void P4_a_call_throws_if_its_parent_context_is_already_cancelled() {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
@@ -55,7 +55,7 @@ class CancelledCallTest {
         canceller.join();
     }
 
-    // The usual hand-written fan-out in Go returns an empty list: without a task that reports it, the cancel goes unnoticed.
+    // A typical hand-written fan-out in Go returns an empty list here, because there is no task to notice the cancellation.
     @Test
     void P3_a_call_without_tasks_in_a_cancelled_context_throws() {
         CancellableContext parent = Context.current().withCancel();

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The cleanup time of a cancelled task begins again when a nested run that it had to join has ended. */
+/** If a cancelled task has to wait for a nested run, the task's cleanup time restarts when that run finishes. */
 class CleanUpAfterRunsTest {
 
     private static final FanOut INNER = FanOut.unlimited();
@@ -59,7 +59,7 @@ class CleanUpAfterRunsTest {
                 })) {
                     results.forEach(_ -> {});
                 } finally {
-                    Thread.interrupted(); // the flag that the stream has restored
+                    Thread.interrupted(); // clears the interrupt status, which the stream restored
                 }
             }
         };
@@ -69,7 +69,7 @@ class CleanUpAfterRunsTest {
 
     @ParameterizedTest
     @EnumSource
-    void P5_the_cleanup_time_of_a_task_begins_again_after_a_nested_run_that_ended_late(NestedForm nested) {
+    void P5_the_cleanup_time_of_a_task_restarts_after_a_nested_run_finishes_late(NestedForm nested) {
         Simulation.inManySchedules(simulation -> {
             var cleanedUp = new AtomicBoolean();
 

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which context class loader the code of users sees, whichever thread runs it. */
+/** User code sees the right context class loader, regardless of which thread runs it. */
 class ContextClassLoaderTest {
 
     private final ClassLoader application = new URLClassLoader(new URL[0]);
@@ -37,14 +37,14 @@ class ContextClassLoaderTest {
     }
 
     @Test
-    void an_action_run_by_a_deadline_has_the_class_loader_of_its_registrant() throws InterruptedException {
+    void an_onCancel_action_triggered_by_a_deadline_uses_the_class_loader_it_was_registered_with() throws InterruptedException {
         ContextClassLoader.run(application, () -> Context.current().withTimeout(Duration.ofMillis(1)).onCancel(action));
 
         assertThat(loaders.take()).isSameAs(application);
     }
 
     @Test
-    void an_action_run_by_another_canceller_has_the_class_loader_of_its_registrant() {
+    void an_onCancel_action_triggered_by_cancel_uses_the_class_loader_it_was_registered_with() {
         CancellableContext context = Context.current().withCancel();
         ContextClassLoader.run(application, () -> context.onCancel(action));
         var other = new URLClassLoader(new URL[0]);
@@ -58,7 +58,7 @@ class ContextClassLoaderTest {
     }
 
     @Test
-    void an_observer_of_a_stuck_task_has_the_class_loader_of_the_run() {
+    void the_taskStuck_callback_uses_the_class_loader_of_the_run() {
         var reported = new CountDownLatch(1);
         FanOut policy = FanOut.limit(1).withGrace(Duration.ofMillis(1)).withObserver(new Observer() {
             @Override
@@ -79,7 +79,7 @@ class ContextClassLoaderTest {
     }
 
     @Test
-    void P11_the_tasks_of_a_stream_have_the_class_loader_of_the_call_and_not_of_the_reader() {
+    void P11_stream_tasks_use_the_class_loader_of_the_caller_rather_than_the_reader() {
         TaskFunction<Integer, Integer, RuntimeException> task = number -> {
             recordClassLoader();
             return number;
@@ -93,7 +93,7 @@ class ContextClassLoaderTest {
     }
 
     @Test
-    void P11_tasks_have_the_callers_class_loader() throws InterruptedException {
+    void P11_tasks_use_the_class_loader_of_the_caller() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
         Thread caller = Thread.currentThread();
         ClassLoader before = caller.getContextClassLoader();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The context in tasks and nested runs. */
+/** Tests how contexts behave inside tasks and nested runs. */
 class ContextInTasksTest {
 
     private final ManualHost host = new ManualHost();
@@ -45,7 +45,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void P9_a_task_sees_the_sooner_of_its_timeout_and_the_deadline() throws InterruptedException {
+    void P9_a_task_sees_the_earlier_of_its_timeout_and_the_deadline() throws InterruptedException {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(10)).withTaskTimeout(ofSeconds(4));
 
         List<Duration> remaining = host.call(() -> policy.map(List.of(1, 2, 3), task -> {
@@ -58,7 +58,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void P3_a_run_that_a_cancelled_task_calls_runs_nothing() throws InterruptedException {
+    void P3_a_nested_run_in_a_cancelled_task_starts_no_tasks() throws InterruptedException {
         var ran = new AtomicInteger();
         FanOut policy = FanOut.limit(1).withoutInterrupts().withTaskTimeout(ofSeconds(1));
 
@@ -96,7 +96,7 @@ class ContextInTasksTest {
     void onCancel_actions_are_not_interrupted_and_may_run_tasks() throws InterruptedException {
         List<String> received = Collections.synchronizedList(new ArrayList<>());
 
-        // The task that completes the quorum cancels the run and with it itself, so it also runs the action.
+        // The task that completes the quorum cancels the whole run, including itself, so its own thread runs the action.
         FanOut.limit(1).quorum(1, List.of(1, 2), task -> {
             Context.current().onCancel(cause -> {
                 received.add("interrupted: " + Thread.currentThread().isInterrupted());
@@ -133,7 +133,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void onCancel_actions_of_a_run_that_has_ended_never_run() throws InterruptedException {
+    void onCancel_actions_are_not_called_after_their_run_has_finished() throws InterruptedException {
         List<Throwable> received = Collections.synchronizedList(new ArrayList<>());
         CancellableContext parent = Context.current().withCancel();
 
@@ -146,7 +146,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void an_onCancel_action_registered_during_a_cancel_runs_once() throws InterruptedException {
+    void an_onCancel_action_registered_during_cancellation_runs_once() throws InterruptedException {
         for (int round = 0; round < 500; round++) {
             CancellableContext context = Context.current().withCancel().withCancel();
             var called = new AtomicInteger();
@@ -185,7 +185,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void P5_a_deadline_inside_a_shield_ends_only_the_runs_under_it() {
+    void P5_a_deadline_inside_a_shield_does_not_affect_later_shielded_runs() {
         var started = new CountDownLatch(1);
         var cleaned = new AtomicInteger();
 
@@ -216,7 +216,7 @@ class ContextInTasksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, Integer.MAX_VALUE})
-    void P4_a_task_that_cancels_the_surrounding_context_ends_its_run(int limit) {
+    void P4_cancelling_the_enclosing_context_from_a_task_cancels_the_run(int limit) {
         CancellableContext context = Context.current().withCancel();
         var reason = new IOException("enough");
 
@@ -230,7 +230,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void cancelling_a_context_does_not_interrupt_the_thread_in_it() throws InterruptedException {
+    void cancelling_a_context_does_not_interrupt_the_thread_that_entered_it() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
 
         boolean interrupted = context.call(() -> {
@@ -242,7 +242,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void the_default_cause_is_a_CancelledException_and_run_passes_interrupts_on() {
+    void the_default_cause_is_a_CancelledException_and_run_rethrows_InterruptedException() {
         CancellableContext context = Context.current().withCancel();
         assertThat(context.cancel()).isTrue();
         assertThat(context.cause()).containsInstanceOf(CancelledException.class);
@@ -255,8 +255,8 @@ class ContextInTasksTest {
     }
 
     /**
-     * The context of a task that held permits did not end with the task. Actions that the task had registered there were kept, and were
-     * called when a surrounding context was cancelled, long after the run.
+     * The context of a task that holds permits must end when the task finishes. Otherwise, the task's actions would stay registered, and
+     * cancelling an enclosing context would call them long after the run.
      */
     @Test
     void an_onCancel_action_of_a_task_with_permits_is_not_called_after_its_run_has_finished() throws Exception {

@@ -15,14 +15,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** An onCancel action either runs or is removed, and {@code remove} returns which. */
+/** An onCancel action either runs or is removed, and the result of {@code remove} indicates which happened. */
 class ContextRegistrationTest {
 
     private final List<String> ran = new ArrayList<>();
     private final CancellableContext context = Context.current().withCancel();
 
     @Test
-    void a_removed_action_never_runs_and_is_removed_once() {
+    void a_removed_action_never_runs_and_only_the_first_remove_succeeds() {
         Context.Registration registration = context.onCancel(cause -> ran.add("action"));
 
         assertThat(registration.remove()).isTrue();
@@ -77,7 +77,7 @@ class ContextRegistrationTest {
     }
 
     @Test
-    void an_action_can_be_removed_while_a_passed_deadline_waits_for_a_thread() throws InterruptedException {
+    void an_action_triggered_by_a_deadline_can_be_removed_while_it_waits_for_a_thread() throws InterruptedException {
         Queue<Runnable> waiting = new ArrayDeque<>();
         ManualHost host = new ManualHost() {
             @Override
@@ -97,7 +97,7 @@ class ContextRegistrationTest {
     }
 
     @Test
-    void exactly_one_of_concurrent_cancels_and_removes_wins() throws InterruptedException {
+    void exactly_one_call_wins_when_cancel_races_with_remove() throws InterruptedException {
         for (int round = 0; round < 2000; round++) {
             CancellableContext contended = Context.current().withCancel();
             var called = new AtomicInteger();

@@ -64,7 +64,7 @@ class ContextTest {
     }
 
     @Test
-    void P9_the_sooner_deadline_applies_and_the_remaining_time_counts_down() throws InterruptedException {
+    void P9_the_earlier_deadline_applies_and_the_remaining_time_counts_down() throws InterruptedException {
         host.call(() -> {
             Context minute = Context.current().withTimeout(Duration.ofMinutes(1));
             assertThat(minute.withTimeout(Duration.ofHours(1)).remaining()).contains(Duration.ofMinutes(1));
@@ -182,7 +182,7 @@ class ContextTest {
     }
 
     @Test
-    void P9_callInterruptibly_ends_a_blocking_call_with_its_context() throws Exception {
+    void P9_callInterruptibly_interrupts_a_blocking_call_when_the_context_is_cancelled() throws Exception {
         CancellableContext context = Context.current().withCancel();
         var begun = new CountDownLatch(1);
         Thread.startVirtualThread(() -> {
@@ -205,7 +205,7 @@ class ContextTest {
     }
 
     @Test
-    void callInterruptibly_only_runs_the_block_in_a_task_and_outside_of_contexts() throws Exception {
+    void callInterruptibly_starts_no_extra_run_inside_a_task_or_outside_any_context() throws Exception {
         assertThat(Context.callInterruptibly(() -> FanOut.running().size())).isZero();
         assertThat(FanOut.unlimited().call(() -> Context.callInterruptibly(() -> FanOut.running().size()))).isEqualTo(1);
         assertThat(Context.current().withCancel().<String, IOException>call(() -> Context.callInterruptibly(() -> "page"))).isEqualTo("page");

@@ -23,15 +23,18 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Detached contexts for work that outlasts its caller, shields with a deadline, and timeouts for clients that know no context. */
+/**
+ * Tests detached contexts for work that outlives its caller, shields with a deadline, and timeouts for clients that are unaware of
+ * contexts.
+ */
 class DetachedContextTest {
 
     private final ManualHost host = new ManualHost();
 
-    // Detached
+    // Detached contexts
 
     @Test
-    void detached_work_has_no_surrounding_cancellation_or_deadline() throws InterruptedException {
+    void detached_work_inherits_neither_cancellation_nor_a_deadline() throws InterruptedException {
         CancellableContext request = Context.current().withTimeout(Duration.ofHours(1)).withCancel();
 
         List<Integer> results = request.call(() -> {
@@ -113,13 +116,13 @@ class DetachedContextTest {
     }
 
     @Test
-    void a_detached_context_knows_the_context_it_was_made_in() {
+    void a_detached_context_remembers_the_context_it_was_created_in() {
         ContextNode here = CurrentContext.node();
 
         assertThat(here.detach().around()).isSameAs(here);
     }
 
-    // Shielded, with a deadline
+    // Shields with a deadline
 
     @Test
     void P5_cleanup_in_a_shield_is_cancelled_by_its_deadline_and_not_interrupted_afterwards() {
@@ -157,7 +160,7 @@ class DetachedContextTest {
     }
 
     @Test
-    void the_deadline_of_a_shield_ends_the_waits_of_the_task_itself() throws InterruptedException {
+    void the_deadline_of_a_shield_applies_to_a_sleep_directly_inside_it() throws InterruptedException {
         Throwable thrown = host.call(() -> {
             Context brief = Context.shielded(ofSeconds(1));
             return catchThrowable(() -> brief.run(() -> {
@@ -179,7 +182,7 @@ class DetachedContextTest {
     // Timeouts for clients
 
     @Test
-    void P9_remainingAtMost_gives_a_client_its_timeout() throws Exception {
+    void P9_remainingAtMost_caps_a_socket_timeout_at_the_remaining_time() throws Exception {
         host.<String, Exception>call(() -> {
             Context context = Context.current().withTimeout(ofSeconds(3));
             assertThat(timeoutOfSocket(context)).isEqualTo(2000);

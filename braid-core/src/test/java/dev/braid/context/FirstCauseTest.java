@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The first cause wins among a cancel, a deadline and a cancel of the parent, whether a listener receives it or it is only read at the end.
+ * A context can be cancelled directly, by its deadline or through its parent. The first cause wins, whether it is delivered to a listener
+ * or only read afterwards.
  */
 @ParameterizedClass
 @EnumSource
@@ -38,7 +39,7 @@ class FirstCauseTest {
     private final Throwable cancel = new IOException("cancel");
     private final Throwable parentCancel = new IOException("above");
 
-    /** The ways to end a context, directly or through its parent. */
+    /** The ways to cancel a context, directly or through its parent. */
     private enum Event {
         CANCEL,
         DEADLINE,
@@ -61,7 +62,7 @@ class FirstCauseTest {
         host.call(() -> {
             List<Event> order = List.of(first, second);
             CancellableContext parent = deadline(Context.current(), order.indexOf(Event.PARENT_DEADLINE)).withCancel();
-            Context distant = parent.withTimeout(Duration.ofSeconds(100)); // puts a context between them whose own deadline never passes
+            Context distant = parent.withTimeout(Duration.ofSeconds(100)); // an intermediate context whose deadline never passes
             CancellableContext child = deadline(distant, order.indexOf(Event.DEADLINE)).withCancel();
             List<Throwable> causes = new ArrayList<>();
             if (detection == Detection.LISTENING) {
@@ -72,7 +73,7 @@ class FirstCauseTest {
                 switch (event) {
                     case CANCEL -> assertThat(child.cancel(cancel)).isEqualTo(event == first);
                     case PARENT_CANCEL -> parent.cancel(parentCancel);
-                    case DEADLINE, PARENT_DEADLINE -> {} // passed when the clock was advanced
+                    case DEADLINE, PARENT_DEADLINE -> {} // advancing the clock has already triggered the deadline
                 }
             }
             host.advance(Duration.ofSeconds(1));
@@ -92,13 +93,13 @@ class FirstCauseTest {
         });
     }
 
-    /** Returns a context whose deadline passes just before the event with this index, or in an hour if it is negative. */
+    /** Returns a context whose deadline passes just before the event with this index, or in an hour if the index is negative. */
     private static Context deadline(Context context, int event) {
         return context.withTimeout(event < 0 ? Duration.ofHours(1) : Duration.ofSeconds(event + 1).minusNanos(1));
     }
 
     @Test
-    void of_concurrent_causes_exactly_one_wins() throws InterruptedException {
+    void exactly_one_of_several_concurrent_causes_wins() throws InterruptedException {
         for (int round = 0; round < 300; round++) {
             CancellableContext parent = Context.current().withCancel();
             CancellableContext child = parent.withTimeout(Duration.ofNanos(1 + 1000L * (round % 50))).withCancel();

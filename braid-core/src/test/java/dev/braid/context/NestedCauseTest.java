@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The cause that nested tasks see when the outer task is cancelled. */
+/** Tests which cancellation cause nested tasks see when the outer task is cancelled. */
 class NestedCauseTest {
 
-    /** Runs {@code tasks} within a task; each of them sleeps and records the cause of its cancel. */
+    /** Runs {@code tasks} in a nested run. Each task sleeps and records the cause of its cancellation. */
     @FunctionalInterface
     interface NestedForm {
         void over(List<Integer> tasks, TaskFunction<Integer, Integer, RuntimeException> sleeper) throws InterruptedException;
@@ -51,7 +51,7 @@ class NestedCauseTest {
                 arguments("a scope whose block sleeps", busyScope));
     }
 
-    /** The thread that called the nested run is interrupted at the same time. That interrupt must not become the cause. */
+    /** Cancelling the outer task also interrupts the caller of the nested run. That interrupt must not become the cause. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("runs")
     void P2_nested_tasks_see_the_cause_that_cancelled_the_outer_task(String name, NestedForm run) {
@@ -75,8 +75,8 @@ class NestedCauseTest {
     }
 
     /**
-     * One task failed with the DeadlineExceededException of a nested run. The run nested in the other task then reported that a surrounding
-     * deadline had passed, though there was none.
+     * Task 1 fails with the DeadlineExceededException of its own nested run. The run nested in task 0 has no deadline, so it must not
+     * report that a deadline has passed.
      */
     @Test
     void P9_a_nested_run_reports_cancellation_when_a_sibling_task_misses_its_own_deadline() throws Exception {

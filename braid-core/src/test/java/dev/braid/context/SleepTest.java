@@ -21,7 +21,7 @@ class SleepTest {
 
     private final ManualHost host = new ManualHost();
 
-    /** Runs {@code action} when a thread sleeps. */
+    /** Runs {@code action} on another thread as soon as a sleep has started. */
     private void whenAsleep(Runnable action) {
         Thread.ofVirtual().start(() -> {
             while (host.pendingTimers() == 0) {
@@ -32,7 +32,7 @@ class SleepTest {
     }
 
     @Test
-    void a_sleep_ends_after_its_time_and_leaves_no_timer() throws InterruptedException {
+    void sleep_returns_after_its_duration_and_leaves_no_timer() throws InterruptedException {
         whenAsleep(() -> host.advance(Duration.ofDays(1)));
 
         host.<Object, RuntimeException>call(() -> {
@@ -45,7 +45,7 @@ class SleepTest {
     }
 
     @Test
-    void P4_a_sleep_ends_when_its_context_is_cancelled_even_without_an_interrupt() throws InterruptedException {
+    void P4_sleep_throws_when_its_context_is_cancelled_even_without_an_interrupt() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         var reason = new IOException("enough slept");
         whenAsleep(() -> context.cancel(reason));
@@ -57,7 +57,7 @@ class SleepTest {
     }
 
     @Test
-    void P9_a_sleep_ends_at_the_deadline() throws InterruptedException {
+    void P9_sleep_throws_at_the_deadline() throws InterruptedException {
         whenAsleep(() -> host.advance(Duration.ofSeconds(1)));
 
         host.<Object, RuntimeException>call(() -> {
@@ -70,7 +70,7 @@ class SleepTest {
     }
 
     @Test
-    void P5_a_sleeping_task_without_interrupts_ends_when_its_run_is_cancelled() {
+    void P5_cancellation_wakes_a_sleeping_task_even_if_interrupts_are_disabled() {
         var asleep = new CountDownLatch(1);
 
         assertThatThrownBy(() -> FanOut.unlimited().withoutInterrupts().forEach(List.of(0, 1), i -> {
@@ -85,7 +85,7 @@ class SleepTest {
     }
 
     @Test
-    void a_sleep_of_zero_or_less_returns_without_a_wait() throws InterruptedException {
+    void a_sleep_of_zero_or_less_returns_immediately() throws InterruptedException {
         var leaping = new LeapingHost();
 
         leaping.run(() -> {
@@ -106,7 +106,7 @@ class SleepTest {
     }
 
     @Test
-    void an_interrupt_ends_a_sleep_of_any_length() {
+    void an_interrupt_aborts_even_the_longest_possible_sleep() {
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> Context.sleep(Duration.ofSeconds(Long.MAX_VALUE)))
                 .isInstanceOf(InterruptedException.class);

@@ -30,7 +30,7 @@ class StageAwaitTest {
     private static final FanOut CALLS = FanOut.unlimited().withTimeout(ofSeconds(2));
 
     @Test
-    void the_result_of_any_stage_is_returned() {
+    void await_returns_the_result_of_any_CompletionStage() {
         inManySchedules(simulation -> {
             var call = new CompletableFuture<String>();
             simulation.noteAt(1, () -> call.complete("lamp"));
@@ -40,7 +40,7 @@ class StageAwaitTest {
     }
 
     @Test
-    void a_failure_is_the_cause_of_an_execution_exception() {
+    void await_wraps_a_failure_in_an_ExecutionException() {
         var failure = new IOException("refused");
 
         assertThatThrownBy(() -> Context.await(CompletableFuture.failedStage(failure).thenApply(String::valueOf)))
@@ -70,7 +70,7 @@ class StageAwaitTest {
     }
 
     @Test
-    void P5_a_shield_waits_for_the_result() {
+    void P5_await_in_a_shield_waits_for_the_result_despite_the_deadline() {
         inManySchedules(simulation -> {
             var call = new CompletableFuture<String>();
             simulation.noteAt(4, () -> call.complete("lamp"));
@@ -98,7 +98,7 @@ class StageAwaitTest {
     }
 
     @Test
-    void the_server_sees_a_cancelled_http_exchange_close() throws Exception {
+    void cancelling_an_awaited_http_request_closes_its_connection() throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getLocalPort())).build();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Blocking calls in methods that cannot throw {@link InterruptedException}. */
+/** Tests blocking calls in methods that cannot throw {@link InterruptedException}. */
 class UncheckedCallTest {
 
     private static final FanOut POLICY = FanOut.limit(2);

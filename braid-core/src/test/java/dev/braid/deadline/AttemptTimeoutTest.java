@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The timeout of an attempt, with a cancel of the run before, during or after it. */
+/** Tests the task timeout, including cases in which the run is cancelled before, while or after an attempt times out. */
 class AttemptTimeoutTest {
 
     private final ManualHost host = new ManualHost();
@@ -63,13 +63,13 @@ class AttemptTimeoutTest {
                     return task;
                 }))
                 .isInstanceOf(IOException.class)
-                .satisfies(thrown -> assertThat(thrown.getSuppressed()).hasSize(1)); // the call site
+                .satisfies(thrown -> assertThat(thrown.getSuppressed()).hasSize(1)); // the suppressed exception that records the call site
         assertThat(events).containsExactlyInAnyOrder("Failure", "Cancelled");
     }
 
-    /** The timer finds no attempt. Before it stops for that reason, the next one begins. */
+    /** The timer fires between two attempts and is about to stop, because nothing is running. The next attempt starts at that moment. */
     @Test
-    void P9_an_attempt_that_begins_while_the_timer_stops_has_all_of_its_time() throws Exception {
+    void P9_an_attempt_that_starts_while_the_timer_is_stopping_gets_its_full_timeout() throws Exception {
         var ended = new CountDownLatch(1);
         var nextMayBegin = new CountDownLatch(1);
         var nextHasBegun = new CountDownLatch(1);
@@ -80,7 +80,7 @@ class AttemptTimeoutTest {
 
             @Override
             public long nanoTime() {
-                if (Thread.currentThread() == timer && readings.incrementAndGet() == 2) { // one in each check
+                if (Thread.currentThread() == timer && readings.incrementAndGet() == 2) { // the timer reads the clock once per check
                     nextMayBegin.countDown();
                     awaitUninterruptibly(nextHasBegun);
                 }
@@ -121,7 +121,7 @@ class AttemptTimeoutTest {
 
     /** The timeout has already interrupted the task when the run is cancelled. */
     @Test
-    void P5_a_cancel_of_the_run_after_the_timeout_outlasts_the_attempt() throws InterruptedException {
+    void P5_cancelling_the_run_after_a_timeout_keeps_interrupting_once_the_attempt_has_finished() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
 
         assertThatThrownBy(() -> context.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
@@ -146,9 +146,9 @@ class AttemptTimeoutTest {
         assertThat(host.pendingTimers()).isZero();
     }
 
-    /** The collector runs after the attempt, so its duration does not count. */
+    /** The collector runs after the attempt, so its duration does not count toward the timeout. */
     @Test
-    void P5_a_timeout_ends_with_its_attempt() throws InterruptedException {
+    void P5_a_timeout_stops_interrupting_once_its_attempt_has_finished() throws InterruptedException {
         host.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
                 .collect(
                         List.of(1),
@@ -170,7 +170,7 @@ class AttemptTimeoutTest {
     }
 
     @Test
-    void P6_a_timeout_before_the_cancel_of_the_run_is_a_failure() throws InterruptedException {
+    void P6_a_task_that_times_out_before_the_run_is_cancelled_is_a_failure() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         FanOut policy = observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(3)));
 
@@ -206,7 +206,7 @@ class AttemptTimeoutTest {
         assertThat(host.pendingTimers()).isZero();
     }
 
-    /** The timer cancels the context of the first attempt, but reaches its thread only when that runs the second attempt. */
+    /** The timer cancels the first attempt's context. By the time it is ready to interrupt the thread, the second attempt is running. */
     @Test
     void P5_a_late_timeout_does_not_reach_the_next_attempt() throws Exception {
         var first = new CompletableFuture<ContextNode>();
@@ -219,7 +219,7 @@ class AttemptTimeoutTest {
                 ContextNode context = first.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     timerFired.countDown();
-                    awaitUninterruptibly(second); // between cancelling the context and interrupting the thread
+                    awaitUninterruptibly(second); // pauses the timer after it cancels the context, before it interrupts the thread
                 }
                 return super.nanoTime();
             }
@@ -283,7 +283,7 @@ class AttemptTimeoutTest {
         }
     }
 
-    /** Tests with a clock of their own advance it to the next timer, which must be that of the backoff. */
+    /** Tests with a virtual clock advance it to the next timer, so that must be the backoff timer rather than a leftover timeout. */
     @Test
     void between_two_attempts_only_the_backoff_has_a_timer() throws Exception {
         FanOut policy = FanOut.limit(1).withTaskTimeout(ofSeconds(5)).withRetry(Retry.times(1).backoff(ofSeconds(60)));

@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A client that is given the remaining time may give up before Braid's timer fires. The clock decides whether that is a timeout. */
+/**
+ * A client that uses the remaining time as its own timeout may throw before Braid's timer fires. Braid then reads the clock to decide
+ * whether the task timed out.
+ */
 class ClientTimeoutTest {
 
     private static final Duration TIMEOUT = ofSeconds(5);
@@ -58,7 +61,7 @@ class ClientTimeoutTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P6_an_exception_at_the_timeout_is_a_timeout_that_shows_the_exception(FanOut policy) throws InterruptedException {
+    void P6_an_exception_thrown_at_the_timeout_is_suppressed_in_a_TaskTimeoutException(FanOut policy) throws InterruptedException {
         Throwable failure = failure(policy, () -> giveUpAfter(TIMEOUT));
 
         assertThat(failure).isInstanceOf(TaskTimeoutException.class);
@@ -81,7 +84,7 @@ class ClientTimeoutTest {
     }
 
     @Test
-    void P9_a_source_that_gives_up_at_the_deadline_exceeds_the_deadline() {
+    void P9_a_source_that_throws_at_the_deadline_causes_a_DeadlineExceededException() {
         Iterator<String> pages = Stream.<String>generate(() -> {
             host.skew(TIMEOUT);
             throw new IllegalStateException("the client gave up");
@@ -118,7 +121,7 @@ class ClientTimeoutTest {
 
     @ParameterizedTest
     @MethodSource("rules")
-    void retry_rules_match_both_the_timeout_and_the_exception_of_the_client(Retry retry, int attempts) throws InterruptedException {
+    void retry_rules_match_both_the_timeout_and_the_client_exception(Retry retry, int attempts) throws InterruptedException {
         FanOut retrying = FanOut.limit(1).withTimeout(ofHours(1)).withRetry(retry);
         TaskCallable<String, IOException> client = () -> giveUpAfter(TIMEOUT);
 
@@ -128,7 +131,7 @@ class ClientTimeoutTest {
     }
 
     @Test
-    void retry_rules_find_the_exception_of_the_client_in_a_timeout_that_was_serialized_and_wrapped() throws Exception {
+    void retry_rules_find_the_client_exception_in_a_serialized_and_wrapped_timeout() throws Exception {
         var bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(failure(TIMED, () -> giveUpAfter(TIMEOUT)));
         var copy = (TaskTimeoutException) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
@@ -152,7 +155,7 @@ class ClientTimeoutTest {
     }
 
     @Test
-    void an_error_is_not_mistaken_for_the_timeout_of_a_client() throws InterruptedException {
+    void an_error_is_not_mistaken_for_a_client_timeout() throws InterruptedException {
         var error = new LinkageError("a bug");
 
         assertThat(outcome(TIMED.withRetry(Retry.times(2)), () -> {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** P4: when the clock goes back, no wait becomes longer and nothing breaks. */
+/** Setting the clock back does not extend any wait or break any timer (P4). */
 class ClockGoesBackTest {
 
     private final SkewedHost host = new SkewedHost();
@@ -50,7 +50,7 @@ class ClockGoesBackTest {
     }
 
     @Test
-    void P9_a_deadline_that_has_passed_remains_so_when_the_clock_goes_back() {
+    void P9_an_expired_deadline_stays_expired_when_the_clock_goes_back() {
         assertThatThrownBy(() -> host.run(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).forEach(List.of(1, 2), task -> {
                     host.advance(ofSeconds(10));
                     host.skew(ofDays(-300));
@@ -71,9 +71,9 @@ class ClockGoesBackTest {
                 .isInstanceOf(TaskTimeoutException.class);
     }
 
-    /** The instant is converted when the call begins; from then on elapsed time is measured. */
+    /** The deadline is converted to a duration when the call starts. From then on, only elapsed time matters. */
     @Test
-    void P9_setting_the_wall_clock_does_not_move_a_deadline_of_a_running_call() throws Exception {
+    void P9_setting_the_wall_clock_does_not_move_the_deadline_of_a_running_call() throws Exception {
         Instant deadline = host.now().plusSeconds(10);
 
         List<Duration> remainingTimes = host.call(() -> FanOut.limit(1).withDeadline(deadline).map(List.of(1, 2), task -> {
@@ -110,7 +110,7 @@ class ClockGoesBackTest {
     }
 
     @Test
-    void a_backoff_that_would_outlast_the_deadline_after_the_clock_was_set_forward_does_not_begin() {
+    void a_retry_is_skipped_if_a_clock_jump_leaves_too_little_time_for_its_backoff() {
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(60)).withRetry(Retry.times(1).backoff(ofSeconds(10)));
 
         assertThatThrownBy(() -> host.run(() -> policy.forEach(List.of(1), task -> {

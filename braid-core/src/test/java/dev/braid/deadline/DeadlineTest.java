@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines, timeouts and repeated interrupts, to the millisecond, on a clock that the test moves. */
+/** Tests deadlines, timeouts and repeated interrupts with millisecond precision, using a manual clock. */
 class DeadlineTest {
 
     private final ManualHost host = new ManualHost();
@@ -89,9 +89,9 @@ class DeadlineTest {
         clock.join();
     }
 
-    /** A client that was given the remaining time has its own timer, which can fire before that of the run. */
+    /** A client that uses the remaining time as its timeout has its own timer, which can fire before the run's timer. */
     @Test
-    void P9_a_task_that_throws_after_the_deadline_is_cancelled_by_it_even_if_no_timer_has_fired() throws Exception {
+    void P9_a_task_that_throws_after_the_deadline_counts_as_cancelled_even_if_no_timer_has_fired() throws Exception {
         var skewed = new SkewedHost();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(30));
         TaskFunction<Integer, Integer, IOException> call = task -> {
@@ -111,7 +111,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P9_a_nested_run_has_the_sooner_of_its_own_and_its_parents_deadline() throws Exception {
+    void P9_a_nested_run_uses_the_earlier_of_its_own_deadline_and_the_inherited_deadline() throws Exception {
         FanOut tenSeconds = FanOut.limit(1).withTimeout(ofSeconds(10));
 
         List<Duration> remaining = host.call(() -> tenSeconds.map(List.of(1), task -> {
@@ -131,7 +131,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P9_a_surrounding_deadline_ends_the_run_with_the_runs_own_report() throws Exception {
+    void P9_a_run_reports_its_own_progress_when_an_enclosing_deadline_passes() throws Exception {
         var started = new CountDownLatch(1);
         Thread clock = whenStarted(started, () -> host.advance(ofSeconds(5)));
 
@@ -166,7 +166,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P6_a_task_that_exceeds_its_timeout_has_failed_and_the_others_continue() throws Exception {
+    void P6_a_task_that_exceeds_its_timeout_fails_and_the_others_continue() throws Exception {
         var started = new CountDownLatch(1);
         Thread clock = whenStarted(started, () -> host.advance(ofSeconds(2)));
         FanOut policy = FanOut.limit(2).withName("crawl").withTaskTimeout(ofSeconds(2));
@@ -226,7 +226,7 @@ class DeadlineTest {
             }
         };
         Thread clock = whenStarted(started, () -> {
-            host.advance(ofSeconds(1)); // passes the deadline, which sends the first interrupt
+            host.advance(ofSeconds(1)); // reaches the deadline, which triggers the first interrupt
             swallowed.acquireUninterruptibly();
             for (int times = 1; times <= 6; times++) {
                 host.advance(ofMillis(1_009));
@@ -256,7 +256,7 @@ class DeadlineTest {
     }
 
     @Test
-    void a_cancel_that_ends_all_tasks_at_once_leaves_no_timer() throws Exception {
+    void no_timer_remains_if_all_cancelled_tasks_stop_immediately() throws Exception {
         Throwable thrown = catchThrowable(() -> host.call(() -> FanOut.unlimited().map(List.of(1, 2, 3), task -> {
             if (task == 2) {
                 throw new IllegalStateException("no");
@@ -291,7 +291,7 @@ class DeadlineTest {
                 ContextNode context = task.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     passed.countDown();
-                    outcomeOfTask.join(); // the canceller has cancelled the context, and not yet the tasks
+                    outcomeOfTask.join(); // pauses the timer after it cancels the context, before it cancels the tasks
                 }
                 return super.nanoTime();
             }
@@ -322,11 +322,11 @@ class DeadlineTest {
     }
 
     /**
-     * The run's deadline passes between the task's read of that deadline and of its own, which is the same instant. Otherwise the task
-     * would fail with a timeout of ten seconds after one second.
+     * The task checks the run's deadline and then its own, which is capped at the same instant. The deadline passes between the two checks.
+     * It must still count as the run's deadline, or the task would report a ten-second timeout after one second.
      */
     @Test
-    void P9_a_deadline_that_passes_between_two_reads_of_the_clock_is_still_the_runs_deadline() {
+    void P9_a_deadline_that_passes_between_two_clock_reads_is_not_mistaken_for_a_task_timeout() {
         var crossing = new ManualHost() {
             private volatile boolean taskStarted;
             private boolean before = true;

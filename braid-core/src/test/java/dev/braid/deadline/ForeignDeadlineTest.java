@@ -14,12 +14,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The exception of a missed deadline was taken for a deadline of every run in which a task threw it. */
+/** A task may throw a {@code DeadlineExceededException} from an unrelated context. Its run must not mistake that for its own deadline. */
 class ForeignDeadlineTest {
 
     private static final FanOut ANY = FanOut.unlimited();
 
-    /** Returns the exception of a deadline that does not belong to the run in which it is thrown. */
+    /** Returns a {@code DeadlineExceededException} from a context that is unrelated to any run. */
     private static RuntimeException foreignDeadline() {
         Context context = Context.current().withTimeout(Duration.ofNanos(1));
         while (!context.isCancelled()) {
@@ -29,7 +29,7 @@ class ForeignDeadlineTest {
     }
 
     @Test
-    void P2_a_task_that_throws_a_foreign_deadline_has_failed_and_gives_no_partial_result() {
+    void P2_an_unrelated_deadline_exception_fails_the_run_instead_of_yielding_partial_results() {
         RuntimeException failure = foreignDeadline();
 
         assertThatThrownBy(() -> ANY.tolerating(0).withPartialOnDeadline().outcomes(List.of(1), task -> {
@@ -39,7 +39,7 @@ class ForeignDeadlineTest {
     }
 
     @Test
-    void P9_a_run_cancelled_with_a_foreign_deadline_reports_a_cancellation() {
+    void P9_a_run_cancelled_by_an_unrelated_deadline_exception_reports_a_plain_cancellation() {
         RuntimeException failure = foreignDeadline();
         var thrownByNestedRun = new AtomicReference<Throwable>();
         var thrownByContext = new AtomicReference<Throwable>();

@@ -41,7 +41,7 @@ class HedgedTaskLocationTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void P9_the_message_names_the_user_s_method(TaskRunnable<Exception> call) {
+    void P9_the_message_shows_the_user_method(TaskRunnable<Exception> call) {
         Simulation.inManySchedules(_ -> assertThatThrownBy(call::run).hasMessageContaining(LOCATION + ".primary)"));
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** A run that ends before the deadline around it, so that its caller can answer. */
+/** A margin makes a run time out before the enclosing deadline, which leaves its caller time to respond. */
 class MarginTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("page").withMargin(ofMillis(50));
@@ -29,26 +29,26 @@ class MarginTest {
     }
 
     @Test
-    void P9_a_run_ends_before_the_deadline_around_it_but_has_half_of_the_time() throws Exception {
+    void P9_a_margin_shortens_the_enclosing_deadline_by_at_most_half_the_remaining_time() throws Exception {
         assertThat(remaining(CALLS, ofSeconds(1))).isEqualTo(ofMillis(950));
         assertThat(remaining(CALLS, ofMillis(60))).isEqualTo(ofMillis(30));
     }
 
     @Test
-    void P9_the_sooner_of_both_deadlines_applies() throws Exception {
+    void P9_the_earlier_of_the_timeout_and_the_shortened_deadline_applies() throws Exception {
         assertThat(remaining(CALLS.withTimeout(ofMillis(800)), ofSeconds(1))).isEqualTo(ofMillis(800));
         assertThat(remaining(CALLS.withTimeout(ofMillis(980)), ofSeconds(1))).isEqualTo(ofMillis(950));
     }
 
     @Test
-    void a_margin_has_no_effect_without_a_deadline_around_the_run() throws Exception {
+    void a_margin_has_no_effect_without_an_enclosing_deadline() throws Exception {
         assertThat(CALLS.call(() -> Context.current().remaining())).isEmpty();
         assertThat(host.<Duration, InterruptedException>call(
                 () -> CALLS.withTimeout(ofSeconds(1)).call(() -> Context.current().remaining().orElseThrow()))).isEqualTo(ofSeconds(1));
     }
 
     @Test
-    void P9_the_exception_names_the_margin() {
+    void P9_the_exception_mentions_the_margin() {
         assertThatThrownBy(() -> host.run(() -> Context.current().withTimeout(ofSeconds(1)).run(() -> CALLS.map(List.of("a"), task -> {
                     host.advance(ofMillis(950));
                     new CountDownLatch(1).await();
@@ -59,7 +59,7 @@ class MarginTest {
     }
 
     @Test
-    void P9_the_exception_names_the_run_s_own_timeout_if_that_is_sooner() {
+    void P9_the_exception_mentions_the_timeout_of_the_run_if_it_expires_first() {
         FanOut calls = CALLS.withMargin(ofMillis(350)).withTimeout(ofMillis(100));
 
         assertThatThrownBy(() -> host.run(() -> Context.current().withTimeout(ofMillis(400)).run(() -> calls.map(List.of("a"), task -> {
@@ -72,7 +72,7 @@ class MarginTest {
     }
 
     @Test
-    void a_margin_must_be_longer_than_zero() {
+    void a_margin_must_be_positive() {
         assertThatThrownBy(() -> CALLS.withMargin(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("withMargin");
     }
 

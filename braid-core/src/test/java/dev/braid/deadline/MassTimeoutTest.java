@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What timeouts report, and what they do not pay for, when many happen at once. */
+/** Tests that timeouts stay informative while skipping work that would be too expensive when many expire at once. */
 class MassTimeoutTest {
 
     private static final FanOut DEADLINE = FanOut.unlimited().withTimeout(ofSeconds(1));
@@ -46,7 +46,7 @@ class MassTimeoutTest {
 
     private final Semaphore never = new Semaphore(0);
 
-    /** Runs tasks that wait for {@link #never}, and lets a second pass once all of them are parked. */
+    /** Runs tasks that wait for {@link #never}, and advances the clock by one second once all of them are parked. */
     private <T> Throwable timeOut(FanOut policy, List<T> tasks, TaskRunnable<Exception> task) {
         var threads = new ConcurrentLinkedQueue<Thread>();
         Thread.ofPlatform().daemon().start(() -> {
@@ -62,7 +62,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void a_deadline_names_only_the_tasks_that_its_message_shows() {
+    void a_deadline_computes_names_only_for_the_tasks_that_its_message_shows() {
         var named = new AtomicInteger();
 
         Throwable thrown = timeOut(DEADLINE.withTaskNames(_ -> named.incrementAndGet()), Collections.nCopies(50, ""), never::acquire);
@@ -107,7 +107,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void P5_the_report_about_a_runnable_task_waits_for_the_stack_budget() {
+    void P5_the_warning_about_a_busy_task_is_postponed_until_its_stack_may_be_captured() {
         List<Integer> reports = new ArrayList<>();
 
         Throwable thrown = catchThrowable(() -> host.run(() -> DEADLINE.run(() -> {
@@ -140,7 +140,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void a_plain_task_has_three_of_Braid_s_frames_below_it() throws InterruptedException {
+    void the_stack_of_a_plain_task_contains_only_three_internal_frames() throws InterruptedException {
         StackTraceElement[] stack = FanOut.limit(1).map(List.of(1), _ -> new Throwable().getStackTrace()).getFirst();
 
         assertThat(stack).filteredOn(frame -> frame.getClassName().startsWith("dev.braid.internal")).hasSize(3);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The result of {@code outcomes} when the deadline passes, on a clock that the test moves. */
+/** Tests the result of {@code outcomes} when the deadline passes, using a manual clock. */
 class PartialOnDeadlineTest {
 
     private static final FanOut PARTIAL =
@@ -53,7 +53,7 @@ class PartialOnDeadlineTest {
         assertThat(running).hasValue(0);
     }
 
-    /** Task 1 fails. Tasks 2 and later run until the deadline, when task 3 still returns a result. */
+    /** Task 1 fails. Tasks 2 and up block until the deadline interrupts them. Task 3 swallows the interrupt and returns a result. */
     private Integer work(Integer task, CountDownLatch blocked) throws Exception {
         running.incrementAndGet();
         try {
@@ -135,7 +135,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void for_an_iterator_the_result_has_the_tasks_taken_before_the_deadline() throws Exception {
+    void the_outcomes_of_an_iterator_cover_only_the_elements_taken_before_the_deadline() throws Exception {
         assertPartial(atDeadline(function -> {
             List<Outcome<Integer>> outcomes = PARTIAL.outcomes(TASKS.iterator(), function);
             assertThat(outcomes).hasSize(4);
@@ -150,7 +150,7 @@ class PartialOnDeadlineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3_000})
-    void for_an_iterator_that_blocks_the_result_has_the_tasks_it_returned(int given) throws Exception {
+    void the_outcomes_of_a_blocked_iterator_cover_the_elements_it_had_returned(int given) throws Exception {
         var inside = new CountDownLatch(1);
         Iterator<Integer> tasks = IntStream.iterate(0, i -> i + 1)
                 .peek(i -> {
@@ -182,7 +182,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void for_an_iterator_that_had_ended_the_result_has_all_tasks_even_those_set_aside() throws Exception {
+    void the_outcomes_of_an_exhausted_iterator_include_deferred_tasks() throws Exception {
         List<Outcome<Integer>> outcomes = atDeadline(function -> PARTIAL.withLimitPer((Integer task) -> task < 4 ? task : 2, 1)
                 .outcomes(TASKS.iterator(), function));
 
@@ -190,7 +190,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void P9_a_surrounding_deadline_also_returns_partial_outcomes() throws Exception {
+    void P9_an_enclosing_deadline_also_yields_partial_outcomes() throws Exception {
         FanOut policy = FanOut.limit(2).withName("crawl").withPartialOnDeadline();
 
         assertPartial(atDeadline(function ->
@@ -221,7 +221,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void P5_an_interrupt_of_the_caller_is_thrown_before_and_after_the_deadline() throws Exception {
+    void P5_an_interrupted_caller_gets_InterruptedException_both_before_and_after_the_deadline() throws Exception {
         for (UnaryOperator<FanOut> interruption : List.<UnaryOperator<FanOut>>of(UnaryOperator.identity(), FanOut::withoutInterrupts)) {
             for (boolean after : new boolean[] {true, false}) {
                 Thread caller = Thread.currentThread();
@@ -254,7 +254,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void any_other_cancel_is_thrown() throws Exception {
+    void the_call_still_throws_if_it_is_cancelled_for_another_reason() throws Exception {
         var reason = new IllegalStateException("enough");
 
         Throwable thrown = catchThrowable(() -> host.call(() -> {
@@ -277,7 +277,7 @@ class PartialOnDeadlineTest {
         assertThat(thrown).hasMessage("no");
     }
 
-    /** Visits page 0, then one that is answered too late. */
+    /** Visits page 0, and then forks a visit to page 1 that misses the deadline. */
     private void crawl(Scope<RuntimeException> scope, Collection<Integer> visited) {
         visited.add(0);
         scope.forkRun(() -> {
@@ -288,7 +288,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void a_scope_returns_what_its_tasks_have_done_by_the_deadline() throws Exception {
+    void a_scope_returns_normally_at_the_deadline() throws Exception {
         List<Integer> visited = new CopyOnWriteArrayList<>();
 
         host.run(() -> PARTIAL.scopeRun(scope -> crawl(scope, visited)));
@@ -303,7 +303,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void a_fork_that_the_deadline_ended_throws_it_when_its_result_is_wanted() {
+    void get_throws_DeadlineExceededException_for_a_fork_that_missed_the_deadline() {
         Throwable thrown = catchThrowable(() -> host.run(() -> PARTIAL.scopeRun(scope -> {
             Fork<Integer> done = scope.fork(() -> 7);
             Fork<Integer> late = scope.fork(() -> {
@@ -323,7 +323,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void a_fork_that_was_cancelled_because_another_ones_deadline_passed_has_no_result() {
+    void a_fork_cancelled_because_a_sibling_missed_its_own_deadline_has_no_result() {
         var waiting = new CountDownLatch(1);
         var cancelled = new AtomicReference<Fork<Integer>>();
 
@@ -347,7 +347,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void other_forms_throw_the_deadline() throws Exception {
+    void other_forms_still_throw_DeadlineExceededException() throws Exception {
         Throwable thrown = catchThrowable(() -> atDeadline(function -> PARTIAL.toleratingAll().map(TASKS, function)));
 
         assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
@@ -362,7 +362,7 @@ class PartialOnDeadlineTest {
 
     /** The deadline also interrupts the outer task. */
     @Test
-    void P5_P9_a_task_that_calls_outcomes_under_the_same_deadline_gets_the_outcomes_and_stays_interrupted() throws Exception {
+    void P5_P9_a_nested_call_returns_partial_outcomes_and_the_outer_task_stays_interrupted() throws Exception {
         var interrupted = new AtomicBoolean();
         FanOut inner = FanOut.limit(2).withName("crawl").withPartialOnDeadline();
 
@@ -383,7 +383,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void P5_a_task_that_calls_outcomes_and_is_cancelled_for_another_reason_gets_an_InterruptedException() throws Exception {
+    void P5_a_nested_call_throws_InterruptedException_if_the_outer_run_fails() throws Exception {
         var thrownInTask = new AtomicReference<Throwable>();
         var failing = new CountDownLatch(1);
 

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A slow reader received every result, and then "deadline of 10 s passed with 3 of 3 tasks done". */
+/**
+ * A run's timeout applies to its tasks, not its reader. A slow reader must not receive every result and then fail with "deadline of 10 s
+ * passed with 3 of 3 tasks done".
+ */
 class SlowReaderTest {
 
     private static final List<Integer> ROWS = List.of(1, 2, 3);

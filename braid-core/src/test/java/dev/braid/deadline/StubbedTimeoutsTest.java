@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A test stub can throw the exceptions that Braid throws when time is up. */
+/** A test stub can create and throw Braid's deadline and timeout exceptions. */
 class StubbedTimeoutsTest {
 
     @Test

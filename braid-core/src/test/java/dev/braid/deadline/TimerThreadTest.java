@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Timers never wait for user code. The tests move a manual clock, and do so on the real timer thread. */
+/** Timers never wait for user code. The tests advance a manual clock from the real timer thread. */
 class TimerThreadTest {
 
     private static final FanOut DEADLINE = FanOut.unlimited().withTimeout(ofSeconds(1));
@@ -94,13 +94,13 @@ class TimerThreadTest {
 
     @ParameterizedTest
     @MethodSource("timeouts")
-    void P9_a_task_times_out_while_it_holds_the_lock_that_its_name_needs(FanOut policy) {
+    void P9_a_task_times_out_while_holding_a_lock_that_the_naming_function_needs(FanOut policy) {
         assertThat(failureOfJob(policy, this::timeOut)).hasMessageContaining("fan-out/0 (job-1");
         assertThat(threads).isNotEmpty().doesNotContain("braid-timer");
     }
 
     @Test
-    void P9_an_inherited_deadline_does_not_wait_for_a_name() {
+    void P9_an_inherited_deadline_does_not_wait_for_the_naming_function() {
         FanOut named = FanOut.unlimited().withTaskNames(Job::id);
 
         Throwable thrown = catchThrowable(() -> host.run(() ->
@@ -111,7 +111,7 @@ class TimerThreadTest {
 
     @ParameterizedTest
     @MethodSource("timeouts")
-    void an_onCancel_action_can_read_the_cause_while_the_task_still_holds_that_lock(FanOut policy) {
+    void an_onCancel_action_can_read_the_cause_without_waiting_for_the_naming_function(FanOut policy) {
         var message = new CompletableFuture<String>();
 
         failureOfJob(policy, () -> {
@@ -142,7 +142,7 @@ class TimerThreadTest {
     }
 
     @Test
-    void the_logging_back_end_does_not_run_on_the_timer() throws InterruptedException {
+    void the_logging_backend_does_not_run_on_the_timer() throws InterruptedException {
         log.setListener(_ -> userCode());
 
         onTimerThread(() -> {
@@ -152,7 +152,7 @@ class TimerThreadTest {
         assertThat(threads.take()).isEqualTo("braid-callback");
     }
 
-    /** That happens, for example, if a timer cannot start a thread for its run. */
+    /** A timer fails a run if, for example, it cannot start a thread for that run. */
     @Test
     void onCancel_actions_do_not_run_on_a_timer_that_fails_a_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
@@ -208,7 +208,7 @@ class TimerThreadTest {
 
     /** The JDK closes an interruptible channel, and the stream that it wraps, in the interrupting thread. */
     @Test
-    void P9_other_deadlines_pass_while_an_interrupt_is_blocked_in_closing_a_stream() {
+    void P9_other_deadlines_still_fire_while_an_interrupt_is_stuck_closing_a_stream() {
         var otherCall = new CompletableFuture<Throwable>();
         InputStream stream = new InputStream() {
             @Override
@@ -236,7 +236,7 @@ class TimerThreadTest {
     }
 
     @Test
-    void blocked_onCancel_actions_do_not_hold_up_the_others() throws InterruptedException {
+    void a_blocked_onCancel_action_does_not_delay_the_other_actions() throws InterruptedException {
         var allRunning = new Phaser(9);
 
         Throwable thrown = failureOfJob(DEADLINE, () -> {
@@ -252,7 +252,7 @@ class TimerThreadTest {
 
     @Test
     void an_engine_and_its_callbacks_do_not_run_on_the_timer() throws Exception {
-        var ticks = new CountDownLatch(3); // only ticks list the members again
+        var ticks = new CountDownLatch(3); // after the first call, only periodic timer ticks call members()
         try (var server = new TaskServer(1, getClass().getClassLoader(), null)) {
             Engine engine = new Engine() {
                 @Override

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a cancelled task throws is reported, unless it only reports the cancellation. */
+/** An exception from a cancelled task is reported to the caller, unless it merely signals the cancellation. */
 class CleanupFailureTest {
 
     private static final FanOut FOR_A_SECOND = FanOut.unlimited().withTimeout(ofSeconds(1));
 
-    /** Runs {@code cancelled} tasks that wait, and one that fails. Returns what the call throws. */
+    /** Runs {@code cancelled} copies of {@code task}, plus one task that fails once they have started. Returns the call's exception. */
     private static Throwable failBeside(int cancelled, TaskConsumer<Integer, Exception> task) {
         var started = new CountDownLatch(cancelled);
         return catchThrowable(() -> FanOut.unlimited().forEach(IntStream.rangeClosed(0, cancelled).boxed().toList(), i -> {
@@ -72,7 +72,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_of_close_is_reported_with_its_task() {
+    void P2_a_failure_to_close_is_reported_with_its_task() {
         Throwable thrown = failBeside(1, _ -> failToClose());
 
         assertThat(reported(thrown)).containsExactly("disk full");
@@ -80,7 +80,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_of_close_in_a_nested_call_reaches_the_outermost_caller() {
+    void P2_a_failure_to_close_in_a_nested_call_reaches_the_outermost_caller() {
         Simulation.inManySchedules(_ -> {
             FanOut nested = FanOut.unlimited();
 
@@ -91,7 +91,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_of_close_is_reported_to_the_reader_of_a_pipeline() {
+    void P2_a_failure_to_close_is_reported_to_the_reader_of_a_pipeline() {
         Simulation.inManySchedules(_ -> {
             var pipeline = Pipeline.range(0, 1).peek(_ -> failToClose()).under(FanOut.unlimited().withTimeout(ofSeconds(1)));
 
@@ -101,7 +101,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_that_is_suppressed_in_the_cause_of_a_report_is_found() {
+    void P2_a_failure_suppressed_in_a_wrapped_InterruptedException_is_reported() {
         Throwable thrown = failBeside(1, _ -> {
             try {
                 failToClose();
@@ -125,7 +125,7 @@ class CleanupFailureTest {
 
     @ParameterizedTest
     @MethodSource("realFailures")
-    void P2_a_failure_that_mentions_a_cancellation_is_reported(Exception failure) {
+    void P2_a_real_failure_that_resembles_a_cancellation_is_reported(Exception failure) {
         assertThat(failBeside(1, _ -> throwWhenInterrupted(failure)).getSuppressed()).contains(failure);
     }
 
@@ -145,12 +145,12 @@ class CleanupFailureTest {
 
     @ParameterizedTest
     @MethodSource("reportsOfCancellation")
-    void P2_a_report_of_the_cancellation_is_omitted(Exception report) {
+    void P2_an_exception_that_only_signals_the_cancellation_is_omitted(Exception report) {
         assertThat(reported(failBeside(1, _ -> throwWhenInterrupted(report)))).isEmpty();
     }
 
     @Test
-    void P2_repetitions_of_one_failure_do_not_crowd_out_another() {
+    void P2_a_repeated_failure_does_not_crowd_out_a_different_failure() {
         int others = 100;
         var othersEnded = new CountDownLatch(others);
 
@@ -171,7 +171,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_failures_from_one_place_do_not_crowd_out_another_even_if_their_messages_differ() {
+    void P2_failures_from_one_throw_site_count_as_repeats_even_if_their_messages_differ() {
         Simulation.inFewSchedules(_ -> {
             List<String> hosts = IntStream.rangeClosed('a', 'z').mapToObj(Character::toString).toList();
 
@@ -192,7 +192,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_tolerated_failures_do_not_crowd_out_a_failure_of_close() {
+    void P2_tolerated_failures_do_not_crowd_out_a_failure_to_close() {
         Simulation.inFewSchedules(_ -> {
             List<Integer> tasks = IntStream.range(0, 20).boxed().toList();
             TaskFunction<Integer, Integer, Exception> connect = i -> {
@@ -208,7 +208,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_of_close_in_a_nested_call_is_reported_even_if_the_task_drops_the_interrupt() {
+    void P2_a_failure_to_close_in_a_nested_call_is_reported_even_if_the_task_replaces_the_exception() {
         Simulation.inManySchedules(_ -> {
             Throwable thrown = catchThrowable(() -> FOR_A_SECOND.run(() -> {
                 try {
@@ -223,7 +223,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_of_close_in_a_stream_that_a_cancelled_task_closes_is_reported() {
+    void P2_a_cleanup_failure_in_a_stream_is_reported_when_a_cancelled_task_closes_the_stream() {
         Simulation.inManySchedules(_ -> {
             TaskFunction<Integer, Integer, Exception> firstOnly = i -> {
                 if (i > 0) {
@@ -249,7 +249,7 @@ class CleanupFailureTest {
 
     @ParameterizedTest
     @MethodSource("failuresOfIterator")
-    void P2_what_the_iterator_throws_after_the_cancellation_is_reported(Throwable failure) {
+    void P2_an_iterator_failure_after_cancellation_is_reported(Throwable failure) {
         var inside = new CountDownLatch(1);
         Stream<Integer> rows = Stream.iterate(0, _ -> {
             inside.countDown();

@@ -81,7 +81,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_the_message_of_a_Jedis_pipeline_whose_socket_the_interrupt_closed_is_not_reported() {
+    void P2_a_Jedis_broken_connection_error_caused_by_the_interrupt_is_not_reported() {
         assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
             try (Closeable _ = () -> {
                 throw new IllegalStateException("Attempting to read from a broken connection.");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** After a task fails, a call starts no more tasks, cancels the running tasks, and waits for them (P1, P3, P5). */
 class FailFastTest {
 
-    // The usual hand-written fan-out in Go starts all goroutines before it looks at the first error: 19,619 tasks ran.
+    // A typical hand-written fan-out in Go starts every goroutine before it checks for errors. It ran 19,619 tasks in this scenario.
     @Test
     void P3_map_starts_no_more_tasks_than_the_limit_if_the_first_task_fails() {
         var ran = new AtomicInteger();
@@ -42,7 +42,7 @@ class FailFastTest {
         assertThat(ran).hasValueLessThanOrEqualTo(4);
     }
 
-    // The usual hand-written fan-out in Go returns at once, and leaves a task running that ignores the cancel.
+    // A typical hand-written fan-out in Go returns immediately, so a task that ignores cancellation keeps running.
     @Test
     void P1_a_sibling_that_ignores_its_interrupt_is_joined_after_a_failure() {
         var siblingStarted = new CountDownLatch(1);
@@ -77,7 +77,7 @@ class FailFastTest {
         assertThat(running).hasValue(0);
     }
 
-    // An interrupt of a thread that uses a FileChannel closes the channel for all threads.
+    // Interrupting a thread that is using a FileChannel closes the channel for all threads.
     @Test
     void P5_a_shared_file_channel_survives_cancellation_without_interrupts(@TempDir Path directory) throws Exception {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
@@ -90,7 +90,7 @@ class FailFastTest {
                     throw new IllegalStateException("no");
                 }
                 while (!Context.current().isCancelled()) {
-                    Polling.pause(); // before the read, so that the read would see an interrupt
+                    Polling.pause(); // pause first, so that any interrupt would hit the read
                     channel.read(ByteBuffer.allocate(10), task);
                     reading.countDown();
                 }

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Several tasks throw one exception instance. Notes used to be added after a check for room that no lock kept true. */
+/**
+ * Several tasks may throw the same exception instance, and each adds a note to it as a suppressed exception. Checking the limit on
+ * suppressed exceptions and adding the note must therefore be atomic.
+ */
 class FailureNoteRaceTest {
 
     private static final ContextNode CALL = CurrentContext.root();
@@ -31,11 +34,11 @@ class FailureNoteRaceTest {
 
     @ParameterizedTest
     @MethodSource("notes")
-    void P2_threads_that_compete_for_the_last_place_add_one_note(Consumer<Throwable> addNote) throws InterruptedException {
+    void P2_only_one_racing_thread_adds_its_note_when_there_is_space_for_one_more(Consumer<Throwable> addNote) throws InterruptedException {
         for (int round = 0; round < 20; round++) {
             IOException thrown = withRoomForOne(new IOException("constant"));
             List<Thread> threads = new ArrayList<>();
-            synchronized (thrown) { // lines the threads up at their check for room
+            synchronized (thrown) { // blocks all threads just before they check the limit
                 for (int i = 0; i < 4; i++) {
                     Thread thread = Thread.ofPlatform().start(() -> addNote.accept(thrown));
                     threads.add(thread);
@@ -53,7 +56,7 @@ class FailureNoteRaceTest {
     }
 
     @Test
-    void P2_a_note_is_left_out_if_the_last_place_is_taken_while_its_text_is_computed() {
+    void P2_a_note_is_omitted_if_the_limit_is_reached_while_its_text_is_computed() {
         FailureNote.addTo(withRoomForOne(shared), CALL, () -> {
             shared.addSuppressed(new IOException("of another task"));
             return text("run: task 1");
@@ -63,7 +66,7 @@ class FailureNoteRaceTest {
     }
 
     @Test
-    void P2_a_note_is_left_out_if_the_same_one_is_added_while_its_text_is_computed() {
+    void P2_a_note_is_omitted_if_a_duplicate_is_added_while_its_text_is_computed() {
         FailureNote.addTo(shared, CALL, () -> {
             FailureNote.addTo(shared, CALL, () -> text("run: task 1"));
             return text("run: task 1");

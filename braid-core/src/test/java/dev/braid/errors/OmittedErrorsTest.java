@@ -22,13 +22,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Calls that omit failed tasks from their result also swallowed errors, such as a missing class, without a trace. */
+/** A call that omits failed tasks from its result logs the first {@code Error}, so that a missing class, say, does not go unnoticed. */
 class OmittedErrorsTest {
 
     private static final FanOut ROWS = FanOut.limit(1).withName("rows");
     private static final FanOut TOLERANT = ROWS.toleratingAll();
 
-    /** More exceptions come first than a run keeps. */
+    /** Enough tasks to exceed the number of exceptions that a run retains before the first {@code Error} is thrown. */
     private static final List<Integer> TASKS = IntStream.rangeClosed(1, 30).boxed().toList();
 
     @RegisterExtension
@@ -81,7 +81,7 @@ class OmittedErrorsTest {
     }
 
     @Test
-    void P2_an_endless_run_logs_the_error_at_once() throws Exception {
+    void P2_the_error_is_logged_before_the_run_finishes() throws Exception {
         List<Integer> logged = TOLERANT.map(List.of(25, 30), row -> row == 30 ? log.messages().size() : store(row));
 
         assertThat(logged).containsExactly(1);

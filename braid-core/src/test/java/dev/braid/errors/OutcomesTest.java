@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What outcomes hold, one by one and together. */
+/** Tests the accessors for a single outcome and for collections of outcomes. */
 class OutcomesTest {
 
     private final IOException fire = new IOException("disk on fire");
@@ -63,13 +63,13 @@ class OutcomesTest {
     }
 
     @Test
-    void getOrThrow_returns_the_value_even_null() {
+    void getOrThrow_returns_the_value_even_if_it_is_null() {
         assertThat(success("page").getOrThrow()).isEqualTo("page");
         assertThat(new Outcome.Success<@Nullable String>(null).getOrThrow()).isNull();
     }
 
     @Test
-    void getOrThrow_throws_an_unchecked_exception_unchanged_and_a_checked_one_as_a_cause() {
+    void getOrThrow_rethrows_unchecked_exceptions_and_wraps_checked_exceptions() {
         var overflow = new StackOverflowError();
 
         assertThatThrownBy(() -> failure(broken).getOrThrow()).isSameAs(broken);
@@ -118,7 +118,7 @@ class OutcomesTest {
     }
 
     @Test
-    void keys_are_looked_up_as_in_the_map_of_tasks() throws InterruptedException {
+    void the_result_map_compares_keys_like_the_input_map() throws InterruptedException {
         Map<String, Integer> tasks = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         tasks.putAll(Map.of("a", 1, "b", 2));
 
@@ -138,7 +138,7 @@ class OutcomesTest {
     }
 
     @Test
-    void getOrThrow_throws_one_exception_that_names_the_tasks_and_has_all_failures() {
+    void getOrThrow_throws_one_exception_that_lists_the_failed_tasks_and_contains_their_failures() {
         assertThatThrownBy(() -> Outcomes.getOrThrow(mixed))
                 .isInstanceOf(TasksFailedException.class)
                 .hasMessage("2 of 5 tasks failed: task 1 (java.io.IOException: disk on fire),"
@@ -150,7 +150,7 @@ class OutcomesTest {
     }
 
     @Test
-    void P2_of_many_failures_three_are_named_sixteen_suppressed_and_all_listed() {
+    void P2_the_exception_describes_three_failures_suppresses_sixteen_and_exposes_all() {
         List<IOException> exceptions = IntStream.range(0, 100).mapToObj(i -> new IOException("no " + i)).toList();
         List<Outcome<String>> outcomes = exceptions.stream().map(this::failure).toList();
 
@@ -173,7 +173,7 @@ class OutcomesTest {
     }
 
     @Test
-    void long_and_broken_texts_of_users_do_not_spoil_the_message() {
+    void the_message_truncates_long_text_and_survives_an_unprintable_exception() {
         Map<Object, Outcome<String>> outcomes = new LinkedHashMap<>();
         outcomes.put("x".repeat(10_000), failure(new IOException("first line\nsecond line")));
         outcomes.put(2, failure(new UnprintableException()));
@@ -226,7 +226,7 @@ class OutcomesTest {
 
     @Test
     @NullUnmarked
-    void null_is_rejected_by_name() {
+    void a_null_argument_is_rejected_with_the_parameter_name() {
         List<Outcome<String>> list = null;
         Map<String, Outcome<String>> map = null;
 
@@ -243,7 +243,7 @@ class OutcomesTest {
 
     @Test
     @NullUnmarked
-    void a_null_among_the_outcomes_is_not_taken_for_a_cancelled_task() {
+    void a_null_outcome_is_not_mistaken_for_a_cancelled_task() {
         List<Outcome<String>> list = new ArrayList<>();
         list.add(null);
         Map<String, Outcome<String>> map = new LinkedHashMap<>();
@@ -255,7 +255,7 @@ class OutcomesTest {
         }
     }
 
-    // conc: one failure discards the results of all other tasks.
+    // By contrast, in Go's conc library, one failure discards the results of all other tasks.
     @Test
     void one_failure_does_not_discard_the_results_of_the_other_tasks() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();

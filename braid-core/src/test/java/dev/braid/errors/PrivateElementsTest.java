@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exceptions show the text of an element, but not secrets in it, and not to another call. */
+/** Exceptions describe the element that failed, but they mask any secrets in it and never reveal it to another call. */
 class PrivateElementsTest {
 
     private static final FanOut POLICY = FanOut.limit(1);
@@ -115,7 +115,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void numbers_and_chosen_names_stay_readable() {
+    void numbers_and_custom_task_names_stay_readable() {
         assertThat(traceOfFailed(POLICY, 4111111111111111L)).contains("(4111111111111111)");
         assertThat(traceOfFailed(POLICY.withTaskNames(task -> task), "token=public")).contains("(token=public)");
     }
@@ -130,14 +130,14 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_a_shared_exception_names_no_element_of_another_call() {
+    void P2_a_shared_exception_does_not_reveal_elements_of_another_call() {
         assertThat(trace(() -> failShared("ada"))).contains("(ada)");
 
         assertThat(trace(() -> failShared("ben"))).contains("task 0 failed").doesNotContain("(ada)", "(ben)");
     }
 
     @Test
-    void P2_a_call_without_a_note_of_its_own_blanks_those_of_others() {
+    void P2_elements_of_other_calls_are_hidden_even_if_this_call_adds_no_note() {
         assertThat(trace(() -> failShared("ada"))).contains("(ada)");
 
         assertThat(trace(() -> POLICY.scopeRun((Scope<IOException> _) -> {
@@ -147,7 +147,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_the_later_failures_of_another_call_lose_their_element_text_too() {
+    void P2_elements_of_another_call_are_also_hidden_in_suppressed_failures() {
         String ofAda = trace(() -> POLICY.tolerating(1).forEach(List.of("ada-1", "ada-2"), task -> {
             throw task.equals("ada-2") ? shared : new IOException("503");
         }));
@@ -157,7 +157,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_calls_one_after_another_in_the_same_task_are_unrelated() throws Exception {
+    void P2_consecutive_calls_in_one_task_do_not_reveal_elements_to_each_other() throws Exception {
         String ofBen = POLICY.call(() -> {
             assertThat(trace(() -> failShared("ada"))).contains("(ada)");
             return trace(() -> failShared("ben"));
@@ -167,7 +167,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_the_tasks_of_an_executor_are_unrelated() {
+    void P2_executor_tasks_do_not_reveal_their_names_to_each_other() {
         record Job(String user, IOException failure) implements Callable<String> {
             @Override
             public String call() throws IOException {
@@ -182,7 +182,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_a_shared_cause_names_no_element_of_another_call() {
+    void P2_a_shared_cause_does_not_reveal_elements_of_another_call() {
         assertThat(trace(() -> failShared("ada"))).contains("(ada)");
         Future<String> cached = CompletableFuture.failedFuture(shared);
 
@@ -190,7 +190,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_the_shared_exception_of_an_earlier_attempt_names_no_element_of_another_call() {
+    void P2_a_shared_exception_from_an_earlier_attempt_does_not_reveal_elements_of_another_call() {
         assertThat(trace(() -> failShared("ada"))).contains("(ada)");
         Iterator<IOException> attempts = List.of(shared, new IOException("503")).iterator();
 
@@ -202,7 +202,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_a_nested_call_that_is_cancelled_leaves_the_note_of_the_failure_alone() {
+    void P2_a_failure_keeps_its_element_text_when_it_cancels_a_nested_call() {
         var nested = new CountDownLatch(1);
 
         String trace = trace(() -> FanOut.limit(2).withoutInterrupts().forEach(List.of("waits", "fails"), task -> {
@@ -220,7 +220,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void P2_a_call_in_a_task_of_an_executor_keeps_its_element_text() {
+    void P2_a_call_inside_an_executor_task_keeps_its_element_text() {
         try (ExecutorService executor = POLICY.withTimeout(Duration.ofDays(1)).executor()) {
             Future<?> future = executor.submit(() -> {
                 failShared("tea");
@@ -242,7 +242,7 @@ class PrivateElementsTest {
     }
 
     @Test
-    void the_names_of_a_pipeline_apply_to_the_stages_before_a_parallel_one() {
+    void withTaskNames_also_applies_to_the_stages_before_a_parallel_stage() {
         FanOut anonymous = POLICY.withTaskNames(_ -> null);
         Pipeline<Object> failing = Pipeline.of("ada").map(_ -> {
             throw new IllegalStateException("503");

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Everything that reports a task says which one it is, in the words of its user (P2, P5, P9). */
+/** Exceptions, logs and observers identify a task by its element, or by a name that the user chooses (P2, P5, P9). */
 class TaskNamesTest {
 
     private static final FanOut FETCH = FanOut.limit(16).withName("fetch");
@@ -58,7 +58,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P2_a_failure_names_its_task_and_the_place_of_the_call() {
+    void P2_a_failure_identifies_its_task_and_the_call_site() {
         Throwable thrown = catchThrowable(() -> FETCH.map(PAGES, page -> page.getPath().equals("/129") ? fail(page) : page));
 
         assertThat(thrown).isInstanceOf(IOException.class).hasMessage("HTTP 500");
@@ -85,14 +85,14 @@ class TaskNamesTest {
     }
 
     @Test
-    void P2_an_element_of_a_parallel_stage_is_named_beside_the_place_of_the_call() {
+    void P2_a_failure_in_a_parallel_stage_identifies_the_element_and_the_call_site() {
         Throwable thrown = catchThrowable(() -> Pipeline.from(List.of("tea")).parallel(FETCH, TaskNamesTest::fail).toList());
 
         assertThat(notesOf(thrown.getCause())).containsExactly("fetch: task 0 (tea) failed", "pipeline: Pipeline.toList was called here");
     }
 
     @Test
-    void P2_later_failures_name_their_tasks() {
+    void P2_later_failures_identify_their_tasks() {
         var together = new CyclicBarrier(2);
         Throwable thrown = catchThrowable(() -> FETCH.toleratingAll().firstSuccess(List.of("tea", "milk"), task -> {
             together.await();
@@ -106,7 +106,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P2_what_a_cancelled_task_throws_names_the_task() {
+    void P2_an_exception_from_a_cancelled_task_identifies_the_task() {
         var begun = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> FETCH.map(List.of("tea", "milk"), task -> {
@@ -128,7 +128,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P2_failures_among_outcomes_name_their_tasks() throws Exception {
+    void P2_failures_returned_by_outcomes_identify_their_tasks() throws Exception {
         List<Outcome<Order>> outcomes = FETCH.withTaskNames(Order::id).outcomes(ORDERS, TaskNamesTest::fail);
 
         assertThat(Outcomes.failures(outcomes)).extracting(thrown -> notesOf(thrown).getFirst())
@@ -136,7 +136,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void an_object_of_the_users_is_shown_by_its_index_alone_unless_the_policy_has_a_name_for_it() {
+    void an_element_of_a_custom_type_is_identified_only_by_index_unless_the_policy_names_it() {
         assertThat(notesOf(catchThrowable(() -> FETCH.map(ORDERS, order -> order.id().equals("A-2") ? fail(order) : order))))
                 .containsExactly("fetch: task 1 failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(ORDERS.subList(1, 2), TaskNamesTest::fail))))
@@ -146,7 +146,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void a_policy_that_names_no_task_shows_indices_alone() {
+    void only_the_index_is_shown_if_the_naming_function_returns_null() {
         FanOut quiet = FETCH.withTaskNames(_ -> null);
 
         assertThat(notesOf(catchThrowable(() -> quiet.map(List.of("tea", "milk"), task -> task.equals("tea") ? fail(task) : task))))
@@ -154,7 +154,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void a_name_function_for_other_tasks_or_one_that_throws_does_no_harm() {
+    void a_naming_function_that_throws_or_expects_another_type_is_harmless() {
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(List.of("tea"), TaskNamesTest::fail))))
                 .containsExactly("fetch: task 0 (tea) failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames((String task) -> task.substring(9))
@@ -164,7 +164,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P9_a_timeout_names_its_task_and_has_the_stack_of_the_task() {
+    void P9_a_timeout_identifies_the_task_and_carries_its_stack_trace() {
         var host = new ManualHost();
 
         assertThatThrownBy(() -> host.call(() -> FETCH.withTaskTimeout(ofMillis(500)).map(List.of("tea"), task -> waitUntil(host, task))))
@@ -183,7 +183,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P9_a_deadline_names_the_tasks_that_still_run_and_the_users_method_that_waits() {
+    void P9_a_deadline_reports_the_running_tasks_and_the_user_method_that_each_is_in() {
         var host = new ManualHost();
         FanOut fetch = FETCH.withTimeout(ofMillis(500));
         List<TaskCallable<?, InterruptedException>> calls = List.of(
@@ -199,19 +199,19 @@ class TaskNamesTest {
     }
 
     @Test
-    void P5_the_log_names_a_stuck_task() throws Exception {
+    void P5_the_log_identifies_a_stuck_task() throws Exception {
         var host = new ManualHost();
         FanOut fetch = FETCH.withTimeout(ofSeconds(1)).withGrace(ofSeconds(1)).withoutInterrupts();
 
         assertThatThrownBy(() -> host.run(() -> fetch.forEach(List.of("tea"), _ -> {
-                    host.advance(ofSeconds(5)); // the deadline, then the report, while this task runs
+                    host.advance(ofSeconds(5)); // passes both the deadline and the grace period while this task is running
                 })))
                 .isInstanceOf(DeadlineExceededException.class);
         assertThat(logged.messages()).anySatisfy(message -> assertThat(message).contains("task fetch/0 (tea) was cancelled"));
     }
 
     @Test
-    void an_observer_gets_the_whole_text_of_a_task() throws Exception {
+    void an_observer_gets_the_untruncated_description_of_a_task() throws Exception {
         List<String> texts = new ArrayList<>();
         var observer = new Observer() {
             @Override
@@ -233,7 +233,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void a_wrapped_exception_keeps_the_name_of_its_type() {
+    void the_message_of_a_wrapper_includes_the_type_of_the_wrapped_exception() {
         assertThatThrownBy(() -> FETCH.stream(List.of("a").stream(), TaskNamesTest::fail).toList())
                 .isInstanceOf(FanOutException.class)
                 .hasMessage("java.io.IOException: HTTP 500");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** P4: an exception or {@link Error} of any function of the user is reported, and neither hangs a call nor loses a permit. */
+/** An exception or {@link Error} from any user function is reported, and neither hangs the call nor leaks a permit (P4). */
 class ThrowingFunctionsTest {
 
     private static final FanOut ANY = FanOut.unlimited().withName("any");
@@ -52,7 +52,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_key_function_fails_its_task_and_the_others_run(Throwable broken) throws InterruptedException {
+    void an_exception_from_a_key_function_fails_only_its_own_task(Throwable broken) throws InterruptedException {
         FanOut policy = ANY.withLimitPer((Integer task) -> task == 3 ? raise(broken) : 1, 1).withPermits(permits);
 
         List<Outcome<Integer>> outcomes = policy.outcomes(TASKS, task -> ran.incrementAndGet());
@@ -66,7 +66,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_key_function_fails_its_fork(Throwable broken) throws InterruptedException {
+    void an_exception_from_a_key_function_fails_its_fork(Throwable broken) throws InterruptedException {
         FanOut policy = ANY.withLimitPer((Integer task) -> task == 3 ? raise(broken) : 1, 1).toleratingAll();
 
         List<Fork<Integer>> forks = policy.scope((Scope<RuntimeException> scope) ->
@@ -78,7 +78,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_result_predicate_fails_its_task_without_a_retry(Throwable broken) throws InterruptedException {
+    void an_exception_from_a_result_predicate_fails_its_task_without_a_retry(Throwable broken) throws InterruptedException {
         FanOut policy = ANY.withRetry(Retry.times(5).on(Throwable.class).onResult(result -> raise(broken)))
                 .withPermits(permits)
                 .withHedge(ofSeconds(60));
@@ -90,10 +90,10 @@ class ThrowingFunctionsTest {
         assertThat(permits.available()).isEqualTo(1);
     }
 
-    /** The first attempt fails before the second begins. */
+    /** The first attempt fails before the hedge starts. */
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_hedged_attempt_fails_its_task(Throwable broken) throws InterruptedException {
+    void an_exception_from_a_hedged_attempt_fails_its_task(Throwable broken) throws InterruptedException {
         FanOut policy = ANY.withHedge(ofSeconds(60)).withPermits(permits);
 
         assertThat(policy.outcomes(List.of(1), task -> raise(broken))).containsExactly(new Outcome.Failure<>(broken));
@@ -102,7 +102,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_an_observer_changes_no_result(Throwable broken) {
+    void an_exception_from_an_observer_does_not_affect_the_results(Throwable broken) {
         Simulation.inManySchedules(simulation -> {
             var attempts = new AtomicInteger();
             FanOut policy = ANY.withRetry(Retry.times(1)).withHedge(ofSeconds(1)).withObserver(new Observer() {
@@ -136,7 +136,8 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_an_onCancel_action_stops_neither_other_actions_nor_the_cancel(Throwable broken) throws InterruptedException {
+    void an_exception_from_an_onCancel_action_stops_neither_other_actions_nor_the_cancellation(
+            Throwable broken) throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         context.onCancel(cause -> raise(broken));
         context.onCancel(cause -> ran.incrementAndGet());
@@ -156,7 +157,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_propagator_fails_the_call_or_the_task(Throwable broken) throws InterruptedException {
+    void an_exception_from_a_propagator_fails_the_call_or_the_task(Throwable broken) throws InterruptedException {
         Throwable thrown = catchThrowable(
                 () -> ANY.withPropagator(() -> raise(broken)).withPermits(permits).map(TASKS, task -> ran.incrementAndGet()));
         assertWrapped(thrown, broken);
@@ -169,7 +170,7 @@ class ThrowingFunctionsTest {
         assertThat(permits.available()).isEqualTo(1);
     }
 
-    /** An exception is wrapped in one that names the propagator; an {@link Error} is thrown unchanged. */
+    /** Asserts that an exception was wrapped in a {@code FanOutException}, or that an {@link Error} was thrown unchanged. */
     private static void assertWrapped(@Nullable Throwable thrown, Throwable broken) {
         if (broken instanceof Error) {
             assertThat(thrown).isSameAs(broken);
@@ -180,7 +181,7 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_collector_ends_the_run_even_if_all_failures_are_tolerated(Throwable broken) {
+    void an_exception_from_a_collector_fails_the_run_even_if_all_failures_are_tolerated(Throwable broken) {
         var collector = Collector.<Integer, List<Integer>, List<Integer>>of(
                 ArrayList::new, (list, result) -> raise(broken), (a, b) -> a, list -> list);
 
@@ -190,12 +191,12 @@ class ThrowingFunctionsTest {
 
     @ParameterizedTest
     @MethodSource("thrown")
-    void an_exception_of_a_combiner_is_thrown_unchanged(Throwable broken) {
+    void an_exception_from_a_combiner_is_thrown_unchanged(Throwable broken) {
         assertThatThrownBy(() -> ANY.all(() -> 1, () -> 2, (a, b) -> ThrowingFunctionsTest.<Integer>raise(broken))).isSameAs(broken);
     }
 
     @Test
-    void a_block_that_throws_returns_its_permits() {
+    void a_block_that_throws_releases_its_permits() {
         for (Throwable broken : thrown().toList()) {
             assertThatThrownBy(() -> permits.call(() -> raise(broken))).isSameAs(broken);
             assertThat(permits.available()).isEqualTo(1);

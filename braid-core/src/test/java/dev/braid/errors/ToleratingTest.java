@@ -26,13 +26,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How many failures are tolerated, and where they are reported. The behavior that all forms share is tested in {@code dev.braid.spec}. */
+/**
+ * Tests how many failures are tolerated, and where they are reported. The behavior that all forms share is tested in
+ * {@code dev.braid.spec}.
+ */
 class ToleratingTest {
 
     private static final List<Integer> TASKS = IntStream.range(0, 10).boxed().toList();
 
     @Test
-    void failed_tasks_of_a_map_have_no_key_in_the_result() throws Exception {
+    void the_result_map_omits_the_keys_of_failed_tasks() throws Exception {
         Map<String, Integer> tasks = new LinkedHashMap<>();
         TASKS.forEach(task -> tasks.put("key " + task, task));
         FanOut policy = FanOut.limit(4).tolerating(2);
@@ -52,7 +55,7 @@ class ToleratingTest {
     }
 
     @Test
-    void outcomes_contain_tolerated_failures_and_one_more_is_thrown() throws Exception {
+    void outcomes_returns_tolerated_failures_but_throws_once_the_tolerance_is_exceeded() throws Exception {
         FanOut policy = FanOut.limit(1).tolerating(1);
 
         List<Outcome<Integer>> outcomes = policy.outcomes(TASKS, task -> failing(task, 3));
@@ -75,7 +78,7 @@ class ToleratingTest {
     }
 
     @Test
-    void the_last_tolerance_applies() throws Exception {
+    void the_last_tolerance_setting_wins() throws Exception {
         FanOut policy = FanOut.limit(1).tolerating(0).toleratingFraction(0.1).toleratingAll();
 
         assertThat(policy.map(TASKS, task -> failing(task, 1, 2, 3))).hasSize(7);
@@ -83,7 +86,7 @@ class ToleratingTest {
     }
 
     @Test
-    void for_an_iterator_a_fraction_is_checked_when_it_has_ended() throws Exception {
+    void the_failure_fraction_is_checked_only_once_the_iterator_is_exhausted() throws Exception {
         var ran = new AtomicInteger();
         FanOut policy = FanOut.limit(1).toleratingFraction(0.2);
 
@@ -99,7 +102,7 @@ class ToleratingTest {
     }
 
     @Test
-    void for_an_iterator_a_failure_after_its_end_can_exceed_the_fraction() {
+    void a_failure_after_the_iterator_is_exhausted_can_still_exceed_the_fraction() {
         var ended = new CountDownLatch(1);
         var tasks = new ArrayList<>(TASKS).iterator();
         var ending = new Iterator<Integer>() {
@@ -131,7 +134,7 @@ class ToleratingTest {
     }
 
     @Test
-    void P2_exceptions_of_the_iterator_and_the_collector_are_not_tolerated() {
+    void P2_exceptions_from_the_iterator_and_the_collector_are_not_tolerated() {
         FanOut policy = FanOut.limit(2).toleratingAll();
         var source = IntStream.range(0, 5).peek(task -> {
             if (task == 3) {
@@ -150,7 +153,7 @@ class ToleratingTest {
     }
 
     @Test
-    void P9_tolerated_failures_are_suppressed_in_the_deadline_that_ended_the_run() throws Exception {
+    void P9_tolerated_failures_are_suppressed_in_the_DeadlineExceededException() throws Exception {
         var host = new ManualHost();
 
         Throwable thrown = catchThrowable(() -> host.call(
@@ -189,7 +192,7 @@ class ToleratingTest {
     }
 
     @Test
-    void failures_beyond_those_that_are_suppressed_are_still_counted() throws Exception {
+    void failures_are_still_counted_after_the_limit_on_suppressed_exceptions_is_reached() throws Exception {
         List<Integer> tasks = IntStream.range(0, 3_000).boxed().toList();
 
         assertThat(FanOut.limit(64).tolerating(2_999).map(tasks, task -> failing(task % 3_000 == 1_500 ? 1 : 0, 0)))

@@ -22,7 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An executor's window can deadlock a library that submits while it holds a lock. The log must show that. */
+/** An executor's window can deadlock a library that submits while it holds a lock. Braid must log a warning when that happens. */
 class BlockedSubmissionTest {
 
     private static final FanOut CACHE = FanOut.limit(1).withWindow(1).withName("cache");
@@ -30,7 +30,7 @@ class BlockedSubmissionTest {
     @RegisterExtension
     final LogRecorder log = new LogRecorder();
 
-    /** Runs {@code submissions}, and checks in which seconds warnings are logged. */
+    /** Runs {@code submissions} and asserts that warnings are logged at exactly the given times, in seconds. */
     private void assertWarnsAt(List<Long> seconds, FanOut policy, TaskConsumer<ExecutorService, Exception> submissions) {
         Simulation.inFewSchedules(simulation -> {
             List<Long> warnings = new ArrayList<>();
@@ -99,7 +99,7 @@ class BlockedSubmissionTest {
     }
 
     @Test
-    void a_submission_that_gave_up_early_is_not_logged() {
+    void a_submission_that_times_out_within_the_grace_period_is_not_logged() {
         assertWarnsAt(List.of(), CACHE, executor -> assertThatThrownBy(
                         () -> Context.current().withTimeout(ofSeconds(4)).run(() -> submit(executor, 60, 0, 0)))
                 .isInstanceOf(RejectedExecutionException.class));

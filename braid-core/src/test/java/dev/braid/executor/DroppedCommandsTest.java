@@ -40,7 +40,7 @@ class DroppedCommandsTest {
 
     private static final int BURST = 20;
 
-    /** Executes commands that take a second each, and counts what becomes of them. For simulations, which run one thread at a time. */
+    /** Executes one-second commands and counts their outcomes. It is not thread-safe, because simulations run one thread at a time. */
     private static final class Client {
 
         private int rejected;
@@ -90,7 +90,7 @@ class DroppedCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ // the last four concurrency limits keep the queue from overflowing
+    @CsvSource({ // in the last four rows, the concurrency limit keeps the queue from overflowing
         "100, 2, 1, 3, 5", "100, 2, 1, 0, 2", "100, 5, 2, 3, 5", "6, 2, 1, 3, 5",
         "5, 2, 1, 3, 20", "2, 2, 1, 3, 20", "2, 2, 1, 0, 20", "2, 4, 2, 0, 20",
     })
@@ -193,7 +193,7 @@ class DroppedCommandsTest {
 
             try (ExecutorService executor = FanOut.unlimited().withPermits(pool).withLimitPer(slow, 2).executor()) {
                 simulation.runConcurrently(() -> executor.execute(new Query(client, 10)));
-                for (int second : List.of(7, 14)) { // during the key function, and during the cost function
+                for (int second : List.of(7, 14)) { // submits while the other thread is in the key function, then the cost function
                     sleep(7);
                     client.execute(executor, 1);
                     assertThat(simulation.seconds()).isEqualTo(second);
@@ -229,7 +229,7 @@ class DroppedCommandsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 6, 100})
-    void overloaded_executors_that_share_a_pool_never_exceed_it(int limit) {
+    void overloaded_executors_that_share_a_pool_never_exceed_its_permits(int limit) {
         inManySchedules(_ -> {
             FanOut policy = FanOut.limit(limit).withPermits(Permits.of(2).withMaxWaiting(3));
             var client = new Client();
@@ -283,7 +283,7 @@ class DroppedCommandsTest {
     }
 
     @Test
-    void tasks_that_never_ran_give_up_their_places() {
+    void tasks_that_never_ran_free_their_places_in_the_queue() {
         inManySchedules(_ -> {
             Permits pool = Permits.of(2).withMaxWaiting(3);
             var earlier = new Client();
@@ -307,7 +307,7 @@ class DroppedCommandsTest {
     }
 
     @Test
-    void P4_a_command_that_finds_the_queue_full_after_it_was_accepted_runs_cancelled() throws Exception {
+    void P4_an_accepted_command_that_later_finds_the_queue_full_runs_in_a_cancelled_context() throws Exception {
         Permits pool = Permits.of(1).withMaxWaiting(0);
         var taken = new CompletableFuture<Boolean>();
         Propagator delaying = () -> () -> {

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What the JDK documents for an {@link ExecutorService} and its futures, method by method. The JDK's own executor takes the same test, so
- * that the test itself is right.
+ * Tests the documented contract of {@link ExecutorService} and its futures, method by method. The tests also run against the JDK's own
+ * executor, to confirm that their expectations are correct.
  */
 @ParameterizedClass
 @EnumSource(ExecutorContractTest.Kind.class)
@@ -109,7 +109,7 @@ class ExecutorContractTest {
             try {
                 call();
             } catch (InterruptedException _) {
-                // ends
+                // an interrupt just stops the task
             }
         }
     }
@@ -127,7 +127,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void a_failure_of_execute_goes_to_the_uncaught_exception_handler_of_its_thread() throws Exception {
+    void an_exception_from_a_command_goes_to_the_uncaught_exception_handler_of_its_thread() throws Exception {
         var uncaught = new CompletableFuture<Throwable>();
         var failure = new IllegalStateException("disk on fire");
         try (ExecutorService executor = kind.create()) {
@@ -155,7 +155,7 @@ class ExecutorContractTest {
         }
     }
 
-    // submit, and its future
+    // submit and Future
 
     @Test
     void submit_returns_the_result() throws Exception {
@@ -167,7 +167,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void a_failure_stays_in_the_future() throws Exception {
+    void the_failure_of_a_submitted_task_is_reported_through_its_future() throws Exception {
         var failure = new IOException("disk on fire");
         try (ExecutorService executor = kind.create()) {
             Future<?> future = executor.submit(() -> {
@@ -187,7 +187,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void a_future_is_done_when_its_task_is() throws Exception {
+    void a_future_is_done_when_its_task_finishes() throws Exception {
         var task = new Blocker();
         try (ExecutorService executor = kind.create()) {
             Future<String> future = executor.submit((Callable<String>) task);
@@ -209,7 +209,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void get_ends_when_its_caller_is_interrupted() throws Exception {
+    void get_throws_if_its_caller_is_interrupted() throws Exception {
         var task = new Blocker();
         try (ExecutorService executor = kind.create()) {
             Future<String> future = executor.submit((Callable<String>) task);
@@ -255,7 +255,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void a_completion_service_takes_futures_as_they_end_and_can_cancel_them() throws Exception {
+    void a_completion_service_returns_futures_in_completion_order_and_supports_cancellation() throws Exception {
         var slow = new Blocker();
         try (ExecutorService executor = kind.create()) {
             var service = new ExecutorCompletionService<String>(executor);
@@ -274,7 +274,7 @@ class ExecutorContractTest {
     // invokeAll
 
     @Test
-    void invokeAll_returns_when_all_have_ended_in_their_order() throws Exception {
+    void invokeAll_waits_for_all_tasks_and_returns_their_futures_in_input_order() throws Exception {
         try (ExecutorService executor = kind.create()) {
             List<Callable<Integer>> tasks = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -291,7 +291,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void invokeAll_cancels_what_has_not_ended_in_time() throws Exception {
+    void invokeAll_cancels_unfinished_tasks_at_the_timeout() throws Exception {
         var slow = new Blocker();
         try (ExecutorService executor = kind.create()) {
             List<Callable<String>> tasks = List.of(() -> "quick", slow);
@@ -355,7 +355,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void invokeAny_ends_in_time() throws Exception {
+    void invokeAny_honors_its_timeout() throws Exception {
         try (ExecutorService executor = kind.create()) {
             assertThatThrownBy(() -> executor.invokeAny(List.of(new Blocker()), 1, MILLISECONDS)).isInstanceOf(TimeoutException.class);
             String result = executor.invokeAny(List.of(() -> "up"), 1, HOURS);
@@ -366,7 +366,7 @@ class ExecutorContractTest {
     // shutdown
 
     @Test
-    void shutdown_lets_submitted_tasks_end_and_rejects_new_ones() throws Exception {
+    void shutdown_lets_submitted_tasks_finish_and_rejects_new_ones() throws Exception {
         var task = new Blocker();
         try (ExecutorService executor = kind.create()) {
             Future<String> future = executor.submit((Callable<String>) task);
@@ -421,7 +421,7 @@ class ExecutorContractTest {
         void invoke(ExecutorService executor, List<Blocker> tasks) throws Exception;
     }
 
-    /** Invokes more tasks than some of the executors run at once, and calls {@code shutdownNow} when the calling thread waits for them. */
+    /** Invokes more tasks than some of the executors run at once, and calls {@code shutdownNow} while the caller is waiting for them. */
     private void shutDownDuring(Invocation invocation) throws Exception {
         List<Blocker> tasks = Stream.generate(Blocker::new).limit(5).toList();
         Thread caller = Thread.currentThread();
@@ -438,20 +438,20 @@ class ExecutorContractTest {
     }
 
     @Test
-    void shutdownNow_ends_invokeAll() throws Exception {
+    void shutdownNow_unblocks_invokeAll() throws Exception {
         shutDownDuring((executor, tasks) -> assertThat(executor.invokeAll(tasks)).hasSize(5).allMatch(Future::isDone));
         shutDownDuring((executor, tasks) -> assertThat(executor.invokeAll(tasks, 1, HOURS)).hasSize(5).allMatch(Future::isDone));
     }
 
     @Test
-    void shutdownNow_ends_invokeAny() throws Exception {
+    void shutdownNow_unblocks_invokeAny() throws Exception {
         shutDownDuring((executor, tasks) -> assertThatThrownBy(() -> executor.invokeAny(tasks)).isInstanceOf(ExecutionException.class));
         shutDownDuring(
                 (executor, tasks) -> assertThatThrownBy(() -> executor.invokeAny(tasks, 1, HOURS)).isInstanceOf(ExecutionException.class));
     }
 
     @Test
-    void awaitTermination_ends_when_its_caller_is_interrupted() {
+    void awaitTermination_throws_if_its_caller_is_interrupted() {
         try (ExecutorService executor = kind.create()) {
             Thread.currentThread().interrupt();
 
@@ -477,7 +477,7 @@ class ExecutorContractTest {
     }
 
     @Test
-    void an_interrupt_of_close_cancels_the_tasks_and_stays() throws Exception {
+    void interrupting_close_cancels_the_tasks_and_preserves_the_interrupt_status() throws Exception {
         var task = new Blocker();
         ExecutorService executor = kind.create();
         executor.execute(task);
@@ -490,7 +490,7 @@ class ExecutorContractTest {
         assertThat(executor.isTerminated()).isTrue();
     }
 
-    // Memory
+    // Memory visibility
 
     @Test
     void P12_a_task_sees_what_its_submitter_wrote_and_get_sees_what_the_task_wrote() throws Exception {

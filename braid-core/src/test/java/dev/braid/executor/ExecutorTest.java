@@ -49,7 +49,7 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@link FanOut#executor()} adds to the contract of the JDK, which {@link ExecutorContractTest} checks. */
+/** Tests the behavior of {@link FanOut#executor()} beyond the JDK's contract, which {@link ExecutorContractTest} covers. */
 class ExecutorTest {
 
     private final CountDownLatch started = new CountDownLatch(1);
@@ -61,7 +61,7 @@ class ExecutorTest {
         return "done";
     }
 
-    /** Submits a task that runs until {@link #released}, and waits for its beginning. */
+    /** Submits a task that blocks on {@link #released}, and waits for the task to start. */
     private Future<String> submitBlocked(ExecutorService executor) throws InterruptedException {
         Future<String> future = executor.submit(this::block);
         started.await();
@@ -78,7 +78,7 @@ class ExecutorTest {
         await(() -> thread.getState() == Thread.State.WAITING);
     }
 
-    // The policy
+    // Policy options
 
     @Test
     void P8_no_more_tasks_run_at_once_than_the_limit_allows() {
@@ -100,7 +100,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P10_tasks_may_wait_for_one_another_without_a_limit() throws Exception {
+    void P10_tasks_of_an_unlimited_executor_may_wait_for_one_another() throws Exception {
         var all = new CountDownLatch(200);
         try (ExecutorService executor = FanOut.unlimited().executor()) {
             List<Future<?>> futures = new ArrayList<>();
@@ -131,7 +131,7 @@ class ExecutorTest {
     }
 
     @Test
-    void commands_are_not_hedged_because_a_second_attempt_of_a_completable_future_ends_at_once() throws Exception {
+    void commands_are_not_hedged_because_a_CompletableFuture_task_runs_only_once() throws Exception {
         FanOut policy = FanOut.limit(1).withName("unhedged").withHedge(ofHours(1));
         try (ExecutorService executor = policy.executor()) {
             CompletableFuture<List<String>> forms = CompletableFuture.supplyAsync(
@@ -157,7 +157,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_task_that_exceeds_its_timeout_fails_alone() throws Exception {
+    void a_task_timeout_does_not_affect_other_tasks() throws Exception {
         Simulation.inManySchedules(_ -> {
             try (ExecutorService executor = FanOut.unlimited().withTaskTimeout(ofMillis(1)).executor()) {
                 assertThatThrownBy(() -> executor.submit(this::block).get())
@@ -169,7 +169,7 @@ class ExecutorTest {
     }
 
     @Test
-    void no_attempt_begins_after_the_future_was_cancelled() throws Exception {
+    void a_task_is_not_retried_after_its_future_is_cancelled() throws Exception {
         var attempts = new AtomicInteger();
         try (ExecutorService executor = FanOut.limit(1).withRetry(Retry.times(5)).executor()) {
             Future<String> future = executor.submit(() -> {
@@ -185,7 +185,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_a_command_whose_key_function_throws_runs_cancelled_so_that_its_completable_future_ends() throws Exception {
+    void P4_a_command_whose_key_function_throws_still_runs_in_a_cancelled_context() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withLimitPer((String host) -> host, 1).executor()) {
             CompletableFuture<Optional<Throwable>> cause = CompletableFuture.supplyAsync(() -> Context.current().cause(), executor);
 
@@ -197,7 +197,7 @@ class ExecutorTest {
 
     @Test
     void the_key_function_is_called_once_for_each_task() {
-        List<Object> calls = new ArrayList<>(); // one thread at a time adds to it
+        List<Object> calls = new ArrayList<>(); // only one thread at a time adds to this list
         List<Runnable> commands = Stream.generate(() -> (Runnable) new CountDownLatch(1)::countDown).limit(10).toList();
         try (ExecutorService executor = FanOut.limit(2).withLimitPer(calls::add, 1).executor()) {
             commands.forEach(executor::execute);
@@ -206,7 +206,7 @@ class ExecutorTest {
     }
 
     @Test
-    void the_key_of_a_task_is_that_of_the_submitted_object() throws Exception {
+    void the_key_function_receives_the_submitted_object() throws Exception {
         record Fetch(String host, CountDownLatch until) implements Runnable {
             @Override
             public void run() {
@@ -231,7 +231,7 @@ class ExecutorTest {
     }
 
     @Test
-    void each_task_is_a_run_of_its_own_for_observers_with_the_state_of_its_submitter() throws Exception {
+    void observers_see_each_task_as_a_separate_run_with_the_state_of_its_submitter() throws Exception {
         List<String> events = Collections.synchronizedList(new ArrayList<>());
         var trace = new ThreadLocal<@Nullable String>();
         Observer observer = new Observer() {
@@ -262,10 +262,10 @@ class ExecutorTest {
         assertThat(events).containsExactly("mail in request 1", "COMPLETED, 0 failed", "mail in request 2", "FAILED, 1 failed");
     }
 
-    // The deadline
+    // Deadlines
 
     @Test
-    void P9_the_timeout_counts_from_the_submission_also_while_a_task_waits() throws Exception {
+    void P9_the_timeout_of_each_task_starts_at_its_submission() throws Exception {
         var host = new ManualHost();
         try (ExecutorService executor = host.call(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).executor())) {
             Future<String> running = submitBlocked(executor);
@@ -282,7 +282,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P9_a_task_that_waits_at_its_deadline_fails_at_once_and_never_runs() throws Exception {
+    void P9_a_task_still_queued_at_its_deadline_fails_immediately_and_never_runs() throws Exception {
         var host = new ManualHost();
         var ran = new AtomicInteger();
         try (ExecutorService executor = host.call(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).withoutInterrupts().executor())) {
@@ -298,7 +298,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_a_command_that_waits_at_its_deadline_runs_cancelled_so_that_its_completable_future_ends() throws Exception {
+    void P4_a_command_still_queued_at_its_deadline_runs_in_a_cancelled_context() throws Exception {
         var host = new ManualHost();
         try (ExecutorService executor = host.call(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).executor())) {
             var _ = executor.submit(() -> Context.shielded().call(this::block));
@@ -312,10 +312,10 @@ class ExecutorTest {
         }
     }
 
-    // What goes along
+    // Context propagation
 
     @Test
-    void P11_tasks_get_the_state_of_their_submitter_and_what_ends_with_its_work_is_left_out() throws Exception {
+    void P11_tasks_inherit_the_state_of_their_submitter_except_for_request_scoped_state() throws Exception {
         var user = new ThreadLocal<@Nullable String>();
         var request = new ThreadLocal<@Nullable String>();
         ScopedValue<String> tenant = ScopedValue.newInstance();
@@ -375,10 +375,10 @@ class ExecutorTest {
         }
     }
 
-    // Cancelling
+    // Cancellation
 
     @Test
-    void cancelling_a_future_cancels_the_context_of_its_task_alone() throws Exception {
+    void cancelling_a_future_cancels_only_the_context_of_its_own_task() throws Exception {
         var listening = new CountDownLatch(1);
         var cause = new CompletableFuture<Throwable>();
         try (ExecutorService executor = FanOut.limit(2).withoutInterrupts().executor()) {
@@ -398,7 +398,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P5_a_task_that_swallows_the_interrupt_of_its_future_is_interrupted_again() throws Exception {
+    void P5_a_cancelled_task_that_swallows_its_interrupt_is_interrupted_again() throws Exception {
         var interrupts = new CountDownLatch(2);
         try (ExecutorService executor = FanOut.limit(1).withCleanUpTime(ofMillis(1)).executor()) {
             Future<?> future = executor.submit(() -> {
@@ -418,7 +418,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_task_that_was_cancelled_while_it_waited_never_runs_and_takes_no_memory() throws Exception {
+    void a_task_cancelled_while_queued_never_runs_and_is_removed_from_the_queue() throws Exception {
         var ran = new AtomicInteger();
         try (ExecutorService executor = FanOut.limit(1).executor()) {
             var _ = submitBlocked(executor);
@@ -437,7 +437,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_finished_future_does_not_keep_its_task() throws Exception {
+    void a_completed_future_does_not_retain_its_task() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withTimeout(ofHours(1)).executor()) {
             byte[] data = new byte[1_000_000];
             var reference = new WeakReference<>(data);
@@ -457,7 +457,7 @@ class ExecutorTest {
     }
 
     @Test
-    void an_interrupt_from_elsewhere_does_not_reach_the_next_task() throws Exception {
+    void an_external_interrupt_does_not_reach_the_next_task() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).executor()) {
             for (int i = 0; i < 200; i++) {
                 var begun = new CountDownLatch(1);
@@ -478,7 +478,7 @@ class ExecutorTest {
     // shutdownNow
 
     @Test
-    void shutdownNow_returns_what_was_submitted_and_never_began() throws Exception {
+    void shutdownNow_returns_the_tasks_that_never_started() throws Exception {
         var ran = new AtomicInteger();
         Runnable command = ran::incrementAndGet;
         try (ExecutorService executor = FanOut.limit(1).executor()) {
@@ -496,7 +496,7 @@ class ExecutorTest {
     }
 
     @Test
-    void shutdownNow_does_not_end_the_futures_that_it_returns_even_if_they_have_a_deadline() throws Exception {
+    void shutdownNow_does_not_cancel_the_futures_that_it_returns_even_if_they_have_a_deadline() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withTimeout(ofHours(1)).executor()) {
             var _ = submitBlocked(executor);
             Future<Integer> waiting = executor.submit(() -> 1);
@@ -525,9 +525,9 @@ class ExecutorTest {
         assertThat(returned).containsExactlyElementsOf(Stream.concat(commands.stream(), Stream.of((Runnable) future)).toList());
     }
 
-    /** Their caller would wait forever if nobody ran the returned tasks. */
+    /** Otherwise, the caller of {@code invokeAll} would wait forever unless someone ran the tasks that {@code shutdownNow} returns. */
     @Test
-    void P4_of_the_tasks_that_never_began_shutdownNow_cancels_those_of_invokeAll_alone() throws Exception {
+    void P4_shutdownNow_cancels_queued_tasks_from_invokeAll_but_not_from_submit() throws Exception {
         ExecutorService executor = FanOut.limit(1).executor();
         Thread caller = Thread.currentThread();
         var submitted = new FutureTask<>(() -> {
@@ -546,7 +546,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_shutdownNow_ends_an_invokeAll_within_a_task_that_is_not_interrupted() throws Exception {
+    void P4_shutdownNow_unblocks_invokeAll_inside_a_task_even_if_interrupts_are_disabled() throws Exception {
         ExecutorService executor = FanOut.limit(1).withoutInterrupts().executor();
         var invoking = new CompletableFuture<Thread>();
         Future<List<Future<String>>> outer = executor.submit(() -> {
@@ -561,7 +561,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_close_leaves_no_future_without_an_end_when_it_is_interrupted() throws Exception {
+    void P4_an_interrupted_close_cancels_the_futures_of_queued_tasks() throws Exception {
         ExecutorService executor = FanOut.limit(1).executor();
         var _ = submitBlocked(executor);
         Future<Integer> waiting = executor.submit(() -> 1);
@@ -575,7 +575,7 @@ class ExecutorTest {
     // The window
 
     @Test
-    void P8_with_a_window_a_submitter_waits_for_room() throws Exception {
+    void P8_a_submitter_blocks_while_the_window_is_full() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withWindow(2).executor()) {
             var _ = submitBlocked(executor);
             var _ = executor.submit(() -> 1);
@@ -593,7 +593,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P8_tasks_that_wait_for_their_key_take_room_too() throws Exception {
+    void P8_tasks_that_wait_for_their_key_count_toward_the_window() throws Exception {
         try (ExecutorService executor = FanOut.limit(4).withLimitPer(_ -> "host", 1).withWindow(2).executor()) {
             var _ = submitBlocked(executor);
             executor.execute(() -> {});
@@ -607,7 +607,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_cancelled_task_that_waited_for_its_key_leaves_its_room_to_others() throws Exception {
+    void cancelling_a_task_that_waits_for_its_key_frees_space_in_the_window() throws Exception {
         var ran = new AtomicInteger();
         try (ExecutorService executor = FanOut.limit(4).withLimitPer(_ -> "host", 1).withWindow(1).executor()) {
             var _ = submitBlocked(executor);
@@ -623,7 +623,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_task_of_the_executor_submits_without_waiting_for_room() throws Exception {
+    void a_task_can_submit_to_its_own_executor_even_if_the_window_is_full() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withWindow(1).executor()) {
             Future<List<Future<Integer>>> outer = executor.submit(
                     () -> List.of(executor.submit(() -> 1), executor.submit(() -> 2), executor.submit(() -> 3)));
@@ -633,7 +633,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_submitter_that_waits_for_room_is_rejected_after_an_interrupt_or_a_shutdown() throws Exception {
+    void a_blocked_submitter_is_rejected_after_an_interrupt_or_a_shutdown() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withWindow(1).executor()) {
             var _ = submitBlocked(executor);
             var _ = executor.submit(() -> 1);
@@ -663,7 +663,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_submitter_whose_context_is_cancelled_while_it_waits_for_room_is_rejected() throws Exception {
+    void a_blocked_submitter_is_rejected_when_its_context_is_cancelled() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withWindow(1).executor()) {
             var _ = submitBlocked(executor);
             executor.execute(() -> {});
@@ -685,7 +685,7 @@ class ExecutorTest {
     }
 
     @Test
-    void invokeAll_and_invokeAny_end_in_time_although_the_queue_is_full() throws Exception {
+    void invokeAll_and_invokeAny_time_out_even_if_the_queue_is_full() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withWindow(1).executor()) {
             List<Callable<String>> tasks = Collections.nCopies(3, this::block);
 
@@ -695,7 +695,7 @@ class ExecutorTest {
     }
 
     @Test
-    void an_interrupt_of_invokeAll_or_invokeAny_is_thrown_although_the_queue_is_full() throws Exception {
+    void invokeAll_and_invokeAny_throw_InterruptedException_even_if_the_queue_is_full() throws Exception {
         Thread caller = Thread.currentThread();
         try (ExecutorService executor = FanOut.limit(1).withWindow(1).executor()) {
             Callable<String> interrupting = () -> {
@@ -713,7 +713,7 @@ class ExecutorTest {
     // Runs
 
     @Test
-    void only_an_executor_with_tasks_is_a_run_in_progress() throws Exception {
+    void an_executor_is_listed_as_a_live_run_only_while_it_has_tasks() throws Exception {
         ExecutorService executor = FanOut.limit(1).withName("idle").executor();
         assertThat(runs("idle")).isEmpty();
         Future<String> future = submitBlocked(executor);
@@ -726,11 +726,11 @@ class ExecutorTest {
         });
         released.countDown();
         future.get();
-        await(() -> runs("idle").isEmpty()); // though it was never closed
+        await(() -> runs("idle").isEmpty()); // even though the executor was never closed
     }
 
     @Test
-    void a_run_in_a_task_names_the_executor_s_run_as_the_one_around_it() throws Exception {
+    void a_run_nested_in_a_task_reports_the_executor_as_its_enclosing_run() throws Exception {
         for (FanOut policy : List.of(FanOut.limit(1), FanOut.limit(1).withTimeout(ofHours(1)))) {
             try (ExecutorService executor = policy.withName("outer").executor()) {
                 Future<Boolean> found = executor.submit(() -> FanOut.limit(1).withName("inner").call(() -> {
@@ -797,7 +797,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_result_that_its_cancelled_future_does_not_take_is_discarded() throws Exception {
+    void a_result_is_discarded_if_its_future_was_already_cancelled() throws Exception {
         for (FanOut policy : List.of(FanOut.limit(1), FanOut.limit(1).withTimeout(ofHours(1)))) {
             List<Object> discarded = Collections.synchronizedList(new ArrayList<>());
             var begun = new CountDownLatch(1);
@@ -821,7 +821,7 @@ class ExecutorTest {
     // The base context
 
     @Test
-    void the_base_context_cancels_tasks_although_no_other_context_does() throws Exception {
+    void cancelling_the_base_context_cancels_running_tasks() throws Exception {
         CancellableContext application = Context.current().withCancel();
         try (ExecutorService executor = FanOut.limit(1).withBaseContext(() -> application).executor()) {
             Future<String> future = submitBlocked(executor);
@@ -833,7 +833,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_commands_that_wait_when_the_base_context_is_cancelled_run_so_that_their_completable_futures_end() throws Exception {
+    void P4_queued_commands_still_run_after_the_base_context_is_cancelled() throws Exception {
         CancellableContext application = Context.current().withCancel();
         try (ExecutorService executor = FanOut.limit(1).withBaseContext(() -> application).executor()) {
             Future<String> running = submitBlocked(executor);
@@ -876,7 +876,7 @@ class ExecutorTest {
     }
 
     @Test
-    void an_executor_works_again_when_its_application_has_a_new_base_context() throws Exception {
+    void an_executor_accepts_tasks_again_once_its_cancelled_base_context_is_replaced() throws Exception {
         var application = new AtomicReference<>(Context.current().withCancel());
         try (ExecutorService executor = FanOut.limit(1).withBaseContext(application::get).executor()) {
             application.get().cancel();
@@ -896,7 +896,7 @@ class ExecutorTest {
         var onNewRun = new AtomicReference<Runnable>(() -> {});
         var host = new ManualHost() {
             @Override
-            public ThreadFactory threads(String name) { // the run asks for them when it is created
+            public ThreadFactory threads(String name) { // called while the run is being created
                 onNewRun.get().run();
                 return super.threads(name);
             }

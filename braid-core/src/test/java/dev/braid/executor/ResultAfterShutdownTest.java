@@ -31,7 +31,7 @@ class ResultAfterShutdownTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P6_the_future_has_the_result_of_a_task_that_returns_when_it_is_cancelled(FanOut policy) {
+    void P6_the_future_delivers_the_result_of_a_task_that_returns_normally_after_shutdownNow(FanOut policy) {
         inManySchedules(simulation -> {
             try (ExecutorService executor = policy.executor()) {
                 Future<String> worker = executor.submit(() -> {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid input is rejected before any task runs, with the name and the value of the argument. */
+/** Invalid input is rejected before any task runs, with a message that gives the argument's name and value. */
 @NullUnmarked
 class BadInputTest {
 
@@ -92,7 +92,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_deadline_in_the_far_past_has_passed() {
+    void a_deadline_in_the_distant_past_fails_the_call_before_any_task_runs() {
         assertThatThrownBy(() -> FanOut.limit(2).withDeadline(Instant.MIN).map(List.of(1), this::run))
                 .isInstanceOf(DeadlineExceededException.class);
         assertThat(ran).hasValue(0);
@@ -118,7 +118,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_null_argument_is_rejected_by_name() {
+    void a_null_argument_is_rejected_with_the_parameter_name() {
         FanOut policy = FanOut.limit(2);
         assertThatThrownBy(() -> policy.map(List.of(1), null)).hasMessage("function");
         assertThatThrownBy(() -> policy.map(Map.of(1, 1), null)).hasMessage("function");
@@ -151,7 +151,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_source_that_ends_with_too_few_tasks_for_a_quorum_fails_the_call() {
+    void a_source_with_too_few_tasks_for_the_quorum_fails_the_call() {
         assertThatThrownBy(() -> FanOut.limit(2).firstSuccess(List.<Integer>of().iterator(), this::run))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the number of tasks is 0");
@@ -193,7 +193,7 @@ class BadInputTest {
     }
 
     @Test
-    void with_methods_do_not_change_the_policy() {
+    void setting_an_option_does_not_modify_the_original_policy() {
         FanOut policy = FanOut.limit(2);
         FanOut changed = policy.withName("other").withLimit(5).withTimeout(Duration.ofSeconds(1));
 
@@ -202,7 +202,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE})
-    void the_message_names_the_rejected_number(int wrong) {
+    void the_message_includes_the_rejected_number(int wrong) {
         assertThatThrownBy(() -> FanOut.limit(wrong))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("FanOut.limit(" + wrong + ")");
@@ -274,7 +274,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_null_setting_is_rejected_by_name() {
+    void a_null_setting_is_rejected_with_the_parameter_name() {
         FanOut policy = FanOut.limit(2);
         assertThatThrownBy(() -> policy.withName(null)).hasMessage("name");
         assertThatThrownBy(() -> policy.withTimeout(null)).hasMessage("timeout");

@@ -18,15 +18,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * A producer loop that blocks in its source does not notice a cancel: the pool's tasks have ended, but the call waits for an element that
- * never comes. Braid interrupts and joins the source like a task.
+ * Braid interrupts a blocked source and waits for it, just as it does for a task. A hand-written producer loop would miss the cancellation,
+ * and keep waiting for the next element after all tasks have finished.
  */
 class BlockedSourceTest {
 
     private final CountDownLatch blocked = new CountDownLatch(1);
     private final AtomicInteger inside = new AtomicInteger();
 
-    /** Returns 0 and 1 and then blocks, just after opening {@link #blocked}. */
+    /** Returns an iterator that yields 0 and 1, and then counts down {@link #blocked} and blocks. */
     private Iterator<Integer> source() {
         var queue = new LinkedBlockingQueue<Integer>();
         return new Iterator<>() {
@@ -56,7 +56,7 @@ class BlockedSourceTest {
     }
 
     @Test
-    void P4_a_failure_ends_a_blocked_source_and_its_exception_is_ignored() {
+    void P4_a_failure_interrupts_a_blocked_source_and_the_resulting_exception_is_ignored() {
         Throwable thrown = catchThrowable(() -> FanOut.limit(4).forEach(source(), task -> {
             blocked.await();
             throw new IOException("disk on fire");
@@ -68,7 +68,7 @@ class BlockedSourceTest {
     }
 
     @Test
-    void P4_a_cancelled_parent_ends_a_blocked_source() throws InterruptedException {
+    void P4_cancelling_the_parent_context_interrupts_a_blocked_source() throws InterruptedException {
         CancellableContext parent = Context.current().withCancel();
         var reason = new IOException("gone");
         Thread canceller = Thread.ofVirtual().start(() -> {
@@ -88,7 +88,7 @@ class BlockedSourceTest {
     }
 
     @Test
-    void P9_a_deadline_ends_a_blocked_source_while_no_task_runs() {
+    void P9_a_deadline_interrupts_a_blocked_source_even_if_no_task_is_running() {
         FanOut policy = FanOut.unlimited().withTimeout(Duration.ofMillis(50));
 
         Throwable thrown = catchThrowable(() -> policy.forEach(source(), task -> {}));
@@ -98,7 +98,7 @@ class BlockedSourceTest {
     }
 
     @Test
-    void P1_the_first_success_ends_a_blocked_source() throws InterruptedException {
+    void P1_the_first_success_interrupts_a_blocked_source() throws InterruptedException {
         int first = FanOut.limit(4).firstSuccess(source(), task -> {
             blocked.await();
             return task;
@@ -109,7 +109,7 @@ class BlockedSourceTest {
     }
 
     @Test
-    void P5_a_source_that_swallows_its_interrupt_gets_another() {
+    void P5_a_source_that_swallows_its_interrupt_is_interrupted_again() {
         Simulation.inManySchedules(_ -> {
             var queue = new LinkedBlockingQueue<Integer>();
             var swallowed = new AtomicInteger();

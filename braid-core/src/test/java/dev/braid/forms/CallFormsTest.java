@@ -37,7 +37,7 @@ class CallFormsTest {
         return id;
     }
 
-    /** Ends only when it is interrupted. */
+    /** Blocks until interrupted. */
     private static String untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
         throw new AssertionError("not cancelled");
@@ -110,7 +110,7 @@ class CallFormsTest {
                     },
                     (user, order) -> user + order);
             throw new AssertionError("nothing was thrown");
-        } catch (GeneralSecurityException e) { // compiles only because it is declared
+        } catch (GeneralSecurityException e) { // compiles only because all() declares the exception type of each call
             assertThat(e).hasMessage("no such order");
         }
         assertThat(stopped.get()).isInstanceOf(InterruptedException.class);
@@ -122,7 +122,7 @@ class CallFormsTest {
     }
 
     @Test
-    void an_exception_of_the_combiner_is_thrown() {
+    void an_exception_from_the_combiner_reaches_the_caller() {
         assertThatThrownBy(() -> CALLS.all(() -> 1, () -> 2, (a, b) -> {
                     throw new TimeoutException("too late");
                 }))
@@ -130,7 +130,7 @@ class CallFormsTest {
     }
 
     @Test
-    void P9_the_policy_applies_to_all() {
+    void P9_the_task_timeout_applies_to_calls_passed_to_all() {
         Simulation.inManySchedules(_ -> {
             assertThatThrownBy(() -> CALLS.withTaskTimeout(Duration.ofMillis(1))
                             .all(() -> 1, () -> untilCancelled().length(), Integer::sum))
@@ -140,7 +140,7 @@ class CallFormsTest {
     }
 
     @Test
-    void P9_the_policy_applies_to_race() {
+    void P9_the_task_timeout_applies_to_calls_passed_to_race() {
         FanOut brief = CALLS.withTaskTimeout(Duration.ofMillis(1));
         TaskCallable<String, RuntimeException> endless = CallFormsTest::untilCancelled;
 
@@ -207,9 +207,9 @@ class CallFormsTest {
                 .hasMessage("tasks[0] is null; a task must not be null");
     }
 
-    /** Such a call has no task to compute a key from, and ignoring the limit would silently change the policy. */
+    /** The calls passed to {@code all} have no element to compute a key from. Ignoring the limit would silently change the policy. */
     @Test
-    void calls_without_a_task_fail_under_a_limit_per_key_with_an_explanation() {
+    void calls_without_an_element_fail_with_a_clear_message_under_a_per_key_limit() {
         FanOut policy = FanOut.unlimited().withLimitPer(String::length, 1);
 
         assertThatThrownBy(() -> policy.all(() -> 1, () -> 2, Integer::sum))

@@ -23,12 +23,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The collector of {@code collect} runs on the threads of tasks, but its time does not count as theirs. */
+/** {@code collect} runs its collector on the tasks' threads, but time spent in the collector does not count toward any task. */
 class CollectorTimeTest {
 
     private static final int TASKS = 12;
 
-    /** Returns a collector that adds up the results and passes each one to {@code action}. */
+    /** Returns a collector that adds up the results and passes each one to {@code with}. */
     private static Collector<Integer, int[], Integer> summing(Consumer<Integer> with) {
         return Collector.of(
                 () -> new int[1],
@@ -129,9 +129,9 @@ class CollectorTimeTest {
         });
     }
 
-    /** The timer fires before the thread that sets it has stored it, and sets the next timer. */
+    /** A timer fires and schedules its successor before the thread that scheduled it has stored a reference to it. */
     @Test
-    void P5_no_timer_outlasts_the_run_even_if_one_fires_while_it_is_being_set() throws InterruptedException {
+    void P5_no_timer_outlives_the_run_even_if_a_timer_fires_while_it_is_being_scheduled() throws InterruptedException {
         var host = new ManualHost() {
             private final AtomicReference<@Nullable Thread> clock = new AtomicReference<>();
 

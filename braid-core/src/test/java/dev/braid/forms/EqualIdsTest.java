@@ -34,7 +34,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two tasks wrote the same row and returned equal IDs. The call returned one and discarded the other, which undid the write. */
+/**
+ * Two tasks may write the same row and return equal IDs. If the call returns one of the IDs, it must not discard the other, because the
+ * discard action would undo the write.
+ */
 class EqualIdsTest {
 
     private record Connection(String host) {}
@@ -111,7 +114,7 @@ class EqualIdsTest {
 
     @ParameterizedTest
     @MethodSource("callsAndIds")
-    void an_ID_that_equals_a_kept_one_is_not_discarded(Call call, Supplier<Object> id) {
+    void an_ID_that_equals_a_kept_ID_is_not_discarded(Call call, Supplier<Object> id) {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -124,7 +127,7 @@ class EqualIdsTest {
 
     @ParameterizedTest
     @EnumSource(Call.class)
-    void any_other_object_that_equals_a_kept_one_is_discarded(Call call) {
+    void an_object_that_is_not_an_ID_is_discarded_even_if_it_equals_a_kept_result(Call call) {
         inManySchedules(_ -> {
             List<Object> opened = new ArrayList<>();
             List<Object> closed = new ArrayList<>();
@@ -140,7 +143,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_does_not_discard_the_object_that_it_kept_when_a_later_task_returns_it_again() {
+    void distinct_does_not_discard_a_kept_object_when_a_later_task_returns_the_same_instance() {
         inManySchedules(_ -> {
             List<Object> closed = new ArrayList<>();
             var shared = new Connection("db");
@@ -158,7 +161,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_does_not_undo_a_result_that_equals_a_source_element_that_it_kept() {
+    void distinct_does_not_undo_a_result_that_equals_a_kept_source_element() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -202,7 +205,7 @@ class EqualIdsTest {
         });
     }
 
-    /** With a task timeout, each task has a nested run, which discards the result of a cancelled task itself. */
+    /** With a task timeout, each task gets its own nested run. That run, not the executor, discards a cancelled task's result. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void invokeAny_does_not_undo_the_returned_ID_when_a_loser_finishes_later(boolean withTimeout) throws Exception {
@@ -269,7 +272,7 @@ class EqualIdsTest {
 
     /** The duplicate is discarded when its group stops, while the first ID still waits in the buffer before {@code distinct}. */
     @Test
-    void an_ID_is_not_undone_while_an_equal_one_is_on_its_way_to_distinct() {
+    void an_ID_is_not_undone_while_an_equal_ID_is_buffered_upstream_of_distinct() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -306,7 +309,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void equal_IDs_of_two_tables_are_both_undone_although_distinct_follows() {
+    void equal_IDs_from_different_tables_are_both_undone_even_with_distinct_downstream() {
         inManySchedules(_ -> {
             List<Object> orders = new ArrayList<>();
             List<Object> invoices = new ArrayList<>();

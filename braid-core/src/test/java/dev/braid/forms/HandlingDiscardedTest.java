@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@link FanOut#handlingDiscarded}: what counts as discarded, and how the action is called. */
+/** Tests which results count as discarded, and how the {@link FanOut#handlingDiscarded} action is called. */
 class HandlingDiscardedTest {
 
     @RegisterExtension
@@ -83,7 +83,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_failed_map_of_tasks_with_keys_discards_the_results_without_keys() {
+    void a_failed_map_with_keyed_input_discards_the_values_rather_than_the_entries() {
         assertThatThrownBy(() -> oneByOne.map(new TreeMap<>(Map.of("a", 1, "b", -1)), HandlingDiscardedTest::itemBeforeFailure))
                 .isInstanceOf(IOException.class);
 
@@ -99,7 +99,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_stream_of_tasks_that_cannot_be_closed_discards_the_results() {
+    void results_are_discarded_if_the_input_stream_fails_to_close() {
         Stream<Integer> tasks = Stream.of(1, 2).onClose(() -> {
             throw new IllegalStateException("cannot close");
         });
@@ -117,7 +117,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void results_after_the_failure_are_discarded_too() {
+    void results_that_arrive_after_the_failure_are_also_discarded() {
         var started = new CountDownLatch(1);
         var failed = new CountDownLatch(1);
 
@@ -136,7 +136,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void outcomes_discards_the_successes_when_it_throws_and_none_of_partial_results() throws Exception {
+    void outcomes_discards_successes_when_it_throws_but_not_when_it_returns_partial_results() throws Exception {
         assertThatThrownBy(() -> oneByOne.tolerating(0).outcomes(List.of(1, -1), HandlingDiscardedTest::itemBeforeFailure))
                 .isInstanceOf(IOException.class);
         assertThat(discardedTasks()).containsExactly(1);
@@ -159,7 +159,7 @@ class HandlingDiscardedTest {
     // Calls that return some of the results
 
     @Test
-    void a_race_discards_the_success_of_the_loser() throws Exception {
+    void a_race_discards_the_result_of_the_loser() throws Exception {
         var both = new CountDownLatch(2);
         TaskCallable<Item, InterruptedException> call = () -> {
             both.countDown();
@@ -181,7 +181,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void an_object_that_the_caller_gets_is_not_discarded() throws Exception {
+    void an_object_returned_to_the_caller_is_not_discarded() throws Exception {
         Item shared = new Item(1);
         var both = new CountDownLatch(2);
         TaskCallable<Item, InterruptedException> call = () -> {
@@ -195,7 +195,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_collector_keeps_what_it_got_even_if_it_throws() {
+    void results_passed_to_a_collector_are_not_discarded_even_if_it_throws() {
         Collector<Item, List<Item>, List<Item>> failing = Collector.of(
                 ArrayList::new,
                 (list, item) -> {
@@ -224,7 +224,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_closed_stream_discards_what_was_not_read() {
+    void closing_a_stream_does_not_discard_a_result_that_was_already_read() {
         Item read;
         try (Stream<Item> results = oneByOne.withWindow(3).stream(List.of(1, 2, 3), Item::new)) {
             Iterator<Item> iterator = results.iterator();
@@ -277,14 +277,14 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_last_attempt_with_an_unwanted_result_returns_it() throws Exception {
+    void the_result_of_the_last_attempt_is_returned_even_if_it_matches_the_retry_predicate() throws Exception {
         Item item = policy.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(1), Item::new).getFirst();
 
         assertThat(discarded).hasSize(1).doesNotContain(item);
     }
 
     @Test
-    void a_result_is_discarded_if_a_predicate_for_retries_or_a_propagator_fails_after_it() throws Exception {
+    void a_result_is_discarded_if_the_retry_predicate_or_a_propagator_then_throws() throws Exception {
         Propagator failing = () -> () -> () -> {
             throw new IllegalStateException("cannot restore");
         };
@@ -306,7 +306,7 @@ class HandlingDiscardedTest {
     // Scopes
 
     @Test
-    void a_scope_that_throws_discards_results_that_nobody_asked_for() {
+    void a_scope_that_throws_discards_results_that_were_never_retrieved() {
         var asked = new AtomicReference<Item>();
         var forks = new ArrayList<Fork<Item>>();
 
@@ -351,7 +351,7 @@ class HandlingDiscardedTest {
     // Pipelines
 
     @Test
-    void a_failed_pipeline_discards_what_waits_in_its_buffers() {
+    void a_failed_pipeline_discards_its_buffered_results() {
         var last = new CountDownLatch(1);
 
         assertThatThrownBy(() -> Pipeline.range(1, 5)
@@ -372,7 +372,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_pipeline_discards_what_drop_and_distinct_leave_out_but_not_what_a_predicate_rejects() throws Exception {
+    void a_pipeline_discards_results_removed_by_drop_or_distinct_but_not_by_filter() throws Exception {
         List<Item> got = Pipeline.range(1, 7)
                 .parallel(oneByOne, task -> new Item(task.intValue()))
                 .drop(2)
@@ -386,7 +386,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_failed_pipeline_discards_the_elements_of_lists_that_wait_in_its_buffers() {
+    void a_failed_pipeline_discards_the_elements_of_buffered_batches() {
         var last = new CountDownLatch(1);
 
         assertThatThrownBy(() -> Pipeline.range(1, 8)
@@ -408,7 +408,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_pipeline_discards_by_its_own_policy_too() {
+    void a_discard_action_on_the_pipeline_policy_also_applies_to_its_stages() {
         assertThatThrownBy(() -> Pipeline.of(1, 2, -1)
                         .parallel(FanOut.limit(1), HandlingDiscardedTest::itemBeforeFailure)
                         .under(policy)
@@ -419,7 +419,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_pipeline_discards_no_elements_of_its_source_and_none_that_a_function_got() throws Exception {
+    void a_pipeline_discards_neither_source_elements_nor_results_passed_to_a_function() throws Exception {
         List<Item> own = List.of(new Item(1), new Item(2));
 
         assertThat(Pipeline.from(own).buffer(1).under(policy).first()).isPresent();
@@ -429,7 +429,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_pipeline_discards_an_element_that_has_no_other_one_in_a_zip() throws Exception {
+    void a_pipeline_discards_a_result_that_zip_leaves_unpaired() throws Exception {
         Pipeline.of(1, 2).parallel(oneByOne, Item::new).zip(Pipeline.of("a"), (item, _) -> item.task).toList();
 
         assertThat(discardedTasks()).containsExactly(2);
@@ -447,10 +447,10 @@ class HandlingDiscardedTest {
         assertThat(discardedTasks()).containsExactly(1);
     }
 
-    // The action
+    // The discard action
 
     @Test
-    void the_first_type_that_fits_applies() {
+    void a_result_goes_to_the_first_action_whose_type_matches() {
         List<Object> others = Collections.synchronizedList(new ArrayList<>());
         FanOut both = oneByOne.handlingDiscarded(Object.class, others::add);
 
@@ -478,7 +478,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void an_exception_of_the_action_is_logged_and_the_other_results_are_handled() {
+    void an_exception_from_the_action_is_logged_and_the_other_results_are_still_handled() {
         FanOut failing = FanOut.limit(1).handlingDiscarded(Item.class, item -> {
             discarded.add(item);
             throw new IOException("cannot close");
@@ -491,7 +491,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_cancel_does_not_interrupt_the_action() throws Exception {
+    void cancellation_does_not_interrupt_the_discard_action() throws Exception {
         var interrupted = new ArrayList<Boolean>();
         FanOut inner = FanOut.limit(1).handlingDiscarded(Item.class, _ -> interrupted.add(Thread.currentThread().isInterrupted()));
         CancellableContext context = Context.current().withCancel();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * People try the library in jshell, with its jar alone. It declares a variable for each result, so an annotation in a result's type that is
- * not on the class path was an error.
+ * Braid works in jshell with only its own jar on the class path. jshell declares a variable for each result, which fails if the result's
+ * type carries an annotation that is missing from the class path.
  */
 @Tag("slow")
 class JshellTest {

@@ -18,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * invokeAll wants a list of all tasks, and errgroup's loop runs far ahead of its results: both run out of memory on a long source.
- * Braid takes no more unfinished elements than the limit allows or, if results are delivered in order, the window.
+ * Braid holds no more unfinished elements than the concurrency limit, or than the window if results are delivered in order. By contrast,
+ * {@code invokeAll} needs a list of all tasks, and a loop over Go's errgroup runs far ahead of its results, so both run out of memory on a
+ * long source.
  */
 @Tag("slow")
 class LongSourceTest {
@@ -48,7 +49,7 @@ class LongSourceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void P8_forEach_keeps_no_more_than_the_limit(boolean asStream) throws InterruptedException {
+    void P8_forEach_holds_no_more_elements_than_the_limit(boolean asStream) throws InterruptedException {
         if (asStream) {
             FanOut.limit(LIMIT).forEach(numbers(), this::finish);
         } else {
@@ -61,7 +62,7 @@ class LongSourceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void P8_collect_keeps_no_more_than_the_window(boolean asStream) throws InterruptedException {
+    void P8_collect_holds_no_more_elements_than_the_window(boolean asStream) throws InterruptedException {
         var counting = Collectors.summingLong((Long number) -> {
             finish(number);
             return 1;
@@ -73,12 +74,12 @@ class LongSourceTest {
 
         assertThat(count).isEqualTo(N);
         assertThat(sum).hasValue(N * (N - 1) / 2);
-        // The result that is being accumulated has left the window.
+        // Add one for the result that is being accumulated, which no longer counts toward the window.
         assertThat(maxUnfinished).hasValueLessThanOrEqualTo(2 * LIMIT + 1);
     }
 
     @Test
-    void P8_a_stream_that_is_read_keeps_no_more_than_the_window() {
+    void P8_stream_holds_no_more_elements_than_the_window() {
         try (Stream<Long> results = FanOut.limit(LIMIT).stream(numbers().limit(100_000), number -> number)) {
             results.forEach(this::finish);
         }
@@ -89,7 +90,7 @@ class LongSourceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, LIMIT, Integer.MAX_VALUE})
-    void P3_an_endless_source_ends_with_the_first_failure(int limit) {
+    void P3_a_run_stops_reading_an_infinite_source_at_the_first_failure(int limit) {
         var pulled = new AtomicInteger();
         Iterator<Integer> endless = IntStream.iterate(0, i -> i + 1)
                 .peek(i -> pulled.incrementAndGet())

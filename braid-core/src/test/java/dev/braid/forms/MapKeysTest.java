@@ -40,7 +40,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A map of tasks has a map of results with the same keys in the same order, found by the same comparison of keys. */
+/** If the input is a map, the result map has the same keys in the same order, and compares keys in the same way. */
 @ParameterizedClass
 @EnumSource
 class MapKeysTest {
@@ -71,7 +71,7 @@ class MapKeysTest {
         return form == Form.OUTCOMES ? new Outcome.Success<>(result) : result;
     }
 
-    /** Checks that the results have the keys of the tasks in the same order, and each result under the key of its task. */
+    /** Runs the form, and asserts that the result map has the input's keys in the same order, each mapped to its task's result. */
     private <K, T> Map<K, ?> run(Map<K, T> tasks) throws InterruptedException {
         Map<K, ?> results = form.run(tasks);
         assertThat(results).hasSize(tasks.size());
@@ -84,7 +84,7 @@ class MapKeysTest {
 
     @Test
     @SuppressWarnings("NullAway") // one result is null
-    void keyed_input_gives_results_by_element_in_input_order_and_runs_duplicates_once() throws Exception {
+    void keyed_maps_each_element_to_its_result_in_input_order_and_runs_duplicates_once() throws Exception {
         var calls = new AtomicInteger();
 
         Map<String, Integer> lengths = FanOut.limit(2).map(FanOut.keyed(List.of("ccc", "", "a", "ccc")), word -> {
@@ -103,7 +103,7 @@ class MapKeysTest {
 
     @Test
     @SuppressWarnings("IdentityHashMapUsage") // used on purpose, as users do
-    void the_results_of_an_identity_map_are_found_by_identity() throws InterruptedException {
+    void the_results_of_an_identity_map_are_looked_up_by_identity() throws InterruptedException {
         Map<Node, Integer> tasks = new IdentityHashMap<>(Map.of(new Node("x"), 1, new Node("y"), 2));
         tasks.put(new Node("x"), 3);
 
@@ -126,7 +126,7 @@ class MapKeysTest {
                 new Headers(tasks));
     }
 
-    /** A map of a third party that ignores the case of its keys. */
+    /** A third-party map with case-insensitive keys. */
     private static final class Headers extends HashMap<String, Integer> {
 
         private static final long serialVersionUID = 1;
@@ -147,7 +147,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_results_of_a_case_insensitive_map_are_found_in_any_case() throws InterruptedException {
+    void a_case_insensitive_input_map_yields_a_case_insensitive_result_map() throws InterruptedException {
         for (Map<String, Integer> tasks : caseInsensitiveMaps().toList()) {
             Map<String, ?> results = run(tasks);
 
@@ -162,7 +162,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_results_of_a_sorted_map_are_found_by_its_comparator() throws InterruptedException {
+    void the_results_of_a_sorted_map_are_looked_up_with_its_comparator() throws InterruptedException {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {2}, 2);
         tasks.put(new byte[] {1}, 1);
@@ -173,7 +173,7 @@ class MapKeysTest {
     }
 
     @Test
-    void null_keys_and_other_maps_of_the_jdk_are_supported() throws InterruptedException {
+    void null_keys_and_other_jdk_map_types_are_supported() throws InterruptedException {
         Map<String, Integer> nulls = new TreeMap<>(Comparator.nullsFirst(Comparator.naturalOrder()));
         nulls.put(null, 1);
         nulls.put("a", 2);
@@ -214,7 +214,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_key_whose_task_has_no_result_does_not_find_the_result_of_another() throws IOException, InterruptedException {
+    void the_key_of_a_failed_task_does_not_map_to_the_result_of_an_equal_task() throws IOException, InterruptedException {
         Map<Long, Integer> ports = Collections.unmodifiableMap(new TreeMap<>(Map.of(1L, 80, 2L, 80, 3L, 81)));
         var refused = new AtomicBoolean();
 
@@ -260,7 +260,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_results_of_results_are_found_like_the_first_tasks() throws InterruptedException {
+    void a_result_map_used_as_input_preserves_the_original_key_comparison() throws InterruptedException {
         Map<String, Integer> tasks = new TreeMap<>(Comparator.comparing(String::strip));
         tasks.putAll(Map.of("apple", 1, "pear", 2));
 
@@ -304,7 +304,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_key_that_a_wrapped_map_gains_later_is_never_found() throws InterruptedException {
+    void a_key_added_to_a_wrapped_input_map_after_the_call_is_not_in_the_results() throws InterruptedException {
         for (Map<String, Integer> order : List.<Map<String, Integer>>of(new HashMap<>(), new TreeMap<>())) {
             order.putAll(Map.of("apple", 1, "pear", 1, "quince", 2));
             List<Map<String, ?>> all = List.of(run(Collections.synchronizedMap(order)), run(Collections.unmodifiableMap(order)));
@@ -318,7 +318,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_wrapped_sorted_map_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+    void result_lookup_is_unaffected_by_changing_a_wrapped_sorted_input_map() throws InterruptedException {
         Map<BigDecimal, Integer> prices = new TreeMap<>(Map.of(new BigDecimal("1.0"), 1));
         Map<BigDecimal, ?> results = run(Collections.synchronizedMap(prices));
 
@@ -329,7 +329,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_wrapped_case_insensitive_map_keeps_its_lookup_after_it_was_cleared() throws InterruptedException {
+    void result_lookup_stays_case_insensitive_after_a_wrapped_input_map_is_cleared() throws InterruptedException {
         Map<String, Integer> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.put("Accept", 1);
         Map<String, ?> results = run(Collections.unmodifiableMap(headers));
@@ -340,7 +340,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_wrapped_case_insensitive_map_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+    void result_lookup_stays_case_insensitive_after_a_wrapped_input_map_changes() throws InterruptedException {
         Map<String, Integer> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(Map.of("Accept", 1, "Via", 2));
         Map<String, ?> results = run(Collections.unmodifiableMap(headers));
@@ -353,7 +353,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_wrapped_map_with_any_comparator_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+    void result_lookup_keeps_using_a_custom_comparator_after_a_wrapped_input_map_changes() throws InterruptedException {
         Map<String, Integer> order = new TreeMap<>(Comparator.comparing(String::strip));
         order.put("apple", 1);
         Map<String, ?> results = run(Collections.unmodifiableMap(order));
@@ -365,7 +365,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_third_party_case_insensitive_map_keeps_its_lookup_after_it_was_cleared() throws InterruptedException {
+    void result_lookup_stays_case_insensitive_after_a_third_party_input_map_is_cleared() throws InterruptedException {
         Map<String, Integer> headers = new Headers(Map.of("Accept", 1));
         Map<String, ?> results = run(headers);
 
@@ -384,7 +384,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_key_that_another_thread_adds_and_removes_is_never_found() throws InterruptedException {
+    void a_key_concurrently_added_to_and_removed_from_the_input_is_never_in_the_results() throws InterruptedException {
         Map<String, Integer> locked = Collections.synchronizedMap(new HashMap<>(Map.of("apple", 1)));
         Map<String, Integer> concurrent = new ConcurrentHashMap<>(locked);
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * In other libraries nested parallel loops share one pool: at its limit all wait for each other, and an inner failure leaves outer loops
- * running. In Braid each call has its own limit, and cancelling a call cancels all calls nested in it.
+ * Each call has its own concurrency limit, and cancelling a call cancels all calls nested in it. In libraries whose nested parallel loops
+ * share one pool, the loops deadlock when the pool is exhausted, and an inner failure leaves the outer loops running.
  */
 class NestedRunsTest {
 
@@ -25,7 +25,7 @@ class NestedRunsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, Integer.MAX_VALUE})
-    void P8_many_small_nested_runs_end(int limit) throws InterruptedException {
+    void P8_many_small_nested_runs_complete(int limit) throws InterruptedException {
         FanOut policy = FanOut.limit(limit);
 
         List<Integer> sums = policy.map(upTo(2_000), a -> policy.map(upTo(5), b -> a + b).stream()
@@ -43,11 +43,11 @@ class NestedRunsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void P8_runs_nested_ten_deep_end(int limit) throws InterruptedException {
+    void P8_runs_nested_ten_deep_complete(int limit) throws InterruptedException {
         assertThat(depth(FanOut.limit(limit), 10)).isEqualTo(1 << 10);
     }
 
-    // errgroup with SetLimit: an inner group that shares the outer group's limit waits for itself.
+    // By contrast, Go's errgroup deadlocks if an inner group shares the outer group's SetLimit.
     @Test
     void P8_nested_runs_do_not_deadlock_at_limit_1() throws InterruptedException {
         FanOut one = FanOut.limit(1);

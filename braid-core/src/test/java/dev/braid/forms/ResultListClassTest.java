@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** JSON caches with default typing store the class of a list, and could not instantiate Braid's own when they read it back. */
+/**
+ * Results are returned in a standard JDK list. JSON caches with default typing store a list's class, and could not instantiate a
+ * Braid-specific class when deserializing.
+ */
 class ResultListClassTest {
 
     static Stream<List<?>> lists() throws InterruptedException {
@@ -30,7 +33,7 @@ class ResultListClassTest {
 
     @ParameterizedTest
     @MethodSource("lists")
-    void a_list_of_results_is_the_unmodifiable_list_of_the_JDK(List<?> results) {
+    void a_list_of_results_is_a_standard_unmodifiable_list(List<?> results) {
         assertThat(results).hasSameClassAs(Collections.unmodifiableList(new ArrayList<>()));
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** One call under a policy: {@code call} and {@code run}. */
+/** Tests {@code call} and {@code run}, which execute a single block under a policy. */
 class SingleCallTest {
 
     private static final FanOut CALLS = FanOut.limit(1).withName("calls");
@@ -28,24 +28,24 @@ class SingleCallTest {
         throw new IOException("attempt " + attempts.incrementAndGet());
     }
 
-    /** Ends only when it is interrupted. */
+    /** Blocks until interrupted. */
     private static String untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
         throw new AssertionError("not cancelled");
     }
 
     @Test
-    void the_result_is_returned_even_null() throws InterruptedException {
+    void the_result_is_returned_even_if_it_is_null() throws InterruptedException {
         assertThat(CALLS.call(() -> "page")).isEqualTo("page");
         assertThat(CALLS.<@Nullable String, RuntimeException>call(() -> null)).isNull();
     }
 
     @Test
-    void P2_the_exception_of_the_block_is_thrown_with_its_type_and_the_place_of_the_call() throws InterruptedException {
+    void P2_an_exception_from_the_block_keeps_its_type_and_records_the_call_site() throws InterruptedException {
         try {
             CALLS.call(this::failing);
             throw new AssertionError("nothing was thrown");
-        } catch (IOException e) { // compiles only because it is declared
+        } catch (IOException e) { // compiles only because call() declares the block's exception type
             assertThat(e.getSuppressed()).extracting(Throwable::getMessage).containsExactly("calls: call was called here");
         }
         assertThatThrownBy(() -> CALLS.run(this::failing))
@@ -56,7 +56,7 @@ class SingleCallTest {
     }
 
     @Test
-    void P4_a_timeout_interrupts_the_block_and_the_retry_tries_again() throws Exception {
+    void P4_a_block_that_times_out_is_interrupted_and_retried() throws Exception {
         Simulation.inManySchedules(_ -> {
             attempts.set(0);
             FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());
@@ -72,14 +72,14 @@ class SingleCallTest {
     }
 
     @Test
-    void a_hedge_takes_the_first_result() throws Exception {
+    void a_hedged_call_returns_the_first_result() throws Exception {
         FanOut policy = CALLS.withHedge(ofMillis(1));
 
         assertThat(policy.call(() -> attempts.incrementAndGet() == 1 ? untilCancelled() : "second")).isEqualTo("second");
     }
 
     @Test
-    void P8_the_block_holds_permits_and_has_had_its_turn_in_the_rate() throws Exception {
+    void P8_a_rate_limited_block_holds_a_permit_while_it_runs() throws Exception {
         Permits permits = Permits.of(2);
         FanOut policy = CALLS.withPermits(permits).withRate(Rate.of(1, ofSeconds(1)));
 
@@ -87,23 +87,23 @@ class SingleCallTest {
         assertThat(permits.available()).isEqualTo(2);
     }
 
-    /** There would be no result to return. */
+    /** If the failure were tolerated, there would be no result to return. */
     @Test
-    void a_failure_is_thrown_whatever_the_policy_tolerates() {
+    void a_failure_is_thrown_even_if_the_policy_tolerates_failures() {
         for (FanOut policy : new FanOut[] {CALLS.toleratingAll(), CALLS.tolerating(5), CALLS.toleratingFraction(1)}) {
             assertThatThrownBy(() -> policy.call(this::failing)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> policy.run(this::failing)).isInstanceOf(IOException.class);
         }
     }
 
-    /** Any limit allows one task, so the missing key makes no difference. */
+    /** A single call has no key, but it needs none, because one task cannot exceed any limit. */
     @Test
     void a_limit_per_key_has_no_effect() throws InterruptedException {
         assertThat(CALLS.withLimitPer(String::length, 1).call(() -> "page")).isEqualTo("page");
     }
 
     @Test
-    void P9_the_deadline_is_thrown_even_if_partial_outcomes_are_wanted() {
+    void P9_a_missed_deadline_throws_even_if_the_policy_allows_partial_results() {
         assertThatThrownBy(() -> CALLS.withTimeout(ofMillis(1)).withPartialOnDeadline().call(SingleCallTest::untilCancelled))
                 .isInstanceOf(DeadlineExceededException.class)
                 .hasMessageStartingWith("calls: deadline of 1 ms passed with 0 of 1 tasks done");

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A stream of tasks holds a folder or a cursor open ({@code Files.walk}); parallel libraries often do not close it, above all after a
- * failure. In Braid the call closes it, however it ends.
+ * A call always closes its input stream, which may hold a cursor or a directory open, as {@code Files.walk} does. Other parallel libraries
+ * often leave the stream open, especially after a failure.
  */
 class SourceIsClosedTest {
 
@@ -59,7 +59,7 @@ class SourceIsClosedTest {
     }
 
     @Test
-    void a_stream_of_results_closes_its_tasks_at_the_end_or_when_it_is_closed_unread() {
+    void a_result_stream_closes_its_input_when_it_is_exhausted_or_closed_unread() {
         FanOut.limit(2).stream(tasks(), task -> task).forEach(result -> assertThat(closed).hasValue(0));
         assertThat(closed).hasValue(1);
 

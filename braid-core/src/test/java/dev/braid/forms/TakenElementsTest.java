@@ -35,7 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every element that a run has taken from an iterator is passed to a task, even if the run ends early, so the task can put it back. */
+/**
+ * Every element that a run has taken from an iterator is passed to a task, even if the run stops early, so that the task can requeue it.
+ */
 class TakenElementsTest {
 
     /** A form that reads an iterator. */
@@ -70,7 +72,7 @@ class TakenElementsTest {
     /** The iterator returns the second element just after the failure of the first task has cancelled the run. */
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("formsAndPolicies")
-    void P3_an_element_taken_during_the_cancel_reaches_its_task_and_no_further_one_is_taken(Form form, FanOut policy) {
+    void P3_an_element_taken_during_cancellation_reaches_its_task_and_no_more_are_taken(Form form, FanOut policy) {
         var taking = new CountDownLatch(1);
         var cancelled = new CountDownLatch(1);
         Set<Integer> taken = Collections.synchronizedSet(new HashSet<>());
@@ -104,9 +106,9 @@ class TakenElementsTest {
         assertThat(cancelledInTask).containsExactly(true);
     }
 
-    /** The second element waits for the key of the first when the third fails. */
+    /** When b1 fails, a2 is still waiting for a1, which has the same key. */
     @Test
-    void P3_elements_that_wait_for_their_key_when_the_run_is_cancelled_reach_their_tasks() {
+    void P3_elements_waiting_for_their_key_still_reach_their_tasks_after_cancellation() {
         Set<String> received = Collections.synchronizedSet(new HashSet<>());
         FanOut policy = FanOut.limit(2).withLimitPer((String task) -> task.charAt(0), 1);
 
@@ -122,9 +124,9 @@ class TakenElementsTest {
         assertThat(received).containsExactlyInAnyOrder("a1", "a2", "b1");
     }
 
-    /** The two attempts of a hedged task are a run of their own, which starts no task once it is cancelled. */
+    /** The two attempts of a hedged task form a nested run, and a cancelled run normally starts no tasks. */
     @Test
-    void P3_an_element_reaches_its_task_even_if_the_run_is_cancelled_just_before_its_hedged_attempt_begins() throws Exception {
+    void P3_an_element_reaches_a_hedged_task_that_is_cancelled_just_before_its_first_attempt() throws Exception {
         assertThat(attemptedWhenCancelledBeforeRun(2, FanOut.limit(1).withHedge(ofHours(1)))).containsExactly(1);
     }
 
@@ -134,8 +136,8 @@ class TakenElementsTest {
     }
 
     /**
-     * Returns the tasks that attempts received if everything is cancelled just before the run with this number starts. The outer run is
-     * number 1, those of hedged tasks follow.
+     * Cancels the enclosing context just before run {@code number} starts, and returns the elements that the function received. The outer
+     * run is number 1, and the nested runs for hedging are numbered from 2.
      */
     private static List<Integer> attemptedWhenCancelledBeforeRun(int number, FanOut policy) throws Exception {
         var context = new AtomicReference<@Nullable CancellableContext>();
@@ -166,7 +168,7 @@ class TakenElementsTest {
     }
 
     @Test
-    void P3_an_element_that_no_action_for_unstarted_tasks_accepts_still_reaches_its_task() {
+    void P3_an_element_that_matches_no_handlingUnstarted_action_still_reaches_its_task() {
         Simulation.inManySchedules(_ -> {
             List<Object> started = new CopyOnWriteArrayList<>();
             List<Object> unstarted = new CopyOnWriteArrayList<>();

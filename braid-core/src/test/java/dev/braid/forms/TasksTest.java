@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Collections of tasks. */
+/** Tests calls whose input is a collection. */
 class TasksTest {
 
     @Test

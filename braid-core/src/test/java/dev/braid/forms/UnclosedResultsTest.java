@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Connections that were ready when their call failed, or when another one had won the race, stayed open: 65 to 110 after 20 calls to ten
- * hosts of which one was down.
+ * {@code closingDiscarded()} closes connections that were already open when their call failed or another task won the race. Without it, 20
+ * calls to ten hosts, one of which is down, leak 65 to 110 connections.
  */
 class UnclosedResultsTest {
 
@@ -29,7 +29,7 @@ class UnclosedResultsTest {
 
     @BeforeEach
     void listen() throws IOException {
-        server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress()); // the backlog takes all connections
+        server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress()); // the backlog is large enough for all connections
     }
 
     @AfterEach
@@ -44,7 +44,7 @@ class UnclosedResultsTest {
     }
 
     @Test
-    void no_connection_of_a_failed_map_stays_open() {
+    void a_failed_map_leaves_no_connection_open() {
         for (int call = 0; call < 20; call++) {
             assertThatThrownBy(() -> CONNECTING.map(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9), host -> {
                         if (host == 9) {

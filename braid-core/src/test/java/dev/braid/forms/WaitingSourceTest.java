@@ -8,8 +8,8 @@ import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 /**
- * A thread that waited in an iterator had reserved a whole batch of tasks. So each spare worker found no task and ended, but started the
- * next because tasks were reserved: a million threads in three seconds. Found by random runs.
+ * A thread that blocks in an iterator may have reserved a whole batch of tasks. Spare workers must not treat those as available work.
+ * Otherwise, each would start a successor, find no task and exit, creating about a million threads in three seconds.
  */
 class WaitingSourceTest {
 
@@ -17,7 +17,7 @@ class WaitingSourceTest {
     private static final int TURNS = 200;
 
     @Test
-    void P8_a_source_that_waits_after_many_short_tasks_starts_no_threads_meanwhile() throws Exception {
+    void P8_a_run_does_not_keep_starting_threads_while_its_source_blocks_after_many_short_tasks() throws Exception {
         var source = new ShortTasksThenWait();
 
         FanOut.unlimited().forEach(source, task -> {});
@@ -25,7 +25,7 @@ class WaitingSourceTest {
         assertThat(source.startedMeanwhile).isLessThan(10);
     }
 
-    /** Returns short tasks, then waits for a number of threads, one after the other, so that the run's threads can run in between. */
+    /** Yields many short tasks and then blocks. It joins a series of threads while it blocks, to give the run's threads time to run. */
     private static final class ShortTasksThenWait implements Iterator<Integer> {
         private int next;
         private long startedMeanwhile;
@@ -50,7 +50,7 @@ class WaitingSourceTest {
             return next++;
         }
 
-        /** Returns how many threads this JVM has created: their ids are consecutive. */
+        /** Returns the number of threads that this JVM has created, relying on thread IDs being consecutive. */
         private static long threadsMade() {
             return Thread.ofVirtual().unstarted(() -> {}).threadId();
         }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Permits that find their own number, under runs and calls. {@code AdaptiveLimitTest} has the rule that they follow. */
+/** Tests adaptive permits in runs and direct calls. {@code AdaptiveLimitTest} covers the sizing algorithm. */
 class AdaptivePermitsTest {
 
     private static final int MAX_PERMITS = 100;
 
     private final Permits permits = Permits.adaptive(1, MAX_PERMITS);
 
-    /** A service that works on a number of requests at once, and lets the others wait. */
+    /** Simulates a service that handles a limited number of requests at once and queues the rest. */
     private final Permits workers = Permits.of(20);
 
     private final FanOut calls = FanOut.limit(2 * MAX_PERMITS).withPermits(permits);
@@ -61,7 +61,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void cancelled_attempts_do_not_count() {
+    void cancelled_attempts_do_not_affect_the_number_of_permits() {
         Simulation.inOrder(1, simulation -> {
             calls.forEach(IntStream.range(0, 500).boxed(), this::request);
             int before = permits.total();
@@ -113,7 +113,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void each_call_counts_like_an_attempt() throws InterruptedException {
+    void direct_calls_also_adjust_the_number_of_permits() throws InterruptedException {
         for (int i = 0; i < 16; i++) {
             permits.run(() -> {});
         }
@@ -121,7 +121,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void an_attempt_may_weigh_as_much_as_the_largest_size() throws InterruptedException {
+    void an_attempt_may_weigh_up_to_the_maximum_pool_size() throws InterruptedException {
         assertThat(calls.withPermits(permits.weighing(MAX_PERMITS)).map(List.of(1, 2), task -> permits.inUse()))
                 .containsExactly(MAX_PERMITS, MAX_PERMITS);
         assertThatThrownBy(() -> permits.weighing(MAX_PERMITS + 1))

@@ -24,13 +24,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A cost per task, for permits and for rates. */
+/** Tests per-task costs for permits and rate limits. */
 class CostTest {
 
     private static final ToLongFunction<Integer> VALUE = Integer::longValue;
 
     @Test
-    void small_tasks_do_not_overtake_a_large_one_but_free_ones_do() {
+    void cheap_tasks_do_not_overtake_an_expensive_task_but_zero_cost_tasks_do() {
         assertStarts(policy -> policy.withPermits(Permits.of(10).weighing(VALUE)), List.of(6, 10, 1, 0), 0, 1, 2, 0);
         assertStarts(policy -> policy.withRate(bucket()), List.of(6, 10, 1, 0), 0, 6, 7, 0);
         assertStarts(policy -> policy.withRate(window()), List.of(6, 10, 1, 0), 0, 10, 20, 0);
@@ -43,7 +43,7 @@ class CostTest {
     }
 
     @Test
-    void a_task_that_costs_more_than_a_rate_holds_waits_for_all_tokens_and_delays_later_tasks() {
+    void a_task_that_costs_more_than_the_burst_size_waits_for_all_tokens_and_delays_later_tasks() {
         assertStarts(policy -> policy.withRate(bucket()), List.of(2, 25, 5, 1), 0, 2, 22, 23);
         assertStarts(policy -> policy.withRate(window()), List.of(2, 25, 5, 1), 0, 10, 30, 40);
     }
@@ -81,7 +81,7 @@ class CostTest {
     }
 
     @Test
-    void a_bad_cost_fails_its_task_before_the_function_and_leaks_no_permits() {
+    void an_invalid_cost_fails_the_task_before_its_function_runs_and_leaks_no_permits() {
         inOrder(0, simulation -> {
             Permits pool = Permits.of(1);
             FanOut policy = FanOut.limit(1).withPermits(pool).withRate(bucket());
@@ -104,7 +104,10 @@ class CostTest {
         return Rate.slidingWindow(10, ofSeconds(10)).weighing(VALUE);
     }
 
-    /** Tasks with these costs arrive in order and take a second each. Their task timeout is shorter than most of the waits. */
+    /**
+     * Asserts that tasks with the given costs start at the given times. The tasks arrive in order and take one second each. Their task
+     * timeout is shorter than most of the waits.
+     */
     private static void assertStarts(UnaryOperator<FanOut> limit, List<Integer> costs, int... seconds) {
         inManySchedules(simulation -> {
             FanOut policy = limit.apply(FanOut.unlimited().withTaskTimeout(ofMillis(1_500)));

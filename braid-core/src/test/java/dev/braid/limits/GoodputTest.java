@@ -23,17 +23,17 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An overloaded limit keeps answering at more than 90 % of its capacity, which is 200 tasks of 100 ms per second. */
+/** Under overload, a shared limit still completes requests at more than 90% of its capacity, which is 200 tasks of 100 ms per second. */
 @Tag("slow")
 class GoodputTest {
 
     private static final int CAPACITY = 200;
     private static final FanOut REQUESTS = FanOut.unlimited().withTimeout(ofSeconds(1));
 
-    /** Long enough for the samples from the onset of the overload to be replaced. */
+    /** Long enough for fresh samples to replace the samples taken when the overload started. */
     private static final int SECONDS = 25;
 
-    /** Calls that need half of their deadline or more have little slack, and each one that fails wastes more capacity. */
+    /** A lower target for calls that need at least half of their timeout. They have little slack, and each failure wastes more capacity. */
     private static final double TIGHT_DEADLINE_TARGET = 0.85;
 
     private final Random random = new Random(1);
@@ -86,14 +86,14 @@ class GoodputTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RATE", "TWO_RATES"})
-    void started_calls_go_first_under_rates_too(Limit limit) {
+    void rate_limits_also_give_priority_to_calls_that_have_already_started(Limit limit) {
         FanOut policy = limit.newPolicy().withLimit(1);
 
         assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ofMillis(20)), Context::sleep));
     }
 
     @Test
-    void a_queue_bound_that_is_too_generous_does_not_weaken_the_protection() {
+    void an_oversized_queue_bound_does_not_weaken_overload_protection() {
         FanOut policy = REQUESTS.withPermits(Permits.of(5).withMaxWaiting(70));
 
         assertGoodput(50, 10, () -> policy.run(() -> Context.sleep(ofMillis(random.nextInt(201)))));
@@ -110,14 +110,14 @@ class GoodputTest {
     }
 
     @Test
-    void a_policy_that_is_built_for_each_call_is_protected() {
+    void overload_protection_works_for_a_policy_that_is_rebuilt_for_each_call() {
         Permits pool = Permits.of(20);
 
         assertGoodput(CAPACITY, 2, () -> REQUESTS.withPermits(pool).run(() -> serve(ServiceTime.CONSTANT)));
     }
 
     @Test
-    void limits_that_are_taken_inside_the_function_are_protected() {
+    void overload_protection_works_for_limits_acquired_inside_the_function() {
         Permits pool = Permits.of(20);
         Rate rate = Rate.of(CAPACITY, ofSeconds(1));
 
@@ -126,14 +126,14 @@ class GoodputTest {
     }
 
     @Test
-    void a_call_needs_time_for_all_its_tokens_even_if_its_tasks_are_instant() {
+    void overload_protection_allows_time_for_all_tokens_of_a_call_even_if_its_tasks_are_instant() {
         FanOut policy = Limit.RATE.newPolicy();
 
         assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, "task"), _ -> {}));
     }
 
     @Test
-    void attempts_that_are_cut_off_do_not_hide_the_long_durations() {
+    void attempts_cut_short_by_the_deadline_do_not_skew_the_duration_estimate() {
         FanOut policy = Limit.RATE.newPolicy();
 
         assertGoodput(CAPACITY, 2, () -> policy.run(() -> Context.sleep(ofMillis(random.nextInt(10) < 7 ? 1 : 300))));
@@ -157,7 +157,7 @@ class GoodputTest {
     }
 
     @Test
-    void a_client_that_gives_up_just_before_the_deadline_counts_as_missing_it() {
+    void a_client_timeout_just_before_the_deadline_counts_as_a_missed_deadline() {
         FanOut policy = REQUESTS.withPermits(Permits.of(5));
 
         assertGoodput(50, 2, () -> policy.run(() -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A full queue rejects new requests before those that have already used the pool. */
+/** A full queue rejects new requests in favor of requests that have already used the pool. */
 class HalfDoneRequestsTest {
 
     private static final FanOut REQUESTS = FanOut.unlimited().withTimeout(ofSeconds(100));
@@ -26,7 +26,7 @@ class HalfDoneRequestsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_started_request_displaces_only_a_new_one_with_a_bound_and_a_deadline(Newcomer newcomer) {
+    void a_started_request_displaces_only_new_requests_that_have_a_queue_bound_and_a_deadline(Newcomer newcomer) {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             Permits bounded = pool.withMaxWaiting(1);
@@ -61,7 +61,7 @@ class HalfDoneRequestsTest {
     }
 
     @Test
-    void a_bound_keeps_the_goodput_of_requests_with_several_queries() {
+    void a_queue_bound_preserves_the_goodput_of_requests_with_several_queries() {
         Permits pool = Permits.of(5).withMaxWaiting(25);
 
         inOrder(0, simulation -> {

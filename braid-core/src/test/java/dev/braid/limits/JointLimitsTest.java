@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An attempt that gives up its permits to wait for another limit neither hangs nor starves, and stays subject to the queue bound. */
+/** An attempt that releases its permits to wait for another limit neither hangs nor starves, and stays subject to the queue bound. */
 class JointLimitsTest {
 
     private static final FanOut ALL = FanOut.unlimited();
@@ -70,7 +70,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void a_single_writer_hands_its_connection_to_the_next_one() {
+    void writers_that_run_one_at_a_time_pass_their_connection_permit_to_the_next_writer() {
         inManySchedules(simulation -> {
             Permits connections = Permits.of(4);
             Permits writer = Permits.of(1);
@@ -84,7 +84,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void a_batch_that_waits_briefly_for_each_token_keeps_most_of_its_rate_beside_long_tasks() {
+    void a_rate_limited_batch_keeps_most_of_its_throughput_while_sharing_a_pool_with_long_tasks() {
         inOrder(0, simulation -> {
             Permits pool = Permits.of(10);
             var random = new Random(1);
@@ -105,7 +105,7 @@ class JointLimitsTest {
             startAt(simulation, 0, () -> batch.forEach(nCopies(100, ofMillis(100)), Context::sleep));
             sleep(5);
             ALL.withPermits(pool).forEach(nCopies(10, 30), Simulation::sleep);
-            sleep(10); // the ten attempts that the stall has delayed get their tokens
+            sleep(10); // lets the ten attempts that the stall delayed get their tokens
 
             for (int i = 0; i < 40; i++) {
                 Context.sleep(ofMillis(1_010));
@@ -117,7 +117,7 @@ class JointLimitsTest {
 
     @ParameterizedTest(name = "the first one gets its tokens: {0}")
     @ValueSource(booleans = {false, true})
-    void small_prompts_pass_large_ones_that_cannot_get_their_tokens_in_time(boolean firstFits) {
+    void small_prompts_overtake_large_prompts_that_cannot_get_their_tokens_in_time(boolean firstFits) {
         inManySchedules(simulation -> {
             Rate tokens = Rate.slidingWindow(30_000, ofMinutes(1)).weighing(Integer::longValue);
             FanOut prompts = ALL.withPermits(Permits.of(4)).withRate(tokens);
@@ -134,7 +134,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void an_attempt_that_costs_no_tokens_passes_a_backlog_at_the_rate() {
+    void an_attempt_that_costs_no_tokens_overtakes_attempts_waiting_for_the_rate_limit() {
         inManySchedules(simulation -> {
             FanOut policy = ALL.withPermits(Permits.of(2)).withRate(Rate.of(1, ofSeconds(10)).weighing(Integer::longValue));
             startAt(simulation, 0, () -> policy.forEach(nCopies(8, 1), _ -> {}));
@@ -146,7 +146,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void an_attempt_that_waits_to_take_back_its_permits_is_counted() {
+    void an_attempt_that_is_reacquiring_its_permits_counts_as_waiting() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             FanOut policy = loseThePermitsDuringAPause(simulation, pool);
@@ -159,7 +159,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void an_attempt_is_rejected_if_its_permits_are_gone_and_nobody_may_wait() {
+    void an_attempt_that_cannot_reacquire_its_permits_is_rejected_if_the_queue_bound_is_zero() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1).withMaxWaiting(0);
 
@@ -186,7 +186,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void an_accepted_command_waits_for_its_permits_but_a_future_is_rejected() {
+    void a_command_may_wait_to_reacquire_its_permits_but_a_submitted_task_is_rejected() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(2).withMaxWaiting(0);
 
@@ -239,7 +239,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void an_attempt_that_needs_no_permits_passes_the_queues_of_all_its_pools() {
+    void an_attempt_that_needs_no_permits_skips_the_queues_of_all_its_pools() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             startAt(simulation, 0, () -> ALL.withPermits(pool).forEach(nCopies(2, 10), Simulation::sleep));
@@ -251,13 +251,14 @@ class JointLimitsTest {
     }
 
     @Test
-    void reserved_permits_do_not_get_a_batch_rejected_that_fits_into_the_pool() {
+    void reserved_permits_cause_no_rejections_for_a_batch_that_fits_in_the_pool() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(4).withMaxWaiting(0);
             Rate rate = Rate.of(1, ofSeconds(2));
             rate.run(() -> {});
             startAt(simulation, 1, () -> pool.weighing(4).run(() -> sleep(60)));
-            ALL.withPermits(pool.withMaxWaiting(1)).withRate(rate).run(() -> {}); // delayed, so that it earns a lease
+            // This attempt is slow to reacquire its permit, so later attempts get a lease: they keep permits reserved while they wait.
+            ALL.withPermits(pool.withMaxWaiting(1)).withRate(rate).run(() -> {});
 
             FanOut.limit(4).withPermits(pool, Permits.of(1)).withRate(rate).forEach(nCopies(20, 1), Simulation::sleep);
 
@@ -266,7 +267,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void attempts_with_other_limits_do_not_inherit_a_lease() {
+    void the_right_to_reserve_permits_does_not_carry_over_to_attempts_with_other_limits() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             loseThePermitsDuringAPause(simulation, pool).run(() -> {});
@@ -280,7 +281,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void growing_a_pool_makes_room_in_a_queue_that_is_backed_up_behind_a_rate() {
+    void growing_a_pool_drains_a_queue_that_is_backed_up_behind_a_rate_limit() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(2);
             startAt(simulation, 0, () -> ALL.withPermits(pool).withRate(Rate.of(1, ofMinutes(1))).forEach(nCopies(5, "call"), _ -> {}));
@@ -294,7 +295,7 @@ class JointLimitsTest {
         });
     }
 
-    /** Returns a policy whose rate is paused until second 10. Others hold the whole pool from second 1 to second 61. */
+    /** Returns a policy whose rate is paused until second 10. Another thread holds the whole pool from second 1 to second 61. */
     private static FanOut loseThePermitsDuringAPause(Simulation simulation, Permits pool) {
         Rate rate = Rate.of(1, ofSeconds(1));
         rate.pause(ofSeconds(10));

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Retries and hedges do not work against permits and rates. */
+/** Retries and hedging do not undermine permits and rate limits. */
 class LimitInteractionTest {
 
     @Test
-    void an_attempt_that_only_waits_for_a_limit_is_not_hedged() {
+    void an_attempt_is_not_hedged_while_it_waits_for_a_limit() {
         FanOut hedged = FanOut.unlimited().withHedge(ofMillis(50));
 
         for (FanOut policy : List.of(hedged.withPermits(Permits.of(4)), hedged.withRate(Rate.slidingWindow(50, ofSeconds(1))))) {
@@ -63,7 +63,7 @@ class LimitInteractionTest {
     }
 
     @Test
-    void the_percentile_of_a_hedge_leaves_out_the_wait_for_permits() {
+    void the_hedge_percentile_excludes_time_spent_waiting_for_permits() {
         Hedge hedge = Hedge.afterP95(ofSeconds(5));
 
         inOrder(0, _ -> FanOut.unlimited().withPermits(Permits.of(1)).withHedge(hedge).forEach(nCopies(32, 1), Simulation::sleep));
@@ -73,7 +73,7 @@ class LimitInteractionTest {
 
     @ParameterizedTest(name = "{0} retries, hedged: {1}")
     @CsvSource({"0, false", "5, false", "5, true"})
-    void an_adaptive_pool_does_not_grow_on_results_that_the_retry_rejects(int retries, boolean hedged) {
+    void an_adaptive_pool_does_not_grow_on_results_that_match_the_retry_predicate(int retries, boolean hedged) {
         Permits pool = Permits.adaptive(4, 200);
         var attempts = new AtomicInteger();
         var verdicts = new AtomicInteger();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An attempt that waits for one limit must not keep others from using another. */
+/** An attempt that is waiting for one limit must not prevent other attempts from using a different limit. */
 class LimitIsolationTest {
 
     private static final FanOut ALL = FanOut.unlimited();
@@ -119,7 +119,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void reserved_permits_go_to_others_if_the_wait_for_the_next_pool_drags_on() {
+    void reserved_permits_are_released_if_the_wait_for_the_next_pool_takes_too_long() {
         inManySchedules(simulation -> {
             Permits first = Permits.of(1);
             Permits second = Permits.of(1);
@@ -131,7 +131,8 @@ class LimitIsolationTest {
             startBatch(simulation, ALL.withPermits(second), 1, 97);
             sleep(4);
 
-            first.run(() -> simulation.note("first")); // reserved since second 5, by an attempt that had spent 2 seconds returning
+            // The "both" attempt waited 2 seconds to reacquire this permit, and has kept it reserved since second 5.
+            first.run(() -> simulation.note("first"));
 
             Simulation.awaitOthers();
             assertThat(simulation.notes()).containsExactly("first at 9", "both at 100");
@@ -143,7 +144,8 @@ class LimitIsolationTest {
         inManySchedules(simulation -> {
             Permits outer = Permits.of(2);
             Permits inner = Permits.of(1);
-            ALL.withPermits(outer, Permits.of(1)).run(() -> {}); // a second combination, so attempts queue for the inner pool first
+            // Combining the outer pool with a second pool makes attempts queue for the inner pool first.
+            ALL.withPermits(outer, Permits.of(1)).run(() -> {});
             startBatch(simulation, FanOut.limit(8).withPermits(outer, inner), 20, 1);
 
             FanOut.limit(8).withPermits(outer).forEach(nCopies(20, 1), seconds -> inner.run(() -> sleep(seconds)));
@@ -167,7 +169,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void short_waits_for_tokens_do_not_keep_losing_the_permits_to_long_tasks() {
+    void attempts_that_wait_briefly_for_tokens_do_not_keep_losing_their_permits_to_long_tasks() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             startBatch(simulation, FanOut.limit(1).withPermits(pool), 20, 100);
@@ -180,7 +182,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void P4_random_users_of_overlapping_limits_finish_and_leave_no_permits_behind() {
+    void P4_random_users_of_overlapping_limits_finish_and_leak_no_permits() {
         for (long seed = 0; seed < 150; seed++) {
             var random = new Random(seed);
             List<Permits> pools = random.ints(3, 2, 5).mapToObj(Permits::of).toList();
@@ -209,7 +211,7 @@ class LimitIsolationTest {
                 Context.sleep(ofMillis(100L * random.nextInt(5)));
             });
         } catch (DeadlineExceededException | QueueFullException _) {
-            // Giving up at any point must leave the limits intact.
+            // Expected. A timeout or rejection at any point must leave the limits intact.
         }
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Limits per key. The behavior that all forms share is tested in {@code dev.braid.spec}. */
+/** Tests per-key concurrency limits. The behavior that all forms share is tested in {@code dev.braid.spec}. */
 class LimitPerTest {
 
     @Test
@@ -40,12 +40,12 @@ class LimitPerTest {
     }
 
     /**
-     * Task 1 waits for its key while later tasks fill the window. Delivering results must make room in the window before the key has a free
-     * slot.
+     * Task 1 waits for its key while later tasks fill the window. When task 0 finishes, its result must leave the window before its key is
+     * released, so that task 1 can start.
      */
     @ParameterizedTest
     @ValueSource(ints = {2, 4, Integer.MAX_VALUE})
-    void P4_P7_a_full_window_does_not_keep_out_the_first_missing_result(int limit) throws Exception {
+    void P4_P7_a_full_window_does_not_block_the_task_whose_result_is_needed_next(int limit) throws Exception {
         var others = new CountDownLatch(2);
         FanOut policy = FanOut.limit(limit).withWindow(4).withLimitPer((Integer task) -> task < 2 ? -1 : task, 1);
 
@@ -88,8 +88,8 @@ class LimitPerTest {
                 () -> FanOut.limit(4).withLimitPer((Integer task) -> task / 2, 1).forEach(tasks, task -> {
                     ran.add(task);
                     switch (task) {
-                        case 0 -> asked.await(); // another worker is in the iterator, and task 1 is set aside
-                        case 1 -> queue.add(2); // the iterator returns only after this
+                        case 0 -> asked.await(); // waits until task 1 is deferred and another worker is blocked in the iterator
+                        case 1 -> queue.add(2); // unblocks the iterator
                         default -> throw new IllegalStateException("done");
                     }
                 }));
@@ -100,7 +100,7 @@ class LimitPerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 64, Integer.MAX_VALUE})
-    void P8_tasks_of_one_key_run_in_order(int limit) throws Exception {
+    void P8_tasks_with_the_same_key_run_in_order(int limit) throws Exception {
         var order = new ArrayList<Integer>(); // written by one thread at a time
 
         for (FanOut policy : List.of(FanOut.limit(limit), FanOut.limit(limit).threadPerTask())) {
@@ -111,7 +111,7 @@ class LimitPerTest {
     }
 
     @Test
-    void P8_a_run_takes_no_more_tasks_than_run_and_fit_into_the_window() throws Exception {
+    void P8_a_run_reads_ahead_only_until_deferred_tasks_fill_the_window() throws Exception {
         var pulled = new AtomicInteger();
         var started = new AtomicInteger();
         var peak = new AtomicInteger();
@@ -127,7 +127,7 @@ class LimitPerTest {
 
         FanOut.limit(3).withWindow(5).withLimitPer((Integer task) -> "one", 1).forEach(tasks, task -> {
             if (task == 0) {
-                full.await(); // five tasks are set aside, which is the most for now
+                full.await(); // waits until five deferred tasks fill the window
             }
             started.incrementAndGet();
         });
@@ -138,7 +138,7 @@ class LimitPerTest {
     // Keys
 
     @Test
-    void P2_an_exception_of_the_key_function_is_the_failure_of_its_task() throws Exception {
+    void P2_an_exception_from_the_key_function_fails_the_task() throws Exception {
         var failure = new IllegalStateException("no key");
         FanOut policy = FanOut.limit(2).withLimitPer(
                 (Integer task) -> {
@@ -156,7 +156,7 @@ class LimitPerTest {
     }
 
     @Test
-    void P2_an_exception_of_hashCode_or_equals_of_a_key_is_the_failure_of_its_task() throws Exception {
+    void P2_a_key_whose_hashCode_or_equals_throws_fails_its_task() throws Exception {
         record BadKey(int number) {
             @Override
             public boolean equals(Object other) {
@@ -209,7 +209,7 @@ class LimitPerTest {
     }
 
     @Test
-    void for_tasks_in_a_map_the_key_function_receives_the_value() throws Exception {
+    void the_key_function_receives_the_values_of_an_input_map() throws Exception {
         Map<String, Integer> tasks = new LinkedHashMap<>();
         IntStream.range(0, 10).forEach(task -> tasks.put("key " + task, task));
         List<Integer> asked = new ArrayList<>();
@@ -259,7 +259,7 @@ class LimitPerTest {
     }
 
     @Test
-    void the_last_limit_per_key_applies() throws Exception {
+    void a_later_withLimitPer_replaces_an_earlier_one() throws Exception {
         var meeting = new CyclicBarrier(2);
         FanOut policy = FanOut.limit(2).withLimitPer((Integer task) -> "one", 1).withLimitPer((Integer task) -> "one", 2);
 
@@ -285,9 +285,9 @@ class LimitPerTest {
                 .hasMessage("key");
     }
 
-    /** The number of tasks becomes known while some are still set aside, and the source is not asked again after those. */
+    /** The iterator runs out while some tasks are still deferred, and the run does not poll the source again after those tasks. */
     @Test
-    void P7_no_result_is_missing_if_the_last_tasks_were_set_aside_when_the_iterator_ended() throws Exception {
+    void P7_no_result_is_missing_if_tasks_are_still_deferred_when_the_iterator_runs_out() throws Exception {
         var ended = new CountDownLatch(1);
         Iterator<Integer> tasks = new Iterator<>() {
             private int next;
@@ -323,9 +323,9 @@ class LimitPerTest {
                 .hasMessageContaining("but the number of tasks is 3");
     }
 
-    /** Not the number of attempts of the previous task on the same thread. */
+    /** The task must not inherit the attempt count of the previous task on the same thread. */
     @Test
-    void a_task_whose_key_function_throws_counts_one_attempt() throws InterruptedException {
+    void a_task_whose_key_function_throws_reports_one_attempt() throws InterruptedException {
         FanOut policy = FanOut.limit(1).withRetry(Retry.times(3)).withLimitPer(
                 (Integer task) -> {
                     if (task == 2) {

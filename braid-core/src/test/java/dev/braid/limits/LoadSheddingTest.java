@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A bound on the queue of a pool. */
+/** Tests load shedding by a permit pool with a bounded queue. */
 class LoadSheddingTest {
 
     @ParameterizedTest
@@ -42,7 +42,7 @@ class LoadSheddingTest {
     }
 
     @Test
-    void a_retry_can_ask_for_rejected_attempts() {
+    void a_retry_rule_can_opt_in_to_retrying_rejected_attempts() {
         Retry retry = Retry.times(1).on(QueueFullException.class).backoff(ofSeconds(2));
 
         inManySchedules(simulation -> {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A run's exception says how many elements were dropped because they still needed permits or a token. */
+/** A run's exception reports how many elements were dropped because they still needed permits or a token. */
 class LostElementsTest {
 
     private static final Pattern COUNT = Pattern.compile("dropped (\\d+) element");
@@ -46,7 +46,7 @@ class LostElementsTest {
 
     enum Limit { PERMITS, RATE, BOTH, RETRY, HEDGE, TASK_TIMEOUT, PER_KEY, OTHER_ACTION }
 
-    /** An endless input, and a function that fails after five seconds. */
+    /** Provides an infinite input and five-second task functions, and records which elements were taken and started. */
     private static final class Ledger {
 
         private final Set<Integer> started = new HashSet<>();
@@ -73,13 +73,13 @@ class LostElementsTest {
 
     static Stream<Arguments> formsAndStops() {
         return Stream.of(Form.values()).flatMap(form -> Stream.of(Stop.values())
-                .filter(stop -> form != Form.PUBLISHER || stop != Stop.INTERRUPT) // it has no caller to interrupt
+                .filter(stop -> form != Form.PUBLISHER || stop != Stop.INTERRUPT) // a publisher has no caller to interrupt
                 .map(stop -> Arguments.of(form, stop)));
     }
 
     @ParameterizedTest
     @MethodSource("formsAndStops")
-    void the_count_is_the_elements_taken_minus_those_started(Form form, Stop stop) {
+    void the_dropped_count_equals_elements_taken_minus_elements_started(Form form, Stop stop) {
         for (Limit limit : Limit.values()) {
             Simulation.inOrder(Seeds.ofSchedule(form + " " + stop + " " + limit), simulation -> {
                 var ledger = new Ledger();
@@ -93,7 +93,7 @@ class LostElementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void elements_that_an_action_receives_are_not_counted(Form form) {
+    void elements_passed_to_handlingUnstarted_are_not_counted(Form form) {
         inFewSchedules(_ -> {
             FanOut policy = policy(Limit.PERMITS).handlingUnstarted(Integer.class, _ -> {});
 
@@ -137,7 +137,7 @@ class LostElementsTest {
     }
 
     @Test
-    void the_deadline_of_a_pipeline_reports_what_its_stages_dropped() {
+    void a_pipeline_timeout_reports_how_many_elements_the_stages_dropped() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             Pipeline<Integer> input = Pipeline.from(ledger.input()).under(policy -> policy.withTimeout(ofSeconds(12)));
@@ -147,7 +147,7 @@ class LostElementsTest {
     }
 
     @Test
-    void the_note_follows_the_one_that_names_the_failed_task() {
+    void the_note_about_dropped_elements_follows_the_note_about_the_failed_task() {
         inFewSchedules(_ -> {
             Throwable thrown = catchThrowable(() -> run(Form.FOR_EACH, policy(Limit.PERMITS).withName("send"), new Ledger()));
 
@@ -159,7 +159,7 @@ class LostElementsTest {
     }
 
     @Test
-    void an_exception_without_room_for_another_note_still_has_the_count() {
+    void the_count_is_reported_even_if_no_more_exceptions_can_be_suppressed() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             var failure = new IllegalStateException();
@@ -173,7 +173,7 @@ class LostElementsTest {
     }
 
     @Test
-    void an_exception_that_calls_share_has_one_note_without_a_count() {
+    void an_exception_shared_by_several_calls_gets_a_single_note_without_a_count() {
         inFewSchedules(_ -> {
             var shared = new IllegalStateException();
             for (int limit = 2; limit < 22; limit++) {
@@ -186,7 +186,7 @@ class LostElementsTest {
     }
 
     @Test
-    void a_scope_that_is_joined_twice_keeps_the_one_note_of_a_nested_call() {
+    void joining_a_scope_twice_reports_the_count_of_a_nested_call_only_once() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
 

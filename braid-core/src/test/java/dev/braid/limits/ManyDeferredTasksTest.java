@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A million tasks share a key, and only the last task has another. Quadratic work on the deferred tasks would hang these tests. */
+/** A million tasks share a key, and only the last task has a different key. Quadratic work on the deferred tasks would hang these tests. */
 class ManyDeferredTasksTest {
 
     private static final int LAST = 1_000_000;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who pays when an overloaded pool departs from arrival order. */
+/** Tests that an overloaded pool stays fair when it stops serving waiters in arrival order. */
 class OverloadFairnessTest {
 
     private final Permits pool = Permits.of(20);
@@ -32,8 +32,8 @@ class OverloadFairnessTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 100, 250, 400})
-    void short_calls_that_share_a_pool_with_too_many_long_ones_are_all_served(int longCallsPerSecond) {
-        FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but another object
+    void all_short_calls_are_served_even_if_long_calls_overload_the_pool(int longCallsPerSecond) {
+        FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but a different instance
 
         inOrder(0, simulation -> {
             List<Traffic> traffic = FanOut.unlimited().all(
@@ -88,13 +88,13 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void arrival_order_holds_before_an_overload_and_five_seconds_after_it() {
+    void waiters_are_served_in_arrival_order_before_an_overload_and_again_five_seconds_after_it() {
         inOrder(0, simulation -> {
             assertThat(firstServed()).isEqualTo("hurried");
             Traffic.send(simulation, 400, () -> work(calls, 100));
             assertThat(firstServed()).isEqualTo("patient");
 
-            for (int i = 0; i < 50; i++) { // keeps the estimate fresh
+            for (int i = 0; i < 50; i++) { // lets five seconds pass while keeping the duration estimate fresh
                 firstServed();
             }
             assertThat(firstServed()).isEqualTo("hurried");
@@ -129,7 +129,7 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void a_spare_token_admits_only_one_of_the_hopeless_waiters() {
+    void a_spare_token_admits_only_one_of_the_waiters_that_cannot_finish_in_time() {
         FanOut limited = FanOut.unlimited().withRate(Rate.of(100, ofSeconds(1))).withTimeout(ofSeconds(1));
 
         inOrder(0, simulation -> {
@@ -147,7 +147,7 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void policies_that_are_derived_for_each_call_keep_the_estimates_of_their_origins() {
+    void a_policy_derived_for_each_call_uses_the_duration_estimate_of_its_base_policy() {
         FanOut shortCalls = calls.withLimit(1);
 
         inOrder(0, simulation -> {
@@ -188,7 +188,10 @@ class OverloadFairnessTest {
         });
     }
 
-    /** Frees a single permit while two calls wait for it, the first of which has only 50 ms left. Both finish in time. */
+    /**
+     * Releases a single permit while two calls wait for it, and returns the name of the call that gets it. The "hurried" call arrived
+     * first, but has only 50 ms left. Both calls finish in time.
+     */
     private String firstServed() throws InterruptedException {
         List<String> served = new ArrayList<>();
         pool.resize(1);

@@ -29,14 +29,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Permits that several calls share: their number, their order, and the effect of a cancel. */
+/** Tests permits that several calls share: their accounting, fairness and behavior under cancellation. */
 class PermitsTest {
 
     private static final FanOut ALL = FanOut.unlimited();
 
     private final List<String> order = Collections.synchronizedList(new ArrayList<>());
 
-    /** Starts a thread that waits for permits, then notes its name and holds them until {@code end}. Returns when the thread waits. */
+    /**
+     * Starts a thread that acquires permits, records {@code name}, and holds the permits until {@code end} opens. Returns once the thread
+     * is queued.
+     */
     private Thread startWaiting(Permits permits, String name, CountDownLatch end) {
         int before = permits.waiting();
         Thread thread = Thread.ofVirtual().start(() -> {
@@ -55,12 +58,12 @@ class PermitsTest {
 
     private static void awaitWaiting(Permits permits, int number) {
         while (permits.waiting() != number) {
-            LockSupport.parkNanos(1_000_000); // does not spin, so a failing test does not take carriers from others
+            LockSupport.parkNanos(1_000_000); // park rather than spin, so that a failing test does not starve other tests of carriers
         }
     }
 
     @Test
-    void P8_all_calls_together_hold_no_more_permits_than_there_are() throws InterruptedException {
+    void P8_concurrent_calls_never_exceed_the_total_number_of_permits() throws InterruptedException {
         Permits permits = Permits.of(3);
         var held = new AtomicInteger();
         var peak = new AtomicInteger();
@@ -79,7 +82,7 @@ class PermitsTest {
     }
 
     @Test
-    void permits_are_given_in_order_of_arrival() throws InterruptedException {
+    void permits_are_granted_in_arrival_order() throws InterruptedException {
         Permits permits = Permits.of(1);
         var end = new CountDownLatch(0);
         List<Thread> threads = new ArrayList<>();
@@ -140,7 +143,7 @@ class PermitsTest {
     }
 
     @Test
-    void free_permits_are_kept_for_the_first_request_until_they_are_enough() throws InterruptedException {
+    void released_permits_are_saved_for_the_first_waiter_until_it_has_enough() throws InterruptedException {
         Permits permits = Permits.of(3);
         var end = new CountDownLatch(0);
         List<Thread> threads = new ArrayList<>();
@@ -174,11 +177,11 @@ class PermitsTest {
     }
 
     @Test
-    void P4_a_permit_given_to_a_waiter_that_is_being_cancelled_is_returned() throws InterruptedException {
+    void P4_a_permit_granted_to_a_waiter_that_is_being_cancelled_is_released() throws InterruptedException {
         Permits permits = Permits.of(1);
         var context = new CancellableContextNode(CurrentContext.node());
         PermitContext held = AttemptAccess.PERMITS.get().apply(permits).acquire(CurrentContext.node(), "task", () -> "policy");
-        // Runs in the cancelling thread when the context has its cause and before any wait has ended.
+        // Releases the permit on the cancelling thread, after the context's cause is set but before the waiter is woken.
         Context.Registration given = context.onCancelled(held::close);
 
         Thread waiter = Thread.ofVirtual().start(() -> order.add(String.valueOf(catchThrowable(
@@ -193,7 +196,7 @@ class PermitsTest {
     }
 
     @Test
-    void P4_when_a_waiter_gives_up_the_next_ones_get_their_permits() throws InterruptedException {
+    void P4_interrupting_the_first_waiter_lets_the_next_waiter_acquire_its_permits() throws InterruptedException {
         Permits permits = Permits.of(2);
         var end = new CountDownLatch(0);
 
@@ -216,7 +219,7 @@ class PermitsTest {
         FanOut policy = interrupts ? ALL : ALL.withoutInterrupts();
         var ran = new AtomicInteger();
 
-        // Created outside of the block, so it does not see the permit that the block holds.
+        // Create the context outside the block, so that the run does not count as nested in the permit's holder.
         CancellableContext context = Context.current().withCancel();
         permits.run(() -> {
             var reason = new IOException("disk on fire");
@@ -250,7 +253,7 @@ class PermitsTest {
     }
 
     @Test
-    void P4_no_permit_is_lost_when_it_is_given_during_a_cancel() throws InterruptedException {
+    void P4_no_permit_is_lost_when_a_grant_races_with_cancellation() throws InterruptedException {
         Permits permits = Permits.of(2);
         for (int round = 0; round < 1_000; round++) {
             CancellableContext context = Context.current().withCancel();
@@ -276,7 +279,7 @@ class PermitsTest {
     }
 
     @Test
-    void all_permits_are_returned_after_many_concurrent_requests_and_cancels() throws InterruptedException {
+    void all_permits_are_released_after_many_concurrent_requests_and_cancellations() throws InterruptedException {
         Permits permits = Permits.of(5);
         var held = new AtomicInteger();
 
@@ -305,10 +308,10 @@ class PermitsTest {
         assertThat(permits.waiting()).isZero();
     }
 
-    // A try that does not wait
+    // tryCall and tryRun
 
     @Test
-    void P8_tryCall_runs_the_block_with_permits_if_they_are_free_and_else_the_other_without() throws Exception {
+    void P8_tryCall_runs_the_block_if_permits_are_free_and_the_fallback_otherwise() throws Exception {
         Permits permits = Permits.of(3);
         Permits heavy = permits.weighing(2);
 
@@ -340,7 +343,7 @@ class PermitsTest {
     }
 
     @Test
-    void each_block_of_tryCall_declares_its_own_exception_and_permits_are_returned() {
+    void tryCall_propagates_exceptions_from_either_block_and_releases_its_permits() {
         Permits permits = Permits.of(1);
 
         assertThatThrownBy(() -> permits.tryCall(
@@ -369,15 +372,15 @@ class PermitsTest {
         assertThat(permits.available()).isEqualTo(1);
     }
 
-    // A size that changes
+    // Resizing
 
-    /** Returns the size of the pool, the permits in use, those that are free, and the number of waiting requests. */
+    /** Returns the numbers of total, used and available permits, followed by the number of waiting requests. */
     private static List<Integer> numbers(Permits permits) {
         return List.of(permits.total(), permits.inUse(), permits.available(), permits.waiting());
     }
 
     @Test
-    void more_permits_serve_waiting_requests_at_once() throws InterruptedException {
+    void growing_the_pool_serves_waiting_requests_immediately() throws InterruptedException {
         Permits permits = Permits.of(1);
         var end = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -399,7 +402,7 @@ class PermitsTest {
     }
 
     @Test
-    void P8_after_a_resize_to_fewer_permits_nothing_begins_until_enough_are_returned() throws InterruptedException {
+    void P8_after_the_pool_shrinks_no_request_starts_until_enough_permits_are_released() throws InterruptedException {
         Permits permits = Permits.of(3);
         var endOfHeavy = new CountDownLatch(1);
 
@@ -423,7 +426,7 @@ class PermitsTest {
     }
 
     @Test
-    void P4_an_attempt_that_weighs_more_than_the_pool_has_become_runs_alone() throws InterruptedException {
+    void P4_an_attempt_that_needs_more_permits_than_the_shrunken_pool_has_runs_alone() throws InterruptedException {
         Permits permits = Permits.of(5);
         var end = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -463,14 +466,14 @@ class PermitsTest {
         assertThat(List.of(permits.inUse(), permits.waiting())).containsExactly(0, 0);
     }
 
-    // Permits held around a nested run
+    // Nested runs whose caller holds permits
 
     private static final String HELD = "permits \"database\": 2 of 5 already held by an enclosing task; tasks that hold permits"
             + " while waiting for more can deadlock. Acquire them either in that task or in this call, or use a separate pool"
             + " for this call";
 
     @Test
-    void P8_a_nested_run_that_needs_permits_its_task_holds_is_rejected_before_it_starts() {
+    void P8_a_nested_run_is_rejected_if_an_enclosing_task_holds_permits_from_the_same_pool() {
         Permits permits = Permits.of(5).withName("database");
         FanOut outer = ALL.withPermits(permits.weighing(2));
         FanOut inner = ALL.withPermits(permits);
@@ -495,7 +498,7 @@ class PermitsTest {
     }
 
     @Test
-    void P8_reading_a_stream_while_holding_permits_its_tasks_need_is_rejected() throws InterruptedException {
+    void P8_reading_a_stream_is_rejected_if_the_reader_holds_permits_from_the_same_pool() throws InterruptedException {
         Permits permits = Permits.of(5).withName("database");
 
         try (Stream<Integer> stream = ALL.withPermits(permits).stream(List.of(1), this::run)) {
@@ -507,7 +510,7 @@ class PermitsTest {
     }
 
     @Test
-    void a_context_that_outlasts_a_block_with_permits_does_not_hold_them() throws InterruptedException {
+    void a_context_that_outlives_its_block_no_longer_counts_as_holding_permits() throws InterruptedException {
         Permits permits = Permits.of(1);
         FanOut policy = FanOut.limit(1).withPermits(permits);
 
@@ -519,7 +522,7 @@ class PermitsTest {
     }
 
     @Test
-    void P8_detached_work_waits_for_permits_like_any_other() throws InterruptedException {
+    void P8_detached_work_waits_for_permits_instead_of_being_rejected_as_nested() throws InterruptedException {
         Permits permits = Permits.of(1);
         FanOut policy = FanOut.limit(1).withPermits(permits);
         List<Thread> helpers = new ArrayList<>();
@@ -542,7 +545,7 @@ class PermitsTest {
     }
 
     @Test
-    void permits_are_returned_when_the_task_ends() throws InterruptedException {
+    void permits_are_released_when_the_task_finishes() throws InterruptedException {
         Permits permits = Permits.of(1);
         FanOut policy = FanOut.limit(1).withPermits(permits);
 
@@ -557,7 +560,7 @@ class PermitsTest {
     }
 
     @Test
-    void permits_are_returned_however_the_task_ends() throws InterruptedException {
+    void permits_are_released_even_if_the_task_throws() throws InterruptedException {
         Permits permits = Permits.of(1);
 
         assertThatThrownBy(() -> ALL.withPermits(permits).forEach(List.of(1, 2, 3), task -> {

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Pausing a rate. */
+/** Tests pausing a rate limit. */
 class RatePauseTest {
 
-    /** One per second on average, and ten at once. */
+    /** Returns rate limits that allow one attempt per second on average, in bursts of up to ten. */
     static List<Rate> rates() {
         return List.of(Rate.of(1, ofSeconds(1)).burst(10), Rate.slidingWindow(10, ofSeconds(10)));
     }
 
     @ParameterizedTest
     @MethodSource("rates")
-    void attempts_resume_at_the_average_pace_and_may_burst_again_after_a_rest(Rate rate) {
+    void attempts_resume_at_the_average_rate_and_may_burst_again_after_an_idle_period(Rate rate) {
         inManySchedules(simulation -> {
             rate.pause(ofSeconds(30));
 
@@ -39,7 +39,7 @@ class RatePauseTest {
 
     @ParameterizedTest
     @MethodSource("rates")
-    void a_pause_holds_back_attempts_that_are_already_waiting(Rate rate) {
+    void a_pause_delays_attempts_that_are_already_waiting(Rate rate) {
         inManySchedules(simulation -> {
             starts(simulation, rate, 10);
             simulation.runConcurrently(() -> {
@@ -52,7 +52,7 @@ class RatePauseTest {
     }
 
     @Test
-    void a_pause_holds_back_attempts_that_were_served_but_have_not_started() {
+    void a_pause_delays_attempts_that_have_a_token_but_have_not_started() {
         inManySchedules(simulation -> {
             Rate rate = Rate.slidingWindow(3, ofSeconds(3));
             starts(simulation, rate, 3);
@@ -68,7 +68,7 @@ class RatePauseTest {
 
     @ParameterizedTest
     @MethodSource("rates")
-    void overlapping_pauses_last_until_the_latest_end_even_for_free_attempts(Rate rate) {
+    void the_longest_of_overlapping_pauses_applies_even_to_zero_cost_attempts(Rate rate) {
         inManySchedules(simulation -> {
             IntStream.of(10, 30, 20, 0, -5).forEach(seconds -> rate.pause(ofSeconds(seconds)));
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settling the actual cost of an attempt. */
+/** Tests {@code Rate.settle}, which replaces an attempt's estimated cost with its actual cost. */
 class RateSettleTest {
 
     @ParameterizedTest(name = "{0}: {1} settled as {2}, then {3} starts at {4} s")
@@ -28,7 +28,7 @@ class RateSettleTest {
             simulation.runConcurrently(() -> rate.weighing(_ -> estimate).run(() -> {
                 sleep(2);
                 rate.settle(actual);
-                rate.settle(actual); // the cost is a total, so this changes nothing
+                rate.settle(actual); // settle() takes the total cost, so repeating it has no effect
             }));
             sleep(1);
 
@@ -69,7 +69,7 @@ class RateSettleTest {
     }
 
     @Test
-    void a_free_attempt_can_be_debited_from_a_nested_run() {
+    void a_zero_cost_attempt_can_be_debited_from_a_nested_run() {
         inManySchedules(simulation -> {
             Rate rate = Rate.of(1, ofSeconds(1));
 

@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Rates, to the nanosecond, on a clock that the test moves. */
+/** Tests rate limits with nanosecond precision, using a manual clock. */
 class RateTest {
 
     private final ManualHost host = new ManualHost();
@@ -42,7 +42,7 @@ class RateTest {
         assertThat(host.pendingTimers()).isZero();
     }
 
-    /** Runs {@code attempts} attempts one after the other, each when its turn has come, and records when they begin. */
+    /** Runs {@code attempts} attempts in sequence, advancing the clock until each gets its token, and records their start times. */
     private void runAttempts(Rate rate, int attempts) throws InterruptedException {
         runAttempts(rate, host, attempts);
     }
@@ -91,7 +91,7 @@ class RateTest {
     }
 
     @Test
-    void a_call_without_a_run_waits_for_its_turn_too() throws Exception {
+    void a_direct_call_outside_a_run_also_waits_for_a_token() throws Exception {
         var leaping = new LeapingHost();
         Rate rate = Rate.of(100, ofSeconds(1));
 
@@ -105,7 +105,7 @@ class RateTest {
     }
 
     @Test
-    void P3_a_call_in_a_cancelled_context_does_not_run_and_uses_no_turn() throws Exception {
+    void P3_a_call_in_a_cancelled_context_does_not_run_and_consumes_no_token() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
 
         host.run(() -> {
@@ -118,7 +118,7 @@ class RateTest {
     }
 
     @Test
-    void unused_turns_allow_a_burst_up_to_its_limit() throws InterruptedException {
+    void unused_tokens_accumulate_up_to_the_burst_size() throws InterruptedException {
         Rate rate = Rate.of(100, ofSeconds(1)).burst(3);
 
         runAttempts(rate, 5);
@@ -131,7 +131,7 @@ class RateTest {
     }
 
     @Test
-    void all_attempts_of_a_burst_begin_at_once_however_long_the_period() throws Exception {
+    void a_whole_burst_starts_immediately_even_if_the_period_is_very_long() throws Exception {
         for (Duration period : List.of(ofDays(36_500), ofDays(365 * 140), ofSeconds(Long.MAX_VALUE))) {
             Rate rate = Rate.of(1, period).burst(10);
             long start = host.nanoTime();
@@ -154,7 +154,7 @@ class RateTest {
     }
 
     @Test
-    void attempts_begin_in_order_of_arrival_across_all_calls() throws Exception {
+    void attempts_start_in_arrival_order_across_all_calls() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
         List<Thread> threads = new ArrayList<>();
 
@@ -181,7 +181,7 @@ class RateTest {
     }
 
     @Test
-    void P4_when_a_waiter_gives_up_the_next_ones_move_up() throws Exception {
+    void P4_interrupted_waiters_do_not_delay_the_waiters_behind_them() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
         List<Thread> threads = new ArrayList<>();
 
@@ -203,7 +203,7 @@ class RateTest {
     }
 
     @Test
-    void P4_a_run_cancelled_while_its_tasks_wait_uses_no_future_turns() throws Exception {
+    void P4_tasks_cancelled_while_waiting_consume_no_tokens() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
         Thread clock = Thread.ofVirtual().start(() -> {
             awaitWaiting(rate, 999);
@@ -226,11 +226,11 @@ class RateTest {
     }
 
     @Test
-    void P4_a_turn_given_to_a_waiter_that_is_being_cancelled_is_returned() throws Exception {
+    void P4_a_token_granted_to_a_waiter_that_is_being_cancelled_is_returned() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
         CancellableContextNode context = host.call(() -> new CancellableContextNode(CurrentContext.node()));
         host.run(() -> rate.run(() -> {}));
-        // Runs in the cancelling thread when the context has its cause and before any wait has ended.
+        // Grants the token on the cancelling thread, after the context's cause is set but before the waiter is woken.
         Context.Registration registration = context.onCancelled(() -> host.advance(ofSeconds(1)));
 
         Thread waiter = Thread.ofVirtual().start(() -> {
@@ -247,9 +247,9 @@ class RateTest {
         assertThat(begunAt).as("the returned turn can be used at once").containsExactly(-1L, 1_000_000_000L);
     }
 
-    /** The limiter must not catch up on the delay: two attempts would begin almost together. */
+    /** The limiter must not try to make up for the delay, because two attempts would then start almost simultaneously. */
     @Test
-    void the_next_turn_after_a_late_timer_comes_a_full_interval_later() throws InterruptedException {
+    void attempts_stay_a_full_interval_apart_when_the_timer_fires_late() throws InterruptedException {
         Rate rate = Rate.of(10, ofSeconds(1));
         var skewed = new SkewedHost();
         List<Thread> threads = startWaiting(rate, skewed, 3);
@@ -283,12 +283,12 @@ class RateTest {
     }
 
     @Test
-    void the_next_turn_after_a_thread_that_begins_late_comes_a_full_interval_later() throws InterruptedException {
+    void attempts_stay_a_full_interval_apart_when_a_thread_starts_late() throws InterruptedException {
         Rate rate = Rate.of(10, ofSeconds(1));
         List<Thread> threads = startWaiting(rate, host, 2);
         Thread first = threads.getFirst();
 
-        synchronized (limiter(rate)) { // the thread is given its turn, but cannot begin
+        synchronized (limiter(rate)) { // the first thread gets its token, but this lock keeps it from starting
             host.advance(ofMillis(100));
             host.advance(ofMillis(70));
         }
@@ -302,7 +302,7 @@ class RateTest {
     }
 
     @Test
-    void after_a_late_timer_no_more_attempts_begin_at_once_than_the_burst_allows() throws InterruptedException {
+    void a_late_timer_does_not_release_more_attempts_than_the_burst_allows() throws InterruptedException {
         Rate rate = Rate.of(10, ofSeconds(1)).burst(2);
         host.run(() -> rate.run(() -> {}));
         List<Thread> threads = startWaiting(rate, host, 5);
@@ -324,7 +324,7 @@ class RateTest {
         assertThat(begunAt).containsExactly(450_000_000L, 450_000_000L, 550_000_000L, 650_000_000L, 750_000_000L);
     }
 
-    /** An interval can pass while the limiter reads the clock. It must not start again each time. */
+    /** A whole interval can pass while the limiter reads the clock. The limiter must not start over every time that happens. */
     @Test
     void P4_an_interval_shorter_than_a_clock_read_does_not_hang() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 10_000).boxed().toList();
@@ -353,7 +353,7 @@ class RateTest {
     }
 
     @Test
-    void a_rate_starts_anew_whenever_its_host_changes() throws InterruptedException {
+    void a_rate_limit_is_reset_whenever_its_host_changes() throws InterruptedException {
         Rate rate = Rate.of(1, ofDays(1));
         var other = new ManualHost();
         long start = ofDays(30_000).toNanos();
@@ -388,7 +388,7 @@ class RateTest {
     }
 
     @Test
-    void a_sliding_window_has_no_burst() {
+    void a_sliding_window_rejects_a_burst_setting() {
         Rate window = Rate.slidingWindow(17, ofSeconds(30));
 
         assertThatThrownBy(() -> window.burst(17))

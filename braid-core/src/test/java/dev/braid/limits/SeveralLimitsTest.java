@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Several rates, or several pools, in one policy. */
+/** Tests policies with several rate limits or several permit pools. */
 class SeveralLimitsTest {
 
     private static final FanOut ALL = FanOut.unlimited();
 
     @Test
-    void a_rate_per_second_holds_after_a_wait_for_the_daily_quota() {
+    void a_per_second_limit_still_applies_after_a_wait_for_the_daily_quota() {
         inManySchedules(simulation -> {
             FanOut policy = ALL.withRate(Rate.slidingWindow(2, ofSeconds(1)), Rate.slidingWindow(4, ofDays(1)));
 
@@ -43,7 +43,7 @@ class SeveralLimitsTest {
     }
 
     @Test
-    void a_wait_for_one_rate_does_not_block_the_other_users_of_another() {
+    void waiting_for_a_daily_quota_does_not_block_other_users_of_a_shared_rate_limit() {
         inManySchedules(simulation -> {
             Rate shared = Rate.of(1, ofSeconds(1));
             FanOut tenant = ALL.withRate(shared, Rate.slidingWindow(2, ofDays(1)));
@@ -92,7 +92,7 @@ class SeveralLimitsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void P4_random_combinations_of_limits_finish_and_exceed_none(int seed) {
+    void P4_calls_with_random_combinations_of_limits_finish_without_exceeding_any_limit(int seed) {
         var random = new Random(seed);
         List<CheckedLimits> limits = Stream.generate(() -> new CheckedLimits(random)).limit(3).toList();
 
@@ -118,7 +118,7 @@ class SeveralLimitsTest {
     }
 
     @Test
-    void a_second_call_replaces_all_earlier_limits_of_its_kind() {
+    void calling_withRate_or_withPermits_again_replaces_the_earlier_limits() {
         Rate rate = Rate.of(1, ofSeconds(1));
         Permits pool = Permits.of(1).withName("a");
         FanOut several = ALL.withRate(Rate.of(2, ofSeconds(1)), rate).withPermits(pool, Permits.of(1).withName("b"));
@@ -128,7 +128,7 @@ class SeveralLimitsTest {
     }
 
     @Test
-    void the_same_limit_twice_is_rejected() {
+    void passing_the_same_limit_twice_is_rejected() {
         Rate rate = Rate.of(1, ofSeconds(1));
         Permits pool = Permits.of(2);
 
@@ -136,7 +136,7 @@ class SeveralLimitsTest {
         assertThatThrownBy(() -> ALL.withPermits(pool, pool.weighing(2))).hasMessageContainingAll("withPermits", "pass it once");
     }
 
-    /** A pool and a rate of random sizes, with independent checks that they hold. */
+    /** A randomly sized pool and rate limit, with independent checks that neither is exceeded. */
     private static final class CheckedLimits {
 
         private record Start(long at, int cost) {}

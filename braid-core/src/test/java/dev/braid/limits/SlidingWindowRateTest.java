@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rates for quotas: never too many attempts in any window, and none later than necessary. */
+/** A sliding window never admits more attempts than its quota in any period, and never delays an attempt longer than necessary. */
 class SlidingWindowRateTest {
 
     /**
-     * An attempt of a random test. Attempts arrive and begin at even times and give up at odd ones, so that no two events are simultaneous
-     * whose order matters.
+     * An attempt in a randomized test. Attempts arrive and start at even times and time out at odd times, so a start never races with a
+     * timeout.
      */
     private record Attempt(long arrives, long givesUp) {}
 
@@ -39,7 +39,7 @@ class SlidingWindowRateTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void P8_attempts_of_several_policies_begin_as_soon_as_no_window_has_too_many(int seed) {
+    void P8_attempts_from_several_policies_start_as_soon_as_the_quota_allows(int seed) {
         Random random = new Random(seed);
         int permits = 1 + random.nextInt(6);
         long period = 2 * (1 + random.nextLong(random.nextBoolean() ? 5 : 1_000_000_000_000L));
@@ -99,7 +99,7 @@ class SlidingWindowRateTest {
     }
 
     @Test
-    void the_period_is_counted_from_the_real_start_of_a_thread_that_begins_late() throws InterruptedException {
+    void the_period_is_measured_from_the_actual_start_of_a_delayed_attempt() throws InterruptedException {
         var host = new ManualHost();
         Rate rate = Rate.slidingWindow(1, ofMillis(100));
         List<Long> begunAt = Collections.synchronizedList(new ArrayList<>());
@@ -112,7 +112,7 @@ class SlidingWindowRateTest {
             }
         });
 
-        synchronized (limiter(rate)) { // the first thread is given its turn, but cannot begin
+        synchronized (limiter(rate)) { // the first thread gets its token, but this lock keeps it from starting
             host.advance(ofMillis(100));
             host.advance(ofMillis(70));
         }

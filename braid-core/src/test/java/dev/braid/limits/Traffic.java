@@ -12,7 +12,7 @@ import dev.braid.support.Simulation;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
 
-/** Requests that arrive at random in virtual time, however slowly they are answered. */
+/** An open-loop load generator. Requests arrive at random in virtual time, regardless of how slowly they are served. */
 final class Traffic {
 
     private static final int WARM_UP_SECONDS = 3;

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rate must not hold back tokens that attempts could use. */
+/** A rate limit must not withhold tokens that waiting attempts could use. */
 class WastedTokensTest {
 
     @ParameterizedTest(name = "timeout of {0} s")
     @CsvSource({"30, 1", "90, 60"})
-    void small_prompts_pass_a_large_one_only_if_it_cannot_start_before_its_deadline(int timeout, long smallStartsAt) {
+    void small_prompts_overtake_a_large_prompt_only_if_it_cannot_start_before_its_deadline(int timeout, long smallStartsAt) {
         inManySchedules(simulation -> {
             FanOut prompts = FanOut.unlimited().withRate(Rate.slidingWindow(100, ofSeconds(60)).weighing(Integer::longValue));
             prompts.forEach(List.of(40), _ -> {});
@@ -32,7 +32,7 @@ class WastedTokensTest {
     }
 
     @Test
-    void a_large_prompt_that_was_passed_starts_if_a_refund_makes_room() {
+    void a_skipped_large_prompt_still_starts_if_a_refund_frees_enough_tokens() {
         inManySchedules(simulation -> {
             Rate rate = Rate.slidingWindow(100, ofSeconds(60)).weighing(Integer::longValue);
             startPrompt(simulation, rate, 40, () -> rate.settle(10));
@@ -45,7 +45,7 @@ class WastedTokensTest {
     }
 
     @Test
-    void a_large_prompt_is_not_passed_while_a_running_one_may_still_refund_enough() {
+    void a_large_prompt_is_not_overtaken_while_a_running_prompt_may_still_refund_enough_tokens() {
         inManySchedules(simulation -> {
             Rate rate = Rate.slidingWindow(100, ofSeconds(60)).weighing(Integer::longValue);
             FanOut timed = FanOut.unlimited().withRate(rate).withTimeout(ofSeconds(30));
@@ -62,7 +62,7 @@ class WastedTokensTest {
 
     @ParameterizedTest(name = "paused for {0} s")
     @CsvSource({"1, 5", "9, 10"})
-    void the_refund_of_a_running_prompt_speeds_up_the_recovery_from_a_pause(int pause, long nextStartsAt) {
+    void a_refund_from_a_running_prompt_speeds_up_recovery_from_a_pause(int pause, long nextStartsAt) {
         inManySchedules(simulation -> {
             Rate rate = tokenPerSecond();
             startPrompt(simulation, rate, 50, () -> rate.settle(10));
@@ -77,7 +77,7 @@ class WastedTokensTest {
 
     @ParameterizedTest(name = "settled with {0}")
     @ValueSource(ints = {0, 10})
-    void the_refund_of_the_rejected_prompt_goes_to_the_rate_but_does_not_speed_up_the_recovery(int charged) {
+    void a_refund_from_the_prompt_that_caused_the_pause_is_credited_but_does_not_speed_up_recovery(int charged) {
         inManySchedules(simulation -> {
             Rate rate = Rate.slidingWindow(100, ofSeconds(100)).weighing(Integer::longValue);
             FanOut prompts = FanOut.unlimited().withRate(rate);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** A key or cost function for another element type fails every task, which a tolerant policy would hide. */
+/**
+ * A key or cost function that expects the wrong element type fails every task. A policy that tolerates failures would hide this mistake, so
+ * Braid logs it.
+ */
 class WrongElementTypeTest {
 
     private static final FanOut TOLERANT = FanOut.limit(2).toleratingAll();
@@ -34,7 +37,7 @@ class WrongElementTypeTest {
 
     @ParameterizedTest
     @FieldSource("MISMATCHED")
-    void each_function_is_logged_once_and_the_result_is_unchanged(FanOut policy) throws Exception {
+    void a_mismatched_function_is_logged_once_and_the_call_still_returns_normally(FanOut policy) throws Exception {
         var calls = new AtomicInteger();
 
         policy.forEach(URLS, _ -> calls.incrementAndGet());

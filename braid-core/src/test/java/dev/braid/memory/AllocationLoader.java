@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Loads a second copy of Braid, with a call of {@link Allocations#beforeAllocation()} before each allocation, and before each call of the
- * JDK that may allocate. The test classes of this package are loaded again, too, but unchanged, so that they use that copy.
+ * Loads a second copy of Braid that calls {@link Allocations#beforeAllocation()} before each allocation, and before each JDK call that may
+ * allocate. The test classes in this package are also reloaded, without instrumentation, so that they use that copy.
  */
 final class AllocationLoader extends ClassLoader {
 
@@ -31,7 +31,7 @@ final class AllocationLoader extends ClassLoader {
     private static final ClassDesc ALLOCATIONS = ClassDesc.of(Allocations.class.getName());
     private static final MethodTypeDesc NO_ARGUMENTS_VOID = MethodTypeDesc.of(ConstantDescs.CD_void);
 
-    /** Calls of these packages do not allocate, or handle a full heap themselves, as subscribers must. */
+    /** Calls into these packages either do not allocate, or handle a full heap themselves, as {@code Flow} subscribers must. */
     private static final List<String> EXEMPT_PACKAGES =
             List.of("dev/braid/", "java/util/concurrent/Flow", "java/util/function/", "java/util/concurrent/atomic/",
                     "java/util/concurrent/locks/");
@@ -95,7 +95,7 @@ final class AllocationLoader extends ClassLoader {
     private static boolean allocates(CodeElement element) {
         return switch (element) {
             case NewObjectInstruction _, NewPrimitiveArrayInstruction _, NewReferenceArrayInstruction _, NewMultiArrayInstruction _ -> true;
-            case InvokeDynamicInstruction dynamic -> dynamic.typeSymbol().parameterCount() > 0; // else one instance is reused
+            case InvokeDynamicInstruction dynamic -> dynamic.typeSymbol().parameterCount() > 0; // non-capturing lambdas are cached
             case InvokeInstruction call -> call.opcode() != Opcode.INVOKESPECIAL && mayAllocate(call);
             default -> false;
         };

@@ -12,22 +12,28 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a {@link SmallRun} or {@link SmallPipeline} repeatedly; each time, a later allocation in Braid fails as if the heap were full. */
+/**
+ * Calls a {@link SmallRun} or {@link SmallPipeline} repeatedly, and injects an {@link OutOfMemoryError} at a later allocation each time.
+ */
 final class AllocationSweep {
 
     private static final AllocationLoader LOADER = new AllocationLoader();
 
     /**
-     * Enough calls that all classes are initialized and linked before allocations fail: a class whose initialization fails stays unusable.
+     * The number of warmup calls. All classes must be linked and initialized before allocations start to fail, because a class whose
+     * initialization fails stays unusable.
      */
     private static final int WARM_UP = 10;
 
-    /** Used only by tasks that take longer than a time slice, as they may at any time on a busy machine, and so not by each warmup. */
+    /**
+     * A class that the warmup may miss, so it is initialized explicitly. Braid uses it only when a task exceeds its time slice, which can
+     * happen at any time on a busy machine.
+     */
     private static final String ONLY_IF_SLOW = "dev.braid.internal.host.CarrierTurns";
 
     /**
-     * The sweep ends after this many calls in a row in which no allocation failed, because the last allocation has been passed. One call is
-     * not enough: how many allocations a call makes depends on its threads.
+     * The sweep stops once this many consecutive calls finish before they reach the failing allocation. One call is not enough, because the
+     * number of allocations depends on thread scheduling.
      */
     private static final int MAX_CALLS_WITHOUT_FAILURE = 3;
 
@@ -48,11 +54,11 @@ final class AllocationSweep {
     }
 
     /**
-     * Returns a description of the first call that misbehaved; null if each call returned the right answer or threw because of the full
-     * heap, and left nothing behind.
+     * Returns a description of the first call that misbehaved, or null if there was none. A call must return the right answer or throw
+     * because of the full heap, and must leak nothing.
      *
-     * @param step the distance between the first failing allocations of two successive calls
-     * @param times how many allocations in a row fail
+     * @param step the number of allocations by which the point of failure advances from one call to the next
+     * @param times the number of consecutive allocations that fail
      */
     @Nullable String firstFault(int step, int times) throws Exception {
         for (int i = 0; i < WARM_UP; i++) {
@@ -79,7 +85,7 @@ final class AllocationSweep {
         return null;
     }
 
-    /** Runs the call in a thread of its own and returns the exception that it throws; null if it returns. */
+    /** Runs the call on a new thread, and returns its exception, or null if it completes normally. */
     private @Nullable Throwable callAndCatch() throws InterruptedException {
         var result = new FutureTask<>(call::call);
         Thread caller = Thread.ofPlatform().daemon().name("caller").start(result);
@@ -92,8 +98,8 @@ final class AllocationSweep {
     }
 
     /**
-     * Waits until nothing is left behind, and returns a description of what still is after the timeout. A run that never started, or whose
-     * stream was closed, may leave the list of runs shortly after the call.
+     * Waits for all runs, permits and resources to be released, and describes any that remain at the timeout. A run that never started, or
+     * whose stream was closed, may still be listed for a moment after the call returns.
      */
     private String awaitNoLeftovers() throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

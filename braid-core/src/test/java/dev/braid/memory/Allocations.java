@@ -3,18 +3,15 @@ package dev.braid.memory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Simulates a full heap: a number of successive allocations in Braid fail. Called by the classes that an {@link AllocationLoader} has
- * loaded.
- */
-@SuppressWarnings("StaticAssignmentOfThrowable") // as the JVM does
+/** Simulates a full heap by making consecutive allocations in Braid fail. {@link AllocationLoader} inserts the calls to this class. */
+@SuppressWarnings("StaticAssignmentOfThrowable") // the JVM also reuses a preallocated OutOfMemoryError
 public final class Allocations {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     /**
-     * The number, from 1, of the first allocation that fails; those up to {@link #until}, exclusive, fail, too. {@code Integer.MAX_VALUE}
-     * if none fails. Written by the test, while nothing runs.
+     * The 1-based index of the first allocation to fail, or {@code Integer.MAX_VALUE} if none should. Allocations keep failing up to
+     * {@link #until}, exclusive. The test writes this field while no call is running.
      */
     private static volatile int from = Integer.MAX_VALUE;
 
@@ -23,12 +20,12 @@ public final class Allocations {
     /** The one instance that all failing allocations throw, as the JVM does when it has no memory for a new one. */
     private static volatile OutOfMemoryError error = new OutOfMemoryError();
 
-    /** The stack of the first allocation that failed; written by the thread that made it. */
+    /** The stack trace of the first failed allocation, written by the allocating thread. */
     private static volatile @Nullable Throwable firstFailure;
 
     private Allocations() {}
 
-    /** Throws an {@link OutOfMemoryError} if the allocation that follows is to fail. */
+    /** Throws an {@link OutOfMemoryError} if the next allocation should fail. */
     public static void beforeAllocation() {
         if (from == Integer.MAX_VALUE) {
             return;
@@ -42,7 +39,7 @@ public final class Allocations {
         }
     }
 
-    /** Lets {@code times} allocations fail, after {@code before} others have succeeded. */
+    /** Makes {@code times} allocations fail once {@code before} allocations have succeeded. */
     static void failAfter(int before, int times) {
         firstFailure = null;
         error = new OutOfMemoryError("after " + before + " allocations, for " + times);
@@ -51,7 +48,7 @@ public final class Allocations {
         from = before + 1;
     }
 
-    /** Lets all allocations succeed again. Returns the stack of the first that failed; null if none did. */
+    /** Stops injecting failures, and returns the stack trace of the first failed allocation, or null if none failed. */
     static @Nullable Throwable stopFailing() {
         from = Integer.MAX_VALUE;
         return firstFailure;

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Jobs that pass each of their rows to a function, and return only if it has accepted all of them. There is one for each form and sink. */
+/** One job for each form and sink. A job passes every row to a function, and must return normally only if all rows succeed. */
 public enum ColdJob {
     FOR_EACH(step -> policy().forEach(rows(), step::apply)),
     FOR_EACH_OF_A_STREAM(step -> policy().forEach(rows().stream(), step::apply)),
@@ -87,7 +87,7 @@ public enum ColdJob {
         Integer apply(Integer row);
     }
 
-    /** Runs the job, and calls {@code halfway} for the row in the middle. */
+    /** Runs the job, and calls {@code halfway} for the middle row. */
     public void run(Runnable halfway) throws Exception {
         body.run(row -> {
             if (row == ROWS / 2) {

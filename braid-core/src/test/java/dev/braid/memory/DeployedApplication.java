@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** An application with Braid among its own classes, which uses most of Braid's features in one request. */
+/** An application that bundles Braid, and uses most of Braid's features in one request. */
 public final class DeployedApplication implements Callable<Integer> {
 
     private static final FanOut POLICY = FanOut.limit(2)

@@ -54,7 +54,7 @@ class DroppedResultsTest {
             throw new OutOfMemoryError("Java heap space");
         }
 
-        /** Tries more than once, because the sink may still be adding the last result. */
+        /** Returns whether garbage collection frees the results. Retries, because the sink may still be adding the last result. */
         private static boolean awaitFreeHeap() {
             return IntStream.range(0, 200).anyMatch(_ -> {
                 System.gc();

@@ -18,31 +18,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The first failure in a JVM may be an {@link OutOfMemoryError}, and handling it then needs classes that there is no memory to load. Runs
- * used to lose such a failure, and returned with half of their work missing. Nothing has failed or been cancelled before these jobs.
+ * The first failure in a JVM may be an {@link OutOfMemoryError}, which leaves no memory to load the classes that handle failures. The run
+ * must still throw, rather than return with half of its work missing. Each job uses a fresh copy of Braid, in which nothing has failed or
+ * been cancelled yet.
  */
 @Tag("slow")
 class FirstFailureTest {
 
     @ParameterizedTest
     @EnumSource(ColdJob.class)
-    void P2_a_job_throws_even_if_no_class_can_be_loaded_for_its_failure(ColdJob job) throws Exception {
+    void P2_a_job_throws_even_if_the_classes_that_handle_its_failure_cannot_be_loaded(ColdJob job) throws Exception {
         for (int failingLoads : new int[] {1, 2, 3, 5, 10}) {
             var loader = new ColdLoader();
             Class<?> type = loader.loadClass(ColdJob.class.getName());
             Object coldJob = type.getMethod("valueOf", String.class).invoke(null, job.name());
             Method run = type.getMethod("run", Runnable.class);
-            run.invoke(coldJob, (Runnable) () -> {}); // an earlier step of the program
+            run.invoke(coldJob, (Runnable) () -> {}); // a successful run first, which loads the classes for the normal path
 
             assertThatThrownBy(() -> run.invoke(coldJob, (Runnable) () -> loader.runOutOfMemory(failingLoads)), "%d loads", failingLoads)
                     .isInstanceOf(InvocationTargetException.class);
         }
     }
 
-    /** The JDK may lose a virtual thread when the heap is full, so a job that hangs is within the guarantees. One that returns is not. */
+    /** The JDK may lose a virtual thread when the heap is full, so the guarantees allow the job to hang, but not to return normally. */
     @ParameterizedTest
     @EnumSource(names = {"FOR_EACH", "FAILING_INPUT", "MAP", "STREAM", "SCOPE", "PIPELINE_FOR_EACH", "PIPELINE_COUNT"})
-    void P2_a_job_that_fills_the_heap_of_a_new_JVM_does_not_return(ColdJob job) throws Exception {
+    void P2_a_job_that_fills_the_heap_of_a_new_JVM_does_not_return_normally(ColdJob job) throws Exception {
         assertThat(SmallJvm.run(List.of("-XX:+UseG1GC", "-Xmx32m"), Program.class, job.name())).isEqualTo("returned\n");
     }
 
@@ -102,7 +103,7 @@ class FirstFailureTest {
         public static void main(String[] arguments) throws Exception {
             ColdJob job = ColdJob.valueOf(arguments[0]);
             run(job, () -> {});
-            LockSupport.parkNanos(0); // links the class for the watchdog while there is memory
+            LockSupport.parkNanos(0); // links LockSupport for the watchdog thread while memory is still available
             Thread.ofPlatform().daemon().start(() -> {
                 LockSupport.parkNanos(HANG_NANOS);
                 halt();
@@ -116,7 +117,7 @@ class FirstFailureTest {
                     CACHE.set(null);
                     Runtime.getRuntime().halt(0);
                 } catch (Error full) {
-                    // a task is still filling the heap
+                    // A task is still filling the heap, so try again.
                 }
             }
         }

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 /**
- * Runs that need more than 64 MB. They use {@code threadPerTask}, because JDK 25 may lose a virtual thread in a timed wait when the heap is
- * full.
+ * Scenarios that exhaust a 64 MB heap. They use {@code threadPerTask}, because JDK 25 may lose a virtual thread in a timed wait when the
+ * heap is full.
  */
 enum FullHeap {
     RESULTS_THAT_DO_NOT_FIT {
@@ -43,11 +43,11 @@ enum FullHeap {
             }
         }
     },
-    /** Linking a VarHandle call site allocates, so the first release in a JVM is the one at risk. */
+    /** Linking a VarHandle call site allocates memory, so the first permit release in a JVM could fail on a full heap. */
     FIRST_RELEASE_OF_A_PERMIT {
         @Override
         void run() throws InterruptedException {
-            Permits permits = Permits.adaptive(1, 2); // releases under the lock, as a pool with waiters does
+            Permits permits = Permits.adaptive(1, 2); // an adaptive pool releases under its lock, like a pool with waiters
             var ballast = new AtomicReference<>(new Object());
             try {
                 permits.run(() -> {

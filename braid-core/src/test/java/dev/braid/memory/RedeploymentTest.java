@@ -13,19 +13,19 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The thread that finds lost streams kept the class loader and the thread-locals of the first caller forever. */
+/** Braid's background threads, such as the leaked-stream detector, must not retain the first caller's class loader or thread-locals. */
 @Tag("slow")
 class RedeploymentTest {
 
     private static final InheritableThreadLocal<Object> USER = new InheritableThreadLocal<>();
 
     @Test
-    void an_undeployed_application_can_be_garbage_collected_with_its_braid_and_its_thread_locals() throws Exception {
+    void an_undeployed_application_that_bundles_Braid_can_be_garbage_collected() throws Exception {
         assertCollected(deploy(ClassLoader.getPlatformClassLoader(), locationOf(FanOut.class), locationOf(DeployedApplication.class)));
     }
 
     @Test
-    void a_shared_braid_does_not_retain_the_first_application_that_called_it() throws Exception {
+    void a_shared_copy_of_Braid_does_not_retain_the_first_application_that_called_it() throws Exception {
         try (var shared = new URLClassLoader(new URL[] {locationOf(FanOut.class)}, ClassLoader.getPlatformClassLoader())) {
             assertCollected(deploy(shared, locationOf(DeployedApplication.class)));
         }

@@ -192,7 +192,7 @@ public enum SmallPipeline implements Callable<@Nullable Object> {
         }
     };
 
-    /** Checks that the pipeline gives all of {@link SmallRun#NUMBERS}, in any order. */
+    /** Checks that the pipeline emits all of {@link SmallRun#NUMBERS}, in any order. */
     private static Object requireAllNumbers(Pipeline<Integer> pipeline) throws InterruptedException {
         return requireEqual(Set.copyOf(NUMBERS), Set.copyOf(pipeline.toList()));
     }

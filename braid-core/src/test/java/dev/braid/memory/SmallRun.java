@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of Braid with few tasks. Each checks its own result. */
+/** Braid calls with only a few tasks. Each call checks its own result. */
 public enum SmallRun implements Callable<@Nullable Object> {
     MAP {
         @Override
@@ -306,10 +306,10 @@ public enum SmallRun implements Callable<@Nullable Object> {
     private static final Permits SHARED_PERMITS = Permits.of(2);
     private static final Rate FAST_RATE = Rate.of(1_000, ofSeconds(1)).burst(4);
 
-    /** How many resources of pipelines are open. */
+    /** The number of pipeline resources that are currently open. */
     static final AtomicInteger OPEN_RESOURCES = new AtomicInteger();
 
-    /** Describes running runs, missing permits and open resources. Empty if runs that are over have left nothing behind. */
+    /** Describes any live runs, unreleased permits and open resources. Returns an empty string if nothing has leaked. */
     public static String findLeftovers() {
         List<String> leftovers = new ArrayList<>();
         FanOut.running().forEach(run -> leftovers.add(run.toString()));
@@ -337,7 +337,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         return number;
     }
 
-    /** Returns a function that fails in the second task that starts, and waits in all others until they are cancelled. */
+    /** Returns a function that throws in the second task to start, and blocks in every other task until it is cancelled. */
     private static TaskConsumer<Integer, Exception> failSecondTask() {
         var begun = new AtomicInteger();
         return i -> {

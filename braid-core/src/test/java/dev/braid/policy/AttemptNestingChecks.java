@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The checks of {@link NestingTableTest} for policies that wrap an attempt, and for the deadline around them. */
+/** The {@link NestingTableTest} checks for options that wrap an attempt, and for the deadline that encloses them. */
 final class AttemptNestingChecks {
 
     private static final FanOut ANY = FanOut.unlimited();
@@ -38,14 +38,14 @@ final class AttemptNestingChecks {
         assertThat(permits.waiting()).isZero();
     }
 
-    /** Returns a rate of one turn in five seconds, whose first turn is used up. */
+    /** Returns a rate limit of one token every five seconds, with its first token already consumed. */
     private static Rate usedRate() throws InterruptedException {
         Rate rate = Rate.of(1, ofSeconds(5));
         rate.run(() -> {});
         return rate;
     }
 
-    // The deadline around
+    // Options nested inside the deadline
 
     static void no_backoff_outlasts_the_deadline(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(1)).withRetry(Retry.times(1).backoff(ofMinutes(1)));
@@ -57,7 +57,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.seconds()).isZero();
     }
 
-    static void both_attempts_end_at_the_deadline(Simulation simulation) {
+    static void both_attempts_are_cancelled_at_the_deadline(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(2)).withHedge(ofSeconds(1));
 
         assertThatThrownBy(() -> policy.forEach(List.of(1), task -> {
@@ -83,7 +83,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).isEmpty();
     }
 
-    static void no_wait_for_a_turn_outlasts_the_deadline(Simulation simulation) throws Exception {
+    static void no_wait_for_a_token_outlasts_the_deadline(Simulation simulation) throws Exception {
         Rate rate = usedRate();
 
         assertThatThrownBy(() -> ANY.withTimeout(ofSeconds(1)).withRate(rate).forEach(List.of("begun"), simulation::note))
@@ -94,7 +94,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("next at 5");
     }
 
-    static void the_sooner_of_deadline_and_timeout_ends_the_attempt(Simulation simulation) {
+    static void the_earlier_of_the_deadline_and_the_timeout_cancels_the_attempt(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(2));
 
         assertThatThrownBy(() -> policy.withTaskTimeout(ofSeconds(1)).forEach(List.of(20), Simulation::sleep))
@@ -107,9 +107,9 @@ final class AttemptNestingChecks {
                 .isInstanceOf(DeadlineExceededException.class);
     }
 
-    // Retry around
+    // Options nested inside a retry
 
-    static void each_attempt_is_hedged_anew(Simulation simulation) throws Exception {
+    static void each_attempt_is_hedged_separately(Simulation simulation) throws Exception {
         FanOut policy = ANY.withRetry(Retry.times(1)).withHedge(ofSeconds(1));
 
         List<Outcome<String>> outcomes = policy.outcomes(List.of(1), task -> {
@@ -125,14 +125,14 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 1", "begun at 4", "begun at 5");
     }
 
-    static void a_backoff_holds_no_permit(Simulation simulation) {
+    static void no_permit_is_held_during_a_backoff(Simulation simulation) {
         Permits permits = Permits.of(2);
         FanOut policy = ANY.withRetry(Retry.times(1).backoff(ofSeconds(10)))
                 .withPermits(permits)
                 .withObserver(new Observer() {
                     @Override
                     public void taskRetried(Task task, Outcome<?> attempt, Duration backOff) {
-                        takeInBackOff(permits, simulation); // succeeds only if this thread holds none
+                        takeInBackOff(permits, simulation); // succeeds only if this thread holds no permit
                     }
                 });
 
@@ -155,7 +155,7 @@ final class AttemptNestingChecks {
         }
     }
 
-    static void each_attempt_takes_a_turn(Simulation simulation) {
+    static void each_attempt_consumes_a_token(Simulation simulation) {
         Rate rate = Rate.of(1, ofSeconds(5));
 
         assertThatThrownBy(() -> ANY.withRetry(Retry.times(2)).withRate(rate).forEach(List.of(1), task -> {
@@ -166,7 +166,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 5", "begun at 10");
     }
 
-    static void each_attempt_has_the_whole_timeout(Simulation simulation) throws Exception {
+    static void each_attempt_gets_the_full_timeout(Simulation simulation) throws Exception {
         FanOut policy = ANY.withRetry(Retry.times(1)).withTaskTimeout(ofSeconds(2));
 
         List<String> results = policy.map(List.of(1), task -> {
@@ -181,7 +181,7 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("PT2S at 0", "PT2S at 2");
     }
 
-    // A hedge around
+    // Options nested inside a hedge
 
     static void the_second_attempt_takes_its_own_permits(Simulation simulation) throws Exception {
         Permits permits = Permits.of(2);
@@ -195,7 +195,7 @@ final class AttemptNestingChecks {
         assertFree(permits, 2);
     }
 
-    static void the_second_attempt_takes_its_own_turn(Simulation simulation) throws Exception {
+    static void the_second_attempt_consumes_its_own_token(Simulation simulation) throws Exception {
         Rate rate = Rate.of(1, ofSeconds(5));
 
         simulation.noteAt(3, limiter(rate)::waiting);
@@ -222,9 +222,9 @@ final class AttemptNestingChecks {
         assertThat(simulation.notes()).containsExactly("PT3S at 0", "PT3S at 1", "ended at 3", "ended at 4");
     }
 
-    // Permits and rate around
+    // Options nested inside permits and rate limits
 
-    static void an_attempt_that_waits_for_its_turn_yields_its_permits(Simulation simulation) throws Exception {
+    static void an_attempt_releases_its_permits_while_it_waits_for_a_token(Simulation simulation) throws Exception {
         Permits permits = Permits.of(2);
         Rate rate = usedRate();
 
@@ -235,7 +235,7 @@ final class AttemptNestingChecks {
         assertFree(permits, 2);
     }
 
-    static void permits_are_outside_of_the_timeout(Simulation simulation) throws Exception {
+    static void the_timeout_excludes_the_wait_for_permits_and_does_not_release_them(Simulation simulation) throws Exception {
         Permits permits = heldPermits(simulation);
         FanOut policy = ANY.withPermits(permits).withTaskTimeout(ofSeconds(1));
 
@@ -250,7 +250,7 @@ final class AttemptNestingChecks {
         assertFree(permits, 1);
     }
 
-    static void waiting_for_a_turn_does_not_count_towards_the_timeout(Simulation simulation) throws Exception {
+    static void waiting_for_a_token_does_not_count_toward_the_timeout(Simulation simulation) throws Exception {
         Rate rate = usedRate();
 
         ANY.withRate(rate).withTaskTimeout(ofSeconds(1)).forEach(List.of(1), task -> simulation.note(remaining()));

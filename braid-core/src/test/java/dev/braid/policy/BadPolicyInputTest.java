@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Invalid settings of policies are rejected before any task runs, with the name and the value of the argument. */
+/** Invalid policy settings are rejected before any task runs, with a message that gives the argument's name and value. */
 @NullUnmarked
 class BadPolicyInputTest {
 
@@ -57,7 +57,7 @@ class BadPolicyInputTest {
             Duration.ofNanos(Long.MAX_VALUE),
             Duration.ofNanos(Durations.MAX_NANOS + 1));
 
-    /** A method that takes a duration, with its name in messages; {@code policy} returns a policy to run a task under. */
+    /** A method that takes a duration. Error messages call it {@code name}. {@code policy} invokes it and returns a policy to test. */
     record DurationMethod(String name, Function<Duration, FanOut> policy) {
 
         @Override
@@ -126,7 +126,7 @@ class BadPolicyInputTest {
         }
     }
 
-    /** The task fails and waits for its retries; on this host every timer is due at once. */
+    /** The task always fails, so it goes through every backoff. {@code LeapingHost} fires each timer immediately. */
     @Test
     void P4_the_longest_backoffs_do_not_overflow() {
         for (Duration huge : HUGE) {
@@ -151,7 +151,7 @@ class BadPolicyInputTest {
 
     // Null
 
-    /** The public classes, each with an instance. */
+    /** Returns a sample instance of each public class. */
     private static Map<Class<?>, Object> objects(Scope<?> scope) {
         return Map.of(
                 FanOut.class, ONE,
@@ -167,7 +167,7 @@ class BadPolicyInputTest {
     }
 
     @Test
-    void each_null_argument_is_rejected_by_name_and_nothing_runs() throws Exception {
+    void each_null_argument_is_rejected_with_the_parameter_name_and_nothing_runs() throws Exception {
         var ran = new AtomicInteger();
         List<String> problems = new ArrayList<>();
         List<String> checked = new ArrayList<>();
@@ -195,7 +195,10 @@ class BadPolicyInputTest {
         assertThat(checked).hasSizeGreaterThan(100).contains("map", "withRetry", "fork", "onCancel", "sleep", "race", "call");
     }
 
-    /** Returns what is wrong when the argument at {@code index} is null; null if the method rejects it by name. */
+    /**
+     * Passes null as the argument at {@code index}. Returns null if the method rejects it and names the parameter, or else a description of
+     * the problem.
+     */
     private static String problem(Method method, Object object, int index, AtomicInteger ran) {
         Object[] arguments = new Object[method.getParameterCount()];
         for (int i = 0; i < arguments.length; i++) {

@@ -20,15 +20,15 @@ import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.List;
 
-/** The checks of {@link NestingTableTest} for policies of the whole call: deadline, partial outcomes, tolerance. */
+/** The {@link NestingTableTest} checks for options that apply to the whole call: the deadline, partial outcomes and failure tolerance. */
 final class CallNestingChecks {
 
     private static final FanOut ANY = FanOut.unlimited();
 
-    /** Has a deadline after ten seconds, at which it returns outcomes. */
+    /** A policy that times out after ten seconds and then returns partial outcomes. */
     private static final FanOut PARTIAL = ANY.withTimeout(ofSeconds(10)).withPartialOnDeadline();
 
-    /** Returns a function that notes the task and then sleeps as many seconds as its number. */
+    /** Returns a function that records its argument and then sleeps for that many seconds. */
     private static TaskFunction<Integer, Integer, RuntimeException> sleeping(Simulation simulation) {
         return task -> {
             simulation.note(task);
@@ -44,9 +44,9 @@ final class CallNestingChecks {
         });
     }
 
-    // The deadline around
+    // Options nested inside the deadline
 
-    static void the_deadline_returns_outcomes_and_any_other_cancel_throws(Simulation simulation) throws Exception {
+    static void the_call_returns_outcomes_at_the_deadline_but_throws_on_any_other_cancellation(Simulation simulation) throws Exception {
         List<Outcome<Integer>> outcomes = PARTIAL.outcomes(List.of(1, 20), sleeping(simulation));
 
         assertThat(outcomes.getFirst()).isEqualTo(new Outcome.Success<>(1));
@@ -63,18 +63,18 @@ final class CallNestingChecks {
         assertThat(simulation.seconds()).isEqualTo(15);
     }
 
-    static void the_deadline_is_not_a_failure_to_tolerate(Simulation simulation) {
+    static void a_missed_deadline_is_never_tolerated(Simulation simulation) {
         assertThatThrownBy(() -> ANY.withTimeout(ofSeconds(10)).toleratingAll().map(List.of(1, 20), sleeping(simulation)))
                 .isInstanceOf(DeadlineExceededException.class);
     }
 
-    static void a_task_without_a_slot_never_begins(Simulation simulation) {
+    static void a_task_still_waiting_for_a_slot_at_the_deadline_never_starts(Simulation simulation) {
         assertThatThrownBy(() -> FanOut.limit(1).withTimeout(ofSeconds(10)).map(List.of(20, 1), sleeping(simulation)))
                 .isInstanceOf(DeadlineExceededException.class);
         assertThat(simulation.notes()).containsExactly("20 at 0");
     }
 
-    static void a_task_that_is_set_aside_never_begins(Simulation simulation) {
+    static void a_task_still_deferred_at_the_deadline_starts_only_if_it_came_from_an_iterator(Simulation simulation) {
         FanOut policy = ANY.withTimeout(ofSeconds(10)).withLimitPer(Integer::signum, 1);
 
         assertThatThrownBy(() -> policy.map(List.of(20, 1), sleeping(simulation))).isInstanceOf(DeadlineExceededException.class);
@@ -88,9 +88,9 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("20 at 0", "30 at 10", "2 cancelled at 20");
     }
 
-    // Partial outcomes around
+    // Options nested inside partial outcomes
 
-    static void a_task_that_the_deadline_ends_has_not_failed(Simulation simulation) throws Exception {
+    static void a_task_cancelled_by_the_deadline_does_not_count_as_a_failure(Simulation simulation) throws Exception {
         FanOut none = PARTIAL.tolerating(0);
 
         List<Outcome<Integer>> outcomes = none.outcomes(List.of(1, 20), sleeping(simulation));
@@ -105,7 +105,7 @@ final class CallNestingChecks {
                     return task;
                 }))
                 .isInstanceOf(IOException.class);
-        assertThat(simulation.seconds()).isEqualTo(10); // a failure beyond the tolerance does not wait for the deadline
+        assertThat(simulation.seconds()).isEqualTo(10); // no more time has passed, so the second call failed immediately
     }
 
     static void a_task_without_a_slot_is_cancelled_after_0_attempts(Simulation simulation) throws Exception {
@@ -116,7 +116,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("20 at 0");
     }
 
-    static void a_task_that_was_set_aside_is_cancelled_after_0_attempts(Simulation simulation) throws Exception {
+    static void a_deferred_task_is_cancelled_after_0_attempts(Simulation simulation) throws Exception {
         List<Outcome<Integer>> outcomes =
                 PARTIAL.withLimitPer(Integer::signum, 1).outcomes(List.of(20, 1), sleeping(simulation));
 
@@ -129,7 +129,7 @@ final class CallNestingChecks {
         assertCancelled(taken.getLast(), 1);
     }
 
-    static void the_deadline_cancels_an_attempt_but_a_task_in_its_backoff_has_failed(Simulation simulation) throws Exception {
+    static void the_deadline_cancels_an_attempt_but_a_task_with_no_time_for_its_backoff_fails(Simulation simulation) throws Exception {
         FanOut policy = PARTIAL.withRetry(Retry.times(9).backoff(ofSeconds(4)));
 
         List<Outcome<String>> outcomes = policy.outcomes(List.of("sleeps", "fails"), task -> {
@@ -148,7 +148,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("fails at 0", "sleeps at 0", "fails at 4", "sleeps at 4", "fails at 8");
     }
 
-    static void two_cancelled_attempts_are_one_outcome(Simulation simulation) throws Exception {
+    static void two_cancelled_attempts_yield_one_outcome(Simulation simulation) throws Exception {
         List<Outcome<Integer>> outcomes = PARTIAL.withHedge(ofSeconds(3)).outcomes(List.of(20), task -> {
             simulation.note("begun");
             try {
@@ -163,7 +163,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "begun at 3", "ended at 10", "ended at 10");
     }
 
-    static void a_task_that_waits_for_permits_is_cancelled_and_takes_none(Simulation simulation) throws Exception {
+    static void a_task_waiting_for_permits_is_cancelled_without_acquiring_any(Simulation simulation) throws Exception {
         Permits permits = Permits.of(1);
 
         List<Outcome<Integer>> outcomes = PARTIAL.withPermits(permits).outcomes(List.of(1, 1), task -> {
@@ -177,7 +177,7 @@ final class CallNestingChecks {
         assertThat(permits.available()).isEqualTo(1);
     }
 
-    static void a_task_that_waits_for_its_turn_is_cancelled_and_uses_none(Simulation simulation) throws Exception {
+    static void a_task_waiting_for_a_token_is_cancelled_without_consuming_it(Simulation simulation) throws Exception {
         Rate rate = Rate.of(1, ofSeconds(20));
 
         List<Outcome<Integer>> outcomes = PARTIAL.withRate(rate).outcomes(List.of(1, 1), task -> task);
@@ -202,9 +202,9 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("20 at 0", "20 at 5");
     }
 
-    // A tolerance around
+    // Options nested inside failure tolerance
 
-    /** Sleeps as many seconds as the absolute value of {@code task}, and fails if it is negative. */
+    /** Sleeps for {@code abs(task)} seconds, and then fails if {@code task} is negative. */
     private static Integer failing(int task) throws IOException, InterruptedException {
         sleep(Math.abs(task));
         if (task < 0) {
@@ -225,7 +225,7 @@ final class CallNestingChecks {
     static void a_tolerated_failure_frees_the_slot_of_its_key(Simulation simulation) throws Exception {
         FanOut policy = ANY.tolerating(2).withLimitPer((Integer task) -> 10 / (task - 4), 1);
 
-        policy.forEach(List.of(-6, 4, -6 + 20, 5), task -> { // the key function throws for the second task, which is its failure
+        policy.forEach(List.of(-6, 4, -6 + 20, 5), task -> { // the key function divides by zero for 4, which fails that task
             simulation.note(task);
             failing(task);
         });
@@ -266,7 +266,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("-2 at 0", "3 at 0", "-2 at 1", "3 at 1");
     }
 
-    static void a_tolerated_failure_returns_its_permits(Simulation simulation) throws Exception {
+    static void a_tolerated_failure_releases_its_permits(Simulation simulation) throws Exception {
         Permits permits = Permits.of(2);
 
         ANY.tolerating(1).withPermits(permits.weighing(2)).forEach(List.of(-2, -2, 3), task -> {
@@ -280,7 +280,7 @@ final class CallNestingChecks {
         assertThat(permits.available()).isEqualTo(2);
     }
 
-    static void a_tolerated_failure_has_used_its_turn(Simulation simulation) throws Exception {
+    static void a_tolerated_failure_still_consumes_its_token(Simulation simulation) throws Exception {
         ANY.tolerating(1).withRate(Rate.of(1, ofSeconds(5))).forEach(List.of(1, 2), task -> {
             simulation.note("begun");
             if (simulation.seconds() == 0) {

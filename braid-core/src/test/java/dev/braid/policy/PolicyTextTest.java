@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The text of a policy names each option that was set. */
+/** A policy's {@code toString} lists every option that was set. */
 class PolicyTextTest {
 
     private static Arguments option(UnaryOperator<FanOut> option, String text) {

@@ -14,9 +14,7 @@ import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * The checks of {@link NestingTableTest} for the limit and the limit per key. Tasks are strings, and their key is the first letter.
- */
+/** The {@link NestingTableTest} checks for the concurrency limit and the per-key limit. Tasks are strings, keyed by their first letter. */
 final class SlotNestingChecks {
 
     private static final FanOut ONE = FanOut.limit(1);
@@ -28,7 +26,7 @@ final class SlotNestingChecks {
         sleep(10);
     }
 
-    /** Fails at once in the first ten seconds. */
+    /** Records the task, and throws if the simulation has run for less than ten seconds. */
     private static void failInFirstTenSeconds(Simulation simulation, String task) throws IOException {
         simulation.note(task);
         if (simulation.seconds() < 10) {
@@ -36,9 +34,9 @@ final class SlotNestingChecks {
         }
     }
 
-    // The limit around
+    // Options nested inside the concurrency limit
 
-    static void a_task_that_is_set_aside_takes_no_slot(Simulation simulation) throws Exception {
+    static void a_deferred_task_takes_no_slot(Simulation simulation) throws Exception {
         ONE_PER_KEY.withLimit(2).forEach(List.of("a1", "a2", "b1", "c1"), task -> sleepTenSeconds(simulation, task));
 
         assertThat(simulation.notes().subList(0, 3)).containsExactly("a1 at 0", "b1 at 0", "a2 at 10");
@@ -76,7 +74,7 @@ final class SlotNestingChecks {
         return permits;
     }
 
-    static void the_slot_is_kept_while_waiting_for_a_turn(Simulation simulation) throws Exception {
+    static void the_slot_is_kept_while_waiting_for_a_token(Simulation simulation) throws Exception {
         Rate rate = Rate.of(1, ofSeconds(10));
 
         simulation.noteAt(5, limiter(rate)::waiting);
@@ -85,7 +83,7 @@ final class SlotNestingChecks {
         assertThat(simulation.notes()).containsExactly("begun at 0", "1 at 5", "begun at 10", "begun at 20");
     }
 
-    static void the_slot_outlasts_the_timeout_and_waiting_for_a_slot_does_not_count(Simulation simulation) throws Exception {
+    static void the_timeout_excludes_the_wait_for_a_slot_and_does_not_free_the_slot(Simulation simulation) throws Exception {
         assertSlotOutlastsTimeout(simulation, ONE);
     }
 
@@ -103,22 +101,22 @@ final class SlotNestingChecks {
         assertThat(simulation.notes()).endsWith("a3 at 10", "a4 at 30");
     }
 
-    // The limit per key around
+    // Options nested inside the per-key limit
 
-    static void the_keys_slot_is_kept_during_the_backoff(Simulation simulation) throws Exception {
+    static void the_per_key_slot_is_kept_during_the_backoff(Simulation simulation) throws Exception {
         ONE_PER_KEY.withRetry(Retry.times(1).backoff(ofSeconds(10))).forEach(TASKS, task -> failInFirstTenSeconds(simulation, task));
 
         assertThat(simulation.notes()).containsExactly("a1 at 0", "b1 at 0", "a1 at 10", "a2 at 10", "b1 at 10");
     }
 
-    static void the_second_attempt_takes_no_slot_of_the_key(Simulation simulation) throws Exception {
+    static void the_second_attempt_takes_no_per_key_slot(Simulation simulation) throws Exception {
         ONE_PER_KEY.withHedge(ofSeconds(1)).forEach(TASKS, task -> sleepTenSeconds(simulation, task));
 
         assertThat(simulation.notes())
                 .containsExactly("a1 at 0", "b1 at 0", "a1 at 1", "b1 at 1", "a2 at 10", "a2 at 11");
     }
 
-    static void the_keys_slot_is_kept_while_waiting_for_permits(Simulation simulation) throws Exception {
+    static void the_per_key_slot_is_kept_while_waiting_for_permits(Simulation simulation) throws Exception {
         Permits permits = heldPermits(simulation);
 
         simulation.noteAt(5, permits::waiting);
@@ -127,7 +125,7 @@ final class SlotNestingChecks {
         assertThat(simulation.notes()).containsExactly("2 at 5", "a1 at 10", "a2 at 10", "b1 at 10");
     }
 
-    static void the_keys_slot_is_kept_while_waiting_for_a_turn(Simulation simulation) throws Exception {
+    static void the_per_key_slot_is_kept_while_waiting_for_a_token(Simulation simulation) throws Exception {
         Rate rate = Rate.of(1, ofSeconds(10));
         FanOut.unlimited().withRate(rate).forEach(List.of("first"), simulation::note);
 
@@ -138,7 +136,7 @@ final class SlotNestingChecks {
                 .containsExactly("first at 0", "2 at 5", "begun at 10", "begun at 20", "begun at 30");
     }
 
-    static void the_keys_slot_outlasts_the_timeout_and_being_set_aside_does_not_count(Simulation simulation)
+    static void the_timeout_excludes_the_wait_for_a_per_key_slot_and_does_not_free_the_slot(Simulation simulation)
             throws Exception {
         assertSlotOutlastsTimeout(simulation, ONE_PER_KEY);
     }

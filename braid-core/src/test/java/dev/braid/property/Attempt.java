@@ -3,10 +3,10 @@ package dev.braid.property;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** One call of a task's function, or of a scope's block, with its result and the reasons for which it may have been cancelled. */
+/** Records one invocation of a task's function or a scope's block: its result, and any reasons why it may have been cancelled. */
 final class Attempt {
 
-    /** Stands in place of a task's index if the attempt is the block of a scope. */
+    /** The task index that denotes a scope's block. */
     static final int BLOCK = -1;
 
     private final Call call;
@@ -22,9 +22,9 @@ final class Attempt {
     private int endedAt;
 
     /**
-     * Creates an attempt that begins at {@code now}.
+     * Creates an attempt that starts at {@code now}.
      *
-     * @param round 1 for the first attempt of the task, and one more after each retry; a hedge is in the round of the attempt beside it
+     * @param round 1 for the task's first attempt, incremented on each retry; a hedge shares the round of the attempt that it duplicates
      */
     Attempt(Call call, int task, int round, long now) {
         this.call = call;
@@ -45,7 +45,7 @@ final class Attempt {
         return task == BLOCK;
     }
 
-    // End
+    // Completion
 
     void end(@Nullable Integer value, @Nullable Throwable thrown, int position) {
         this.finished = true;
@@ -70,7 +70,7 @@ final class Attempt {
         return thrown;
     }
 
-    /** Returns the position of the attempt's end in the trace. */
+    /** Returns the trace position at which the attempt finished. */
     int endedAt() {
         return endedAt;
     }
@@ -86,29 +86,29 @@ final class Attempt {
         return interruptedByUser;
     }
 
-    /** Records that a parallel attempt has succeeded, so that this one is cancelled. */
+    /** Records that the other attempt of this hedged task has succeeded, which cancels this attempt. */
     void supersede() {
         superseded = true;
     }
 
-    /** Returns whether the attempt may have been cancelled though its run was not. */
+    /** Returns whether the attempt may have been cancelled even though its run was not. */
     boolean mayBeCancelledAlone(long now) {
         return superseded || now >= ownDue();
     }
 
-    /** Records that the attempt has seen a cancel, as an interrupt or in its context, and is about to throw. */
+    /** Records that the attempt has noticed cancellation, through an interrupt or its context, and is about to throw. */
     void recordCancelSeen(long now) {
         sawCancel |= now < ownDue() && !superseded;
     }
 
-    /** Returns whether the attempt ended because it saw that its run was cancelled. */
+    /** Returns whether the attempt stopped because it saw that its run was cancelled. */
     boolean sawCancel() {
         return sawCancel;
     }
 
     // Time
 
-    /** Returns when the attempt is cancelled by its timeout or by the deadline of its call, whichever is sooner. */
+    /** Returns the time at which the attempt's timeout or its call's deadline expires, whichever is earlier. */
     long due() {
         return Math.min(ownDue(), call.deadline());
     }

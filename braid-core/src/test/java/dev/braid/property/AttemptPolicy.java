@@ -1,17 +1,17 @@
 package dev.braid.property;
 
 /**
- * The part of a policy that concerns attempts: retry, hedge, permits and rate. 0 means that a value is not set.
+ * The policy options that apply to attempts: retries, hedging, permits and the rate limit. A value of 0 disables an option.
  *
- * @param hedgeMillis the delay after which a hedge begins
- * @param weight how many of the tree's permits each attempt takes
- * @param rateLimited whether the tree's rate limits the attempts
+ * @param hedgeMillis the delay before a hedge starts
+ * @param weight the number of permits that each attempt acquires from the tree's shared pool
+ * @param rateLimited whether attempts are subject to the tree's shared rate limit
  */
 record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited) {
 
     static final AttemptPolicy ONCE = new AttemptPolicy(new RetryPolicy(0, Backoff.NONE, 0, RetryCondition.ALL, false, false), 0, 0, false);
 
-    /** How the waits before retries are computed. */
+    /** The strategy for computing the delay before a retry. */
     enum Backoff {
         NONE,
         FIXED,
@@ -29,10 +29,10 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
     }
 
     /**
-     * How often, after how long, and after which results a task is retried.
+     * The retry settings of a call.
      *
      * @param times how many retries are allowed; 0 for none
-     * @param millis the first wait
+     * @param millis the initial backoff
      * @param onNull whether a null result is retried, too
      * @param budgeted whether retries need the tree's retry budget
      */

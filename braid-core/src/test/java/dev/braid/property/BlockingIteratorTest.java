@@ -10,15 +10,15 @@ import dev.braid.property.Tree.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays a fixed tree whose iterator blocks while a worker claims a batch of tasks. */
+/** Executes a fixed tree of runs whose iterator blocks while a worker claims a batch of tasks. */
 @Tag("slow")
 class BlockingIteratorTest {
 
     /**
-     * A worker that claimed several tasks held a reservation for them while it waited in the iterator. A spare worker found no task, ended,
-     * and before that started the next spare because of the reservation, and so on while the source waited: a million threads in three
-     * seconds. Each start went to the carrier's own queue, which therefore never became empty, so that threads resumed from elsewhere, such
-     * as the one in the source, never ran. As many such runs as there are carriers stopped all virtual threads for good.
+     * A worker that claims several tasks keeps them reserved while it blocks in the iterator. A spare worker that finds no task must not
+     * start another spare because of that reservation, or the chain would create about a million threads in three seconds. Each new thread
+     * would go to the carrier's local queue, which would never drain, and threads woken from elsewhere, including the one in the iterator,
+     * would starve. One such run per carrier would stall all virtual threads permanently.
      */
     @Test
     void P4_a_blocked_iterator_does_not_cause_endless_thread_starts() {

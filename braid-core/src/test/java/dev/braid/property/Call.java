@@ -20,11 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a form while a tree is played. Records the events of the call and of its tasks, as far as they can be observed from outside,
- * and checks the promises that hold at each event.
+ * Models one call in a {@link Tree} under test. It records the externally visible events of the call and its tasks, and checks Braid's
+ * guarantees at each event.
  *
- * <p>The record is incomplete: a deadline that passes or a cancel that has begun reaches tasks at a moment that cannot be observed. Hence
- * the two kinds of question: {@link #isCancelled} is certain, {@link #mayBeCancelled} says that a cancel cannot be excluded.
+ * <p>The model is incomplete, because the test cannot observe exactly when a deadline or a cancellation reaches the tasks. There are
+ * therefore two kinds of query: {@link #isCancelled} means that the call is definitely cancelled, whereas {@link #mayBeCancelled} means
+ * only that cancellation cannot be ruled out.
  */
 final class Call {
 
@@ -42,7 +43,7 @@ final class Call {
     private final long begunAt;
     private final long deadline;
 
-    /** The call's own deadline if it is sooner than that of its context; else {@code Long.MAX_VALUE}. */
+    /** The call's own deadline if it is earlier than the context's deadline, or {@code Long.MAX_VALUE} otherwise. */
     private final long ownDeadline;
 
     private final boolean cancelledAtStart;
@@ -60,16 +61,16 @@ final class Call {
     /** Null unless the call is a scope. */
     private @Nullable ScopeBlock block;
 
-    /** Whether a task, the source or the block has ended the run: by the deciding failure, or by the last success that was wanted. */
+    /** Whether the run's outcome is decided, by a fatal failure in a task, the source or the block, or by the last required success. */
     private boolean decided;
 
-    /** Whether a cancel of this call or of one around it has returned. */
+    /** Whether {@code cancel()} has returned for this call or an enclosing call. */
     private boolean cancelled;
 
-    /** Whether a cancel has returned that was the first to end the call, so that all tasks have been cancelled. */
+    /** Whether all tasks are known to be cancelled, because {@code cancel()} has returned and nothing had stopped the call earlier. */
     private boolean allNotified;
 
-    /** A time by which all tasks had been cancelled, as far as is known. */
+    /** The earliest time by which all tasks are known to have been cancelled. */
     private long tasksNotifiedAt = Long.MAX_VALUE;
 
     private boolean waiting;
@@ -79,7 +80,8 @@ final class Call {
     private int possiblyCancelledFrom = NEVER;
 
     /**
-     * Records that a call begins, in the current thread and context, within {@code parentAttempt}, which is an attempt of {@code parent}.
+     * Records the start of a call in the current thread and context. A nested call passes the enclosing call as {@code parent}, and the
+     * attempt that it runs in as {@code parentAttempt}.
      */
     Call(
             VirtualTimeHost host,
@@ -150,7 +152,7 @@ final class Call {
         return context;
     }
 
-    /** Returns the call that encloses this one {@code level} levels out, or the root if there are fewer levels. */
+    /** Returns the ancestor that is {@code level} levels above this call, or the root if the call is not nested that deeply. */
     Call enclosing(int level) {
         return level == 0 || parent == null ? this : parent.enclosing(level - 1);
     }
@@ -159,7 +161,7 @@ final class Call {
         return deadline;
     }
 
-    /** Returns whether the recorded events show in which order tasks succeeded or failed. With hedges they do not. */
+    /** Returns whether the trace shows the order in which tasks completed, which is the case unless they are hedged. */
     boolean isOrderObservable() {
         return !run.policy().attemptPolicy().isHedged();
     }
@@ -199,7 +201,7 @@ final class Call {
         return Optional.ofNullable(block);
     }
 
-    /** Returns whether the call must be rejected because it needs permits of a pool of which an enclosing attempt holds some. */
+    /** Returns whether the call must be rejected because it needs permits and an enclosing attempt holds permits from the same pool. */
     boolean mustBeRejected() {
         return run.policy().attemptPolicy().weight() != 0 && isWithinPermits();
     }
@@ -245,7 +247,8 @@ final class Call {
         TaskState state = tasks.get(task);
         require(!state.started, "a task starts once", task);
         sourceChecks.requireMayBegin(task);
-        // The collector's time does not count towards the limit, and the observer hears of a task's end after it.
+        // A task whose result is in the collector no longer counts toward the limit, but the observer learns only afterwards that the task
+        // has finished.
         long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayBeOver).count() : 0);
         require(policy.limit() == 0 || running < policy.limit(), "P8 no more tasks run at once than the limit", running);
         require(keyChecks.hasRoom(task), "P8 no more tasks of a key run at once than the limit per key", task);
@@ -267,12 +270,12 @@ final class Call {
         }
     }
 
-    /** Checks that nothing has ended the run, so that a task may be claimed or a further attempt may begin. */
+    /** Checks that the run has not been stopped, and so is still allowed to claim a task or start another attempt. */
     void requireOpen(int task) {
         require(!returned, "P1 nothing starts after the return", task);
         require(!decided, "P3 nothing starts after the first failure, or the last success that was wanted", task);
         require(!cancelled, "P3 nothing starts after a cancel", task);
-        // The deadline of a surrounding context may not have reached this call yet: the thread that passes it on may still be on its way.
+        // Check only the call's own deadline, because another thread may still be propagating an enclosing deadline to this call.
         boolean timely = host.time() <= ownDeadline || host.isLate() || possiblyCancelledFrom != NEVER;
         require(timely, "P3 nothing starts after the deadline", task);
     }
@@ -295,7 +298,8 @@ final class Call {
 
     private void requireDeadline(Attempt attempt) {
         long actual = nanos(Context.current().deadline());
-        long computed = host.spent(); // other threads may have computed after the attempt's time began and before its function was called
+        // Other threads may have used CPU time between the start of the attempt's timeout and the call to its function.
+        long computed = host.spent();
         require(actual <= attempt.due() && actual >= attempt.due() - computed,
                 "P9 a task sees the soonest of the enclosing deadlines", attempt.task(), actual, attempt.due());
     }
@@ -305,7 +309,7 @@ final class Call {
         String how = thrown == null ? "returns" : "throws " + thrown.getClass().getSimpleName();
         attempt.end(value, thrown, trace.add(how, this, attempt.task()));
         if (hasAttemptPolicy()) {
-            attempts(attempt.task()).attemptEnds(attempt); // the observer reports the end of the task
+            attempts(attempt.task()).attemptEnds(attempt); // the observer reports separately when the whole task has finished
             if (completions.mayBeDecided()) {
                 children().forEach(child -> child.recordPossibleCancel(attempt.endedAt()));
             }
@@ -315,7 +319,7 @@ final class Call {
         }
     }
 
-    /** Records the end of a task in a call with an attempt policy, as its observer reports it. */
+    /** Records a task completion that the observer has reported. Used only for calls with an attempt policy. */
     void taskEnds(int task, Outcome<?> outcome) {
         require(!returned, "P1 nothing ends after the return", task);
         int now = trace.add("has ended: " + outcome.getClass().getSimpleName(), this, task);
@@ -336,7 +340,7 @@ final class Call {
             recordNotification();
         }
         if (decided || completions.mayBeDecided()) {
-            children().forEach(child -> child.recordPossibleCancel(end.position())); // in all tasks
+            children().forEach(child -> child.recordPossibleCancel(end.position())); // nested calls in any task may now be cancelled
         }
     }
 
@@ -351,12 +355,12 @@ final class Call {
         if (!consequence || !mayBeCancelled()) {
             recordCompletion(new Completion(-1, null, thrown, false, position, host.time()));
         } else {
-            // The exception may come from a run in the block that was cancelled by itself; then it is this exception that ends the scope.
+            // The exception may instead come from a nested run that was cancelled independently, in which case it cancels the scope.
             recordPossibleCancel(position);
         }
     }
 
-    /** Records that an attempt may be cancelled because a parallel attempt of its task has succeeded. */
+    /** Records that an attempt may be cancelled because the other attempt of its hedged task has succeeded. */
     void attemptSuperseded(Attempt attempt, int position) {
         children().stream().filter(child -> child.parentAttempt == attempt).forEach(child -> child.recordPossibleCancel(position));
     }
@@ -369,7 +373,7 @@ final class Call {
         deliveredResults++;
     }
 
-    /** Records that a cancel from outside is about to begin. */
+    /** Records that an external cancellation is about to start. */
     void recordPossibleCancel() {
         recordPossibleCancel(trace.position());
     }
@@ -382,9 +386,9 @@ final class Call {
     }
 
     /**
-     * Records that a cancel of the call has returned.
+     * Records that {@code cancel()} has returned for this call.
      *
-     * @param first whether nothing else can have cancelled the call before, so that this cancel has cancelled all its tasks
+     * @param first whether this was definitely the first cancellation, in which case it has already reached all tasks
      */
     void recordCancel(boolean first) {
         allNotified |= first;
@@ -398,38 +402,38 @@ final class Call {
         }
     }
 
-    /** Nothing may start in this call, though its tasks may not have been cancelled yet. */
+    /** Records that an enclosing call was cancelled. No more tasks may start, but running tasks may not have been cancelled yet. */
     private void recordCancelFromParent() {
         cancelled = true;
         children().forEach(Call::recordCancelFromParent);
     }
 
-    /** Returns the calls that a cancel of this one reaches. */
+    /** Returns the nested calls to which cancellation propagates. */
     private List<Call> children() {
         return children.stream().filter(child -> !child.shielded && !child.returned).toList();
     }
 
-    /** Returns whether the only attempt of a task ended because it saw that its run was cancelled, and not by its timeout. */
+    /** Returns whether the task's only attempt stopped because its run was cancelled, rather than because it timed out. */
     boolean sawCancel(int task) {
         return tasks.get(task).sawCancel;
     }
 
-    /** Returns whether a cancel of the call cannot be excluded. */
+    /** Returns whether the call may have been cancelled. */
     boolean mayBeCancelled() {
         return decided || possiblyCancelledFrom != NEVER || hasExpired() || completions.mayBeDecided();
     }
 
-    /** Returns whether the attempt may have been cancelled though its run was not: by its timeout, or by a parallel attempt. */
+    /** Returns whether the attempt may have been cancelled independently of its run, by its timeout or by a competing hedged attempt. */
     boolean mayBeCancelledAlone(Attempt attempt) {
         return attempt.mayBeCancelledAlone(host.time());
     }
 
-    /** Records whether the caller waits for the run. */
+    /** Records whether the caller is waiting for the run. */
     void setWaiting(boolean waiting) {
         this.waiting = waiting;
     }
 
-    /** Returns whether a cancel of the call has returned. */
+    /** Returns whether the call is definitely cancelled, because {@code cancel()} has returned. */
     boolean isCancelled() {
         return cancelled;
     }
@@ -447,7 +451,7 @@ final class Call {
         return runningTasks;
     }
 
-    /** Returns how many tasks have succeeded or failed. Until it is its turn, a failure counts as a result that is held back. */
+    /** Returns the number of tasks that have succeeded or failed. Like a result, a failure stays buffered until delivery reaches it. */
     long results() {
         return completions.succeeded() + completions.failures();
     }
@@ -470,13 +474,13 @@ final class Call {
         trace.require(holds, promise, this, details);
     }
 
-    // For checks after the return
+    // Queries for the checks that run after the call has returned
 
     int startedTasks() {
         return startedTasks;
     }
 
-    /** Returns when the task was cancelled or, if later, started; as far as is known. */
+    /** Returns the time by which the task is known to have been cancelled, or its start time if that is later. */
     long notifiedAt(int task) {
         return Math.max(tasks.get(task).startedAt, tasksNotifiedAt);
     }
@@ -489,7 +493,7 @@ final class Call {
         return cancelledAtStart;
     }
 
-    /** Returns whether {@code end} came before anything from outside can have cancelled the call. */
+    /** Returns whether {@code end} happened before the deadline and before any possible external cancellation. */
     boolean isBeforeCancel(Completion end) {
         return possiblyCancelledFrom > end.position() && deadline > end.at();
     }
@@ -498,7 +502,7 @@ final class Call {
         return host.time() >= deadline;
     }
 
-    /** Returns whether the deadline has passed, and the policy asks for a partial answer then, whatever else happened at the same time. */
+    /** Returns whether the deadline has passed and the policy allows partial results, regardless of any simultaneous events. */
     boolean isPartial() {
         return run.policy().bounds().partial() && hasExpired();
     }

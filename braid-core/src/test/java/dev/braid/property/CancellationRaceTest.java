@@ -17,13 +17,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Races between cancellation and tasks, retries or nested runs. Each test plays a fixed tree under many schedules. */
+/** Tests races between cancellation and tasks, retries or nested runs. Each test executes a fixed tree of runs under many schedules. */
 @Tag("slow")
 class CancellationRaceTest {
 
     /**
-     * The cancel interrupted the caller of the middle run, which then cancelled that run itself. The cancelling thread found the middle run
-     * already cancelled and returned, while the innermost run had not been told yet and started one more task.
+     * Cancellation interrupts the caller of the middle run, which may then cancel that run itself. The cancelling thread finds the middle
+     * run already cancelled, but must not return while the innermost run can still start a task.
      */
     @Test
     void P3_no_task_of_a_nested_run_starts_after_cancel_has_returned() {
@@ -43,11 +43,11 @@ class CancellationRaceTest {
     }
 
     /**
-     * A run records the cause of a cancel before it tells each task. A task that looked at its context in between threw because of that
-     * cause, and the exception was reported as the task's own failure.
+     * A run records its cancellation cause before it notifies each task. A task that checks its context in between throws because of that
+     * cause, and the exception must not be reported as the task's own failure.
      */
     @Test
-    void P6_a_task_that_throws_because_its_context_is_cancelled_has_not_failed() {
+    void P6_a_task_that_throws_because_its_context_is_cancelled_does_not_count_as_failed() {
         var policy = new Policy(0, false, false, 0, 0, 0, 0, ObserverKind.CHECKS, 1);
         var barrier = new Run(Form.FIRST_SUCCESS, 0, policy, COLLECTION, true, List.of(task(), task()));
 
@@ -57,8 +57,8 @@ class CancellationRaceTest {
     }
 
     /**
-     * An attempt left its thread interrupted, and its run was cancelled before the task was told. The wait for the next attempt took the
-     * old interrupt for a new one, and the task failed with it instead of being cancelled.
+     * An attempt leaves its thread interrupted, and the run is then cancelled, but has not notified the task yet. The wait before the retry
+     * must not mistake the old interrupt for a new one, or the task would be reported as failed instead of cancelled.
      */
     @Test
     void P6_a_leftover_interrupt_does_not_fail_a_task_that_is_cancelled_before_its_retry() {
@@ -75,8 +75,8 @@ class CancellationRaceTest {
     }
 
     /**
-     * A hedged task begins its first attempt even if its run is over, because its element has already been taken from the source. It did so
-     * for a retry, too.
+     * A hedged task starts its first attempt even if its run is cancelled, because its element has already been taken from the source. That
+     * exemption must not extend to retries.
      */
     @Test
     void P3_a_hedged_task_is_not_retried_after_its_run_is_cancelled() {

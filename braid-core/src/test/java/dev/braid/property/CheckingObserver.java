@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Observes one call, if its tree says so, and checks each report against the recorded events. */
+/** Observes one call, if the tree specifies an observer for it, and checks each callback against the recorded events. */
 final class CheckingObserver implements Observer {
 
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** How much later than recorded a task may have been cancelled. */
+    /** The maximum delay between the recorded and the actual cancellation of a task. */
     private static final Duration SLACK = Duration.ofSeconds(1);
 
     private final VirtualTimeHost host;
@@ -37,7 +37,7 @@ final class CheckingObserver implements Observer {
         this.observerKind = call.run().policy().observerKind();
     }
 
-    /** Returns {@code policy} with this observer, if the tree has one for the call. */
+    /** Adds this observer to {@code policy}, unless the tree specifies no observer for the call. */
     FanOut addTo(FanOut policy) {
         return observerKind == ObserverKind.NONE ? policy : policy.withObserver(this);
     }
@@ -121,7 +121,7 @@ final class CheckingObserver implements Observer {
         maybeThrow();
     }
 
-    /** Checks, after the call has returned or thrown {@code thrown}, that the reports are complete. */
+    /** Checks that the observer has received every expected callback. Called after the call has returned or thrown {@code thrown}. */
     void check(@Nullable Throwable thrown) {
         if (observerKind == ObserverKind.NONE) {
             return;
@@ -145,7 +145,7 @@ final class CheckingObserver implements Observer {
         }
     }
 
-    /** Checks that each stuck task was reported. To be called after the tree has ended, because the reports come on their own threads. */
+    /** Checks that every stuck task was reported. Call this only after the whole tree has finished, because reports are asynchronous. */
     void checkStuck() {
         if (observerKind == ObserverKind.NONE) {
             return;

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ends of a call's tasks, in order, and the decision that follows from them: whether they end the run. */
+/** Records the completions of a call's tasks in order, and determines whether they stop the run early. */
 final class Completions {
 
     /**
-     * The end of a task; or the failure of the source or of the block, if {@code task} is -1.
+     * The completion of a task or, if {@code task} is -1, the failure of the source or the scope's block.
      *
      * @param cancelled whether the task's outcome is known to be {@code Cancelled}
-     * @param position the position of the end in the trace
-     * @param at when the end was recorded, in nanoseconds of virtual time
+     * @param position the completion's position in the trace
+     * @param at when the completion was recorded, in nanoseconds of virtual time
      */
     record Completion(int task, @Nullable Integer value, @Nullable Throwable thrown, boolean cancelled, int position, long at) {
 
@@ -45,7 +45,7 @@ final class Completions {
     }
 
     void add(Completion end) {
-        // The observer may report it after a task that ended later.
+        // Insert in trace order, because the observer may report completions out of order.
         int place = completions.size();
         while (place > 0 && completions.get(place - 1).position() > end.position()) {
             place--;
@@ -69,26 +69,26 @@ final class Completions {
         return completions.stream().filter(Completion::isFailure).count();
     }
 
-    /** Returns how many tasks have ended. */
+    /** Returns how many tasks have finished. */
     int tasks() {
         return (int) completions.stream().filter(end -> end.task() >= 0).count();
     }
 
-    // Decision
+    // Early termination
 
-    /** Returns whether {@code end} ends the run: as the first failure beyond the tolerance, or as the last success that was wanted. */
+    /** Returns whether {@code end} stops the run, because it is a failure that is not tolerated or the last required success. */
     boolean decidesRun(Completion end) {
         boolean tooMany = !isToleranceUnknown() && end.isFailure() && failures() > toleratedFailures();
         return end.task() < 0 || tooMany || (run.form().isQuorum() && succeeded == run.successesNeeded());
     }
 
-    /** Returns whether the tolerance is a fraction of a number of tasks that is unknown until the last task has been taken. */
+    /** Returns whether the tolerance is a fraction and the total number of tasks is not known in advance. */
     boolean isToleranceUnknown() {
         boolean counts = run.policy().bounds().percent() >= 0 && !run.form().isQuorum();
         return counts && (run.form() == Form.SCOPE || run.source().kind() != Tree.Source.Kind.COLLECTION);
     }
 
-    /** Returns how many tasks may fail without ending the run. */
+    /** Returns how many tasks may fail without stopping the run. */
     int toleratedFailures() {
         if (run.form() == Form.CALL) {
             return 0;
@@ -98,7 +98,10 @@ final class Completions {
         return run.form().isQuorum() ? Integer.MAX_VALUE : configured >= 0 ? configured : run.form().isFailFast() ? 0 : Integer.MAX_VALUE;
     }
 
-    /** Returns the failure of a task, the source or the block that ended the run, unless something from outside had ended it before. */
+    /**
+     * Returns the first fatal failure in a task, the source or the block. That failure stopped the run, unless the run had already been
+     * cancelled externally.
+     */
     Optional<Completion> decidingFailure() {
         int failed = 0;
         for (Completion end : completions) {
@@ -109,27 +112,27 @@ final class Completions {
         return Optional.empty();
     }
 
-    /** Returns whether tasks may have ended the run though the run does not know it yet, or though no observer has reported it yet. */
+    /** Returns whether the run's outcome may already be decided, even if the run has not noticed or the observer has not reported it. */
     boolean mayBeDecided() {
         return isQuorumImpossible() || mayExceedTolerance() || mayBeDecidedByUnreportedTasks();
     }
 
-    /** Returns whether fewer successes are possible than the quorum needs. The run may not know it yet. */
+    /** Returns whether too few tasks remain to reach the quorum. The run may not have noticed yet. */
     private boolean isQuorumImpossible() {
         return run.form().isQuorum() && succeeded + call.size() - completions.size() < run.successesNeeded();
     }
 
-    /** Returns whether the failures may turn out to be too many, once the number of tasks is known. */
+    /** Returns whether the failures may turn out to exceed the tolerance once the number of tasks is known. */
     private boolean mayExceedTolerance() {
         return isToleranceUnknown() && (run.form() == Form.SCOPE ? failures() > 0 : failures() > toleratedFailures());
     }
 
-    /** Returns how many tasks may have ended without a report to the observer so far. */
+    /** Returns the number of tasks that may have finished but have not been reported to the observer yet. */
     long unreported() {
         return call.hasAttemptPolicy() ? call.attempts().filter(TaskAttempts::mayBeOver).count() : 0;
     }
 
-    /** Returns whether tasks whose end has not been reported yet may have ended the run. */
+    /** Returns whether completions that have not been reported yet may have stopped the run. */
     private boolean mayBeDecidedByUnreportedTasks() {
         if (!call.hasAttemptPolicy()) {
             return false;

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class FalseViolationTest {
 
     /**
-     * One exception that many calls throw collects their later failures until it has the 16 that P2 allows. The check of the observer took
-     * the next one for lost.
+     * An exception that many calls share accumulates their later failures, up to the 16 suppressed exceptions that P2 allows.
+     * {@link CheckingObserver} must not report further failures as lost.
      */
     @Test
     void P2_a_failure_may_be_omitted_once_16_exceptions_are_suppressed() {
@@ -35,7 +35,10 @@ class FalseViolationTest {
         assertThat(Player.play(tree(new Run(Form.OUTCOMES, 0, UNLIMITED, COLLECTION, false, calls), 0)).violations()).isEmpty();
     }
 
-    /** The observer hears of a task's end after the collector has had its result. The check counted the task as running until then. */
+    /**
+     * The observer learns that a task has finished only after the collector has consumed its result. The check must not count the task as
+     * running in the meantime.
+     */
     @Test
     void P8_a_task_whose_result_is_in_the_collector_does_not_count_toward_the_limit() {
         var hedged = new Policy(3, true, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1)

@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interrupts of one call's caller and of its tasks: who may have sent them, and which code they may reach. <em>User</em> interrupts are
- * those that the tree sends; all others come from Braid.
+ * Checks that every interrupt of a call's caller or tasks has a legitimate source and target. <em>User</em> interrupts are sent by the test
+ * itself, as the tree specifies. All other interrupts come from Braid.
  */
 final class InterruptChecks {
 
-    /** The timer of timeouts may pause for 8 µs for each worker, of which a call in a tree has few. */
+    /** The allowed timer delay. The task timeout timer may pause for 8 µs per worker, and calls in a tree have only a few workers. */
     private static final long MAX_TIMER_PAUSE_NANOS = 500_000;
 
     private final VirtualTimeHost host;
@@ -22,13 +22,13 @@ final class InterruptChecks {
     private final Thread caller = Thread.currentThread();
     private final boolean interruptedBefore = caller.isInterrupted();
 
-    /** The checks of the outermost call on this thread: a scope's block calls on the thread that called the scope. */
+    /** The checks for the outermost call on this thread. Calls made in a scope's block share a thread with the scope's caller. */
     private final InterruptChecks outermost;
 
-    /** If this is the outermost call on the thread: all calls on it. */
+    /** All calls made on this thread. Maintained only in the outermost instance. */
     private final List<Call> callsOnThread = new ArrayList<>();
 
-    /** If this is the outermost call on the thread: how many user interrupts the thread has had. */
+    /** The number of user interrupts that this thread has received. Maintained only in the outermost instance. */
     private int userInterrupts;
 
     private final int userInterruptsBefore;
@@ -45,17 +45,17 @@ final class InterruptChecks {
 
     // Interrupts of the caller
 
-    /** Returns whether the caller was interrupted when it called. */
+    /** Returns whether the caller was already interrupted when it made the call. */
     boolean wasInterruptedBefore() {
         return interruptedBefore;
     }
 
-    /** Returns how many user interrupts the caller has had since the call began. */
+    /** Returns the number of user interrupts that the caller has received since the call started. */
     int userInterrupts() {
         return outermost.userInterrupts - userInterruptsBefore;
     }
 
-    /** Records that a user interrupt of the caller is about to come. It may cancel each call on the same thread. */
+    /** Records that the test is about to interrupt the caller, which may cancel every call on that thread. */
     void recordUserInterrupt() {
         outermost.userInterrupts++;
         outermost.callsOnThread.stream().filter(other -> !other.hasReturned()).forEach(Call::recordPossibleCancel);
@@ -69,12 +69,12 @@ final class InterruptChecks {
         caller.interrupt();
     }
 
-    /** Returns whether the caller is in a shield, maybe in one around the scope whose block it runs. */
+    /** Returns whether the caller is shielded, either directly or because it runs the block of a shielded scope. */
     boolean isInShield() {
         return call.isShielded() || (outermost != this && parent != null && parent.interruptChecks().isInShield());
     }
 
-    /** Returns whether there is any reason for which the caller may be interrupted. */
+    /** Returns whether the caller may legitimately have been interrupted. */
     boolean mayBeInterrupted() {
         return wasInterruptedBefore() || userInterrupts() > 0 || mayComeFromParent();
     }
@@ -98,7 +98,7 @@ final class InterruptChecks {
         }
     }
 
-    /** Checks an interrupt that an attempt received while it waited. Returns whether it was Braid's, and so cancelled the attempt. */
+    /** Checks an interrupt that a waiting attempt has received. Returns whether it came from Braid, and thus signals cancellation. */
     boolean checkInterrupt(Attempt attempt, boolean inShield) {
         boolean fromUser = attempt.wasInterruptedByUser() || (attempt.isBlock() && userInterrupts() > 0);
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
@@ -108,7 +108,8 @@ final class InterruptChecks {
     }
 
     /**
-     * Returns whether an interrupt must end a wait at the attempt's deadline. If the attempt may be cancelled, it may have consumed that.
+     * Returns whether the attempt's next wait must be interrupted by its deadline. This is not required if the attempt may already be
+     * cancelled, because it may have consumed its interrupt.
      */
     boolean mustWakeInTime(Attempt attempt) {
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
@@ -116,26 +117,30 @@ final class InterruptChecks {
     }
 
     /**
-     * Checks that a wait ended by the attempt's deadline.
+     * Checks that a wait ended no later than the attempt's deadline.
      *
-     * @param spent the nanoseconds for which threads computed during the wait, and so held up the timer
+     * @param spent the CPU time, in nanoseconds, that threads used during the wait, which may have delayed the timer
      */
     void checkWakeUp(Attempt attempt, long spent) {
         call.require(host.time() - spent - MAX_TIMER_PAUSE_NANOS <= attempt.due(),
                 "P9 a task that waits at its deadline is interrupted", attempt.task(), attempt.due());
     }
 
-    /** Returns whether an attempt that is about to enter a shield may have consumed its interrupt, which then does not come again. */
+    /**
+     * Returns whether an attempt that is about to enter a shield may already have consumed its interrupt. If so, the interrupt is not
+     * redelivered when the attempt leaves the shield.
+     */
     boolean mayHaveTakenInterrupt(Attempt attempt) {
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
         return cancelled && !Thread.currentThread().isInterrupted();
     }
 
     /**
-     * Checks that an attempt gets a withheld interrupt when it leaves a shield. Only for attempts that had consumed none before the shield.
+     * Checks that an attempt receives its deferred interrupt when it leaves a shield. Applies only if the attempt had not consumed an
+     * interrupt before it entered the shield.
      */
     void checkShieldEnd(Attempt attempt) {
-        // A hedged attempt is cancelled by the inner run of the two attempts, which the cancel may not have reached yet.
+        // Hedged attempts are exempt: they belong to a nested run, which the cancellation may not have reached yet.
         boolean reached = call.areAllNotified() && call.isOrderObservable() && !attempt.isBlock() && call.run().policy().interrupts();
         call.require(!reached || Thread.currentThread().isInterrupted(),
                 "P5 a cancel that a shield kept away is delivered at its end", attempt.task());

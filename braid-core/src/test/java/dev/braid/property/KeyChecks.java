@@ -2,7 +2,7 @@ package dev.braid.property;
 
 import java.util.stream.IntStream;
 
-/** Checks the limit per key of one call, and its calls of the key function. */
+/** Checks that a call honors its per-key limit and invokes the key function correctly. */
 final class KeyChecks {
 
     private final Call call;
@@ -11,7 +11,7 @@ final class KeyChecks {
     /** Whether a thread is in the key function. */
     private boolean busy;
 
-    /** The number of calls of the key function, which is also the index of the next task. */
+    /** The number of calls to the key function, which is also the index of the next task. */
     private int requestedKeys;
 
     KeyChecks(Call call, Tree.Bounds bounds) {

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plays a tree on a {@link VirtualTimeHost} of its own, and has each call checked. */
+/** Plays a tree: executes its runs on a dedicated {@link VirtualTimeHost}, and checks every call. */
 final class Player {
 
-    /** The time after which the root is cancelled in any case, so that tasks that wait for a cancel end. */
+    /** The time after which the root is always cancelled, so that tasks that wait for cancellation can finish. */
     private static final Duration FINAL_CANCEL = Duration.ofHours(1);
 
-    /** More steps of the scheduler than any tree needs that comes to rest. */
+    /** An upper bound on the number of scheduler steps that any terminating tree needs. */
     private static final int MAX_STEPS = 200_000;
 
     private final Tree tree;
@@ -36,7 +36,7 @@ final class Player {
         this.steps = new StepRunner(host, this);
     }
 
-    /** Plays {@code tree} and returns its events and violations. */
+    /** Executes {@code tree} and returns the recorded events and guarantee violations. */
     static Trace play(Tree tree) {
         Player player = new Player(tree);
         player.play();
@@ -71,7 +71,7 @@ final class Player {
         try {
             TestInternals.<@Nullable Object, Exception>call(host, () -> call(tree.run(), null, null, false, timers));
         } catch (Throwable expected) {
-            // checked in call(), where it was thrown
+            // call() has already checked this exception.
         } finally {
             timers.forEach(Timer::cancel);
         }
@@ -96,12 +96,12 @@ final class Player {
         }
     }
 
-    /** Schedules an action that may block, in a thread of its own. */
+    /** Schedules an action to run on its own thread, so that it may block. */
     private Timer scheduleInThread(Duration time, Runnable action) {
         return host.schedule(time.toNanos(), () -> host.execute(action));
     }
 
-    /** Cancels the context of {@code call}, unless the call is over. */
+    /** Cancels the context of {@code call}, unless the call has already returned. */
     static void cancel(Call call) {
         if (!call.hasReturned()) {
             boolean first = !call.mayBeCancelled();
@@ -120,7 +120,7 @@ final class Player {
 
     // Calls
 
-    /** Calls a run from an attempt of {@code parent}. */
+    /** Executes {@code run} as a nested call inside an attempt of {@code parent}. */
     void callNested(Run run, Call parent, Attempt parentAttempt, boolean shielded) throws Exception {
         call(run, parent, parentAttempt, shielded, List.of());
     }

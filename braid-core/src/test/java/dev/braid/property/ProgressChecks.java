@@ -2,14 +2,14 @@ package dev.braid.property;
 
 import dev.braid.property.Tree.Policy;
 
-/** Checks that a call makes progress: when no thread can run, each task that may start has started. */
+/** Checks that a call makes progress: by the time all threads are blocked, every task that is allowed to start has started. */
 final class ProgressChecks {
 
     private ProgressChecks() {}
 
-    /** Checks, when no thread can run, that a call with a waiting caller has running tasks, and as many as it allows. */
+    /** Checks that a call whose caller is waiting runs as many tasks as it may, and at least one. Called when all threads are blocked. */
     static void checkIdle(Call call) {
-        boolean isScope = call.run().form() == Tree.Form.SCOPE; // its forks run also while the block does not wait
+        boolean isScope = call.run().form() == Tree.Form.SCOPE; // a scope's forks run even while its block is not waiting
         boolean isInUserCode = call.sourceChecks().isBusy() || call.keyChecks().isBusy();
         if ((!call.isWaiting() && !isScope) || call.hasReturned() || isInUserCode) {
             return;
@@ -23,7 +23,7 @@ final class ProgressChecks {
         call.require(call.mayBeCancelled() || inOrder, "P8 tasks that could wait for one another start in order", call.startedTasks());
     }
 
-    /** Returns whether a task could start: the next one or, with a limit per key, one that is not too far ahead. */
+    /** Returns whether the next task could start or, with a per-key limit, any task within the run's lookahead. */
     private static boolean canAnyTaskStart(Call call) {
         if (call.run().policy().bounds().keys() == 0) {
             return call.startedTasks() < call.size() && isWindowOpen(call, 0);
@@ -50,7 +50,7 @@ final class ProgressChecks {
 
     private static boolean isWindowOpen(Call call, int skipped) {
         Policy policy = call.run().policy();
-        // A tolerated failure may occupy the window until it is its turn.
+        // A tolerated failure may occupy the window until all earlier results have been delivered.
         long held = policy.limit() == 0 ? call.results() : call.startedTasks() + skipped;
         return !call.run().form().hasWindow() || held - call.deliveredResults() < policy.effectiveWindow();
     }

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Plays random trees of runs, each from a seed of its own, and checks the promises. A failure prints the seed, and the smallest tree found
- * that also fails.
+ * Executes random trees of runs, each generated from its own seed, and checks the guarantees. A failure prints the seed, and the smallest
+ * tree found that also fails.
  *
  * <pre>
  *   -Dbraid.property.tries=100000    more trees
- *   -Dbraid.property.seed=42         the one tree of this seed
+ *   -Dbraid.property.seed=42         only the tree for this seed
  * </pre>
  */
 class RandomTreesTest {
@@ -25,7 +25,7 @@ class RandomTreesTest {
     private static final Optional<Long> SEED = Optional.ofNullable(Long.getLong("braid.property.seed"));
     private static final int TRIES = Integer.getInteger("braid.property.tries", SEED.isPresent() ? 1 : 2_000);
 
-    /** The maximum number of shrinking steps, and of trees that are tried for the first. */
+    /** The maximum number of shrinking steps. It also bounds the number of candidate trees that each step tries. */
     private static final int MAX_SHRINKS = 20_000;
 
     private static final int GENERATION_SIZE = 1_000;
@@ -53,7 +53,7 @@ class RandomTreesTest {
         return Player.play(tree.value()).violations();
     }
 
-    /** Replaces the tree by a smaller one that also violates a promise, until none is found, and returns the last. */
+    /** Shrinks a failing tree until no smaller tree violates a guarantee, and returns the result. */
     private static Tree smallest(Shrinkable<Tree> failing) {
         Shrinkable<Tree> smallest = failing;
         int remaining = MAX_SHRINKS;

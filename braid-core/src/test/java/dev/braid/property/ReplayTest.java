@@ -18,7 +18,7 @@ import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.sessions.JqwikSession;
 import org.junit.jupiter.api.Test;
 
-/** Checks that failures can be repeated: a seed determines the tree, the order of its threads and the virtual time. */
+/** Checks that failures are reproducible: the seed determines the tree, the thread schedule and the virtual time. */
 class ReplayTest {
 
     @Test
@@ -36,7 +36,7 @@ class ReplayTest {
     }
 
     @Test
-    void different_seeds_give_different_orders_of_the_same_tasks() {
+    void different_seeds_complete_the_same_tasks_in_different_orders() {
         Set<List<Integer>> orders = LongStream.range(0, 1_000)
                 .mapToObj(seed -> Player.play(fourTasks(seed)).events().stream()
                         .filter(event -> event.what().startsWith("returns"))

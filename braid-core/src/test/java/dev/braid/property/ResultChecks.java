@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the result or exception of a call that has ended against the recorded ends of its tasks. */
+/** Checks a finished call's result or exception against the recorded completions of its tasks. */
 final class ResultChecks {
 
     static final int MAX_SUPPRESSED = 16;
 
     private ResultChecks() {}
 
-    /** Checks a call that has just returned {@code result} or thrown {@code thrown}. To be called on the caller's thread. */
+    /** Checks a call that has just returned {@code result} or thrown {@code thrown}. Must run on the caller's thread. */
     static void check(Call call, @Nullable Object result, @Nullable Throwable thrown) {
         if (call.mustBeRejected()) {
             boolean lazy = call.run().form() == Form.STREAM && call.run().resultsWanted() == 0 && thrown == null;
@@ -84,7 +84,7 @@ final class ResultChecks {
         }
     }
 
-    /** Returns whether {@code result} holds the first successes, or any of them if their order cannot be observed. */
+    /** Returns whether {@code result} is a prefix of the successes or, if their order cannot be observed, a subset of them. */
     private static boolean startsWith(Call call, List<?> result, List<@Nullable Integer> successes) {
         if (call.isOrderObservable()) {
             return successes.size() >= result.size() && successes.subList(0, result.size()).equals(result);
@@ -104,7 +104,7 @@ final class ResultChecks {
     }
 
     private static void checkOutcomes(Call call, List<?> outcomes, boolean partial) {
-        // With an iterator and a partial answer, there are outcomes only for the tasks that it gave until the deadline.
+        // Partial outcomes for an iterator cover only the elements that it produced before the deadline.
         boolean all = !partial || call.run().source().kind() == Tree.Source.Kind.COLLECTION;
         int tasks = call.run().tasks().size();
         boolean fits = all ? outcomes.size() == tasks : outcomes.size() <= tasks && outcomes.size() >= call.startedTasks();
@@ -119,7 +119,7 @@ final class ResultChecks {
         }
     }
 
-    /** Returns whether {@code outcome} reports how the task ended. */
+    /** Returns whether {@code outcome} matches the recorded completion of the task. */
     static boolean matches(Call call, int task, Outcome<?> outcome) {
         Optional<Completion> ended = call.completions().all().stream().filter(end -> end.task() == task).findFirst();
         if (ended.isEmpty()) {
@@ -138,7 +138,7 @@ final class ResultChecks {
 
     // Exceptions
 
-    /** Checks that {@code thrown} has a reason: a failure, an interrupt, a deadline, a cancel or an impossible quorum. */
+    /** Checks that {@code thrown} is explained by a failure, an interrupt, a deadline, a cancellation or an impossible quorum. */
     static void checkThrown(Call call, Throwable thrown) {
         Optional<Completion> reportedEnd = call.completions().all().stream()
                 .filter(end -> !end.cancelled() && matches(end, thrown))
@@ -166,7 +166,7 @@ final class ResultChecks {
         Form form = call.run().form();
         Stream<Completion> failures = call.completions().all().stream().filter(end -> end.task() < 0 || end.isFailure());
         if (call.completions().isToleranceUnknown() || !call.isOrderObservable()) {
-            return; // it cannot be observed which failure ended the run
+            return; // the test cannot tell which failure stopped the run
         }
         if (form == Form.OUTCOMES && call.completions().toleratedFailures() == Integer.MAX_VALUE) {
             call.require(reportedEnd.task() < 0, "outcomes throws no task's failure", thrown);
@@ -181,7 +181,7 @@ final class ResultChecks {
         }
     }
 
-    /** Checks that nothing that happened after the first failure is thrown in its place. */
+    /** Checks that no later exception masks the first failure. */
     static void checkFirstFailure(Call call, @Nullable Throwable thrown) {
         boolean closedEarly = call.run().form() == Form.STREAM && thrown == null;
         Optional<Completion> first = call.completions().decidingFailure();
@@ -200,26 +200,27 @@ final class ResultChecks {
         }
     }
 
-    /** Returns whether {@code failure} reports the exception with which a task, source or block ended. */
+    /** Returns whether {@code failure} represents the exception that a task, source or block threw. */
     static boolean matches(Completion end, Throwable failure) {
         Throwable thrown = end.thrown();
         return thrown != null && matches(thrown, failure);
     }
 
     /**
-     * Returns whether {@code failure} reports {@code thrown}: it is the same exception, or wraps it, or is the timeout that it followed.
+     * Returns whether {@code failure} represents {@code thrown}. It may be the same exception, a wrapper around it, or the timeout that
+     * expired before it was thrown.
      */
     static boolean matches(Throwable thrown, Throwable failure) {
         boolean wrapped = failure instanceof FanOutException wrapper && wrapper.getCause() == thrown;
-        // An exception that a task throws after its timeout is suppressed in the TaskTimeoutException, unless it already refers to that.
+        // An exception that a task throws after its timeout is suppressed in the TaskTimeoutException, unless that would create a cycle.
         boolean timedOut = failure instanceof TaskTimeoutException
                 && (Arrays.asList(failure.getSuppressed()).contains(thrown) || refersTo(thrown, failure));
         return failure == thrown || wrapped || timedOut;
     }
 
     /**
-     * Returns whether {@code thrown} refers to {@code failure}, or cannot: it has the maximum of suppressed exceptions, or {@code failure}
-     * refers to it.
+     * Returns whether {@code failure} is reachable from {@code thrown}, or is legitimately omitted. It may be omitted if {@code thrown}
+     * already has the maximum number of suppressed exceptions, or if adding it would create a cycle.
      */
     static boolean isReported(Throwable thrown, Throwable failure) {
         Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
@@ -253,7 +254,8 @@ final class ResultChecks {
     static void checkInterrupts(Call call, @Nullable Throwable thrown) {
         boolean interruptThrown = thrown != null && isInterrupt(thrown);
         boolean interrupted = Thread.currentThread().isInterrupted();
-        boolean reported = interruptThrown || interrupted || call.interruptChecks().isInShield(); // which delivers it at its end
+        // A shield defers the interrupt until the caller leaves it, so the interrupt is not lost.
+        boolean reported = interruptThrown || interrupted || call.interruptChecks().isInShield();
         call.require(call.interruptChecks().userInterrupts() == 0 || reported, "P2 no interrupt of the caller is lost", thrown);
         call.require(!interrupted || call.interruptChecks().mayBeInterrupted(), "P5 no interrupt leaks out of a call");
     }

@@ -26,7 +26,7 @@ final class RunDriver {
     private final StepRunner steps;
     private final TaskFunction<Integer, @Nullable Integer, Exception> function;
 
-    /** How often the stream that is the source of tasks was closed. */
+    /** The number of times the input stream was closed. */
     private int timesClosed;
 
     RunDriver(VirtualTimeHost host, Call call, StepRunner steps) {
@@ -57,7 +57,7 @@ final class RunDriver {
         };
     }
 
-    /** Reads the wanted number of results, where other threads may run after each, and closes the stream. */
+    /** Reads the requested number of results, letting other threads run after each, and then closes the stream. */
     private List<@Nullable Integer> read(Stream<@Nullable Integer> results) {
         List<@Nullable Integer> read = new ArrayList<>();
         try (results) {

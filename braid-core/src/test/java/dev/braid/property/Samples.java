@@ -10,7 +10,7 @@ import dev.braid.property.Tree.Source;
 import dev.braid.property.Tree.Step;
 import java.util.List;
 
-/** Parts of trees, for tests that build their trees by hand. */
+/** Building blocks for tests that construct a {@link Tree} by hand. */
 final class Samples {
 
     static final Policy UNLIMITED = new Policy(0, false, true, 0, 0, 0, 0, ObserverKind.NONE, 1);
@@ -22,7 +22,7 @@ final class Samples {
         return new Tree(run, List.of(), schedule);
     }
 
-    /** Returns a {@code map} over a collection, unlimited. */
+    /** Returns a {@code map} over a collection, with no concurrency limit. */
     static Run map(Body... tasks) {
         return map(UNLIMITED, COLLECTION, tasks);
     }
@@ -31,7 +31,7 @@ final class Samples {
         return new Run(Form.MAP, 0, policy, source, false, List.of(tasks));
     }
 
-    /** Returns a task that takes {@code steps} and returns. */
+    /** Returns a task that performs {@code steps} and then returns normally. */
     static Body task(Step... steps) {
         return new Body(List.of(steps), End.RETURNS);
     }

@@ -17,14 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The block of a scope while a tree is played. Forks, joins and cancels as the tree says, and checks each join when it returns. */
+/** Executes the block of a scope. It forks, joins and cancels as the {@link Tree} specifies, and checks the result of each join. */
 final class ScopeBlock {
 
     private final VirtualTimeHost host;
     private final Call call;
     private final StepRunner steps;
 
-    /** The forks in the order of their tasks; null where {@code fork} has not returned yet. */
+    /** The forks, indexed by task. An entry is null until its call to {@code fork} returns. */
     private final List<@Nullable Fork<@Nullable Integer>> forks = new ArrayList<>();
 
     private @Nullable Scope<Exception> scope;
@@ -42,7 +42,7 @@ final class ScopeBlock {
     /** Whether {@code Scope.cancel} has been called or is about to be called. */
     private boolean mayBeCancelledByScope;
 
-    /** Whether {@code Scope.cancel} cancelled the scope, because nothing else could have cancelled it before. */
+    /** Whether {@code Scope.cancel} was definitely the first event to cancel the scope. */
     private boolean cancelledByScope;
 
     ScopeBlock(VirtualTimeHost host, Call call, StepRunner steps) {
@@ -68,9 +68,9 @@ final class ScopeBlock {
         });
     }
 
-    // From any thread
+    // Operations that any thread may call
 
-    /** Forks into the scope of {@code call}; does nothing if it is no open scope. */
+    /** Forks a task into {@code call}. Does nothing unless that call is an open scope. */
     static void fork(Call call, Body body) {
         ScopeBlock block = open(call);
         if (block != null) {
@@ -85,7 +85,7 @@ final class ScopeBlock {
         forks.set(task, fork);
     }
 
-    /** Cancels {@code call} by {@code Scope.cancel}, not by its context; does nothing if it is no open scope. */
+    /** Cancels {@code call} with {@code Scope.cancel} rather than through its context. Does nothing unless that call is an open scope. */
     static void cancelScope(Call call) {
         ScopeBlock block = open(call);
         if (block != null) {
@@ -113,7 +113,7 @@ final class ScopeBlock {
         return Objects.requireNonNull(scope);
     }
 
-    // From the block
+    // Operations that only the block may call
 
     void join(boolean caught) throws Exception {
         call.setWaiting(true);
@@ -146,7 +146,7 @@ final class ScopeBlock {
         }
     }
 
-    /** Joins and checks the outcomes of each {@code every}th fork, from the last to the first. */
+    /** Calls {@code joinOutcomes} on every nth fork in reverse order, where n is {@code every}, and checks the outcomes. */
     void joinOutcomes(int every) throws Exception {
         List<Integer> joinedTasks = new ArrayList<>();
         List<Fork<@Nullable Integer>> joinedForks = new ArrayList<>();
@@ -184,7 +184,7 @@ final class ScopeBlock {
         causeKnown |= call.isPartial();
     }
 
-    /** Restores the interrupt flag, as code should that catches an {@code InterruptedException} and does not throw it. */
+    /** Restores the interrupt status, as any code should if it catches an {@code InterruptedException} without rethrowing it. */
     private static void restoreInterrupt(Throwable caught) {
         if (caught instanceof InterruptedException) {
             Thread.currentThread().interrupt();
@@ -196,7 +196,7 @@ final class ScopeBlock {
         forks.stream().filter(Objects::nonNull).forEach(fork -> call.require(fork.state().isEnded(), promise, fork));
     }
 
-    // For checks after the scope
+    // Queries for the checks that run after the scope has exited
 
     @Nullable Integer result() {
         return result;
@@ -222,7 +222,7 @@ final class ScopeBlock {
         return cancelledByScope;
     }
 
-    /** Checks, after the scope has been left, that each fork reports how its task ended. */
+    /** Checks, after the scope has exited, that each fork matches the recorded completion of its task. */
     void check() {
         for (int task = 0; task < forks.size(); task++) {
             Fork<@Nullable Integer> fork = forks.get(task);
@@ -251,7 +251,7 @@ final class ScopeBlock {
         }
     }
 
-    /** Returns whether {@code get} threw the deadline that cancelled a fork, as in a scope that returns what is done. */
+    /** Returns whether {@code get} threw because the fork missed the deadline, as it does in a scope that allows partial results. */
     private boolean isLate(Throwable cause, @Nullable Throwable thrown) {
         return call.isPartial() && cause instanceof DeadlineExceededException && thrown instanceof DeadlineExceededException;
     }

@@ -7,7 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a scope that has been left: it throws the exception of its block, or else the first failure unless a join has reported it. */
+/**
+ * Checks how a scope exited. It must throw its block's exception, if any, or else the first failure, unless a join has already reported
+ * that failure.
+ */
 final class ScopeExitChecks {
 
     private ScopeExitChecks() {}
@@ -45,7 +48,8 @@ final class ScopeExitChecks {
             ResultChecks.checkThrown(call, thrown);
         }
         Throwable joinFailure = block.joinFailure();
-        boolean shownByJoin = joinFailure != null && ResultChecks.refersTo(joinFailure, thrown); // so it cannot refer to that in turn
+        // If the join's exception refers to the thrown exception, a reference in the other direction would create a cycle.
+        boolean shownByJoin = joinFailure != null && ResultChecks.refersTo(joinFailure, thrown);
         firstFailure(call).ifPresent(end -> call.require(
                 shownByJoin
                         || ResultChecks.matches(end, thrown)
@@ -54,7 +58,7 @@ final class ScopeExitChecks {
                 "P2 nothing hides the first failure", thrown, end));
     }
 
-    /** Returns the failure that ended the scope, if it is known for certain. */
+    /** Returns the failure that cancelled the scope, if it is known for certain. */
     private static Optional<Completion> firstFailure(Call call) {
         boolean unknown = call.completions().isToleranceUnknown() || !call.isOrderObservable();
         return unknown ? Optional.empty() : call.completions().decidingFailure().filter(call::isBeforeCancel);

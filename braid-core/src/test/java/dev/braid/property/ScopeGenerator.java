@@ -11,7 +11,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/** Generates the scopes of trees: blocks that fork, join and cancel, and forks from tasks. */
+/** Generates random scopes, whose blocks fork, join and cancel, and steps in which a task forks another task. */
 final class ScopeGenerator {
 
     private static final int MAX_STEPS = 8;
@@ -35,7 +35,7 @@ final class ScopeGenerator {
                 .as((policy, block) -> new Run(Form.SCOPE, 0, policy, none, false, List.of(block)));
     }
 
-    /** Generates forks by a task into its own scope, or into one up to two levels out. */
+    /** Generates steps in which a task forks into its own scope, or into an enclosing scope at most two levels up. */
     static Arbitrary<Step> forks() {
         Arbitrary<Integer> level = Arbitraries.frequency(Tuple.of(4, 0), Tuple.of(2, 1), Tuple.of(1, 2));
         Arbitrary<Step> simple = Arbitraries.of(

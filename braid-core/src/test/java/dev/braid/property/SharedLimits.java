@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The permits, rate and retry budget that all runs of a tree share, with checks that the runs together keep to them. */
+/** Holds the permits, rate limit and retry budget that all runs in a tree share, and checks that the runs never exceed them. */
 final class SharedLimits {
 
-    /** The longest wait before a retry with decorrelated backoff, as a multiple of the first. */
+    /** The maximum decorrelated backoff, as a multiple of the initial backoff. */
     static final int MAX_PAUSE_FACTOR = 4;
 
     private static final Duration RATE_PERIOD = Duration.ofMillis(10);
@@ -19,7 +19,7 @@ final class SharedLimits {
     private static final int BUDGET = 2;
     private static final double BUDGET_FRACTION = 0.5;
 
-    /** An attempt that the rate let begin: when it began, and for how many nanoseconds threads had computed until then. */
+    /** The start time of a rate-limited attempt, and the total CPU time that threads had used by then, both in nanoseconds. */
     private record Turn(long at, long spent) {}
 
     private final VirtualTimeHost host;
@@ -66,17 +66,17 @@ final class SharedLimits {
         call.require(held <= total, "permits: no more are held than the pool has", held);
     }
 
-    /** Records that an attempt is about to return its permits. */
+    /** Records that an attempt is about to release its permits. */
     void recordPermitsReturned(int weight) {
         held -= Math.min(weight, total);
     }
 
-    /** Records that an attempt begins that the rate limits. */
+    /** Records the start of a rate-limited attempt, and checks that the rate has not been exceeded. */
     void recordRateTurn(Call call) {
         turns.add(new Turn(now(), host.spent()));
         double interval = (double) RATE_PERIOD.toNanos() / RATE_PERMITS;
         for (int i = 0; i < turns.size(); i++) {
-            // A thread that computes delays attempts that the rate has let begin, so that they may follow each other more closely.
+            // Allow for CPU time: a busy thread delays attempts that already have their tokens, so they may start closer together.
             double window = (double) now() - turns.get(i).at() + turns.get(i).spent();
             int begun = turns.size() - i;
             boolean isWithinRate = (begun - burst) * interval <= window + 1;
@@ -95,12 +95,12 @@ final class SharedLimits {
         call.require(withdrawals <= BUDGET + BUDGET_FRACTION * deposits, "no more retries than the budget allows", withdrawals, deposits);
     }
 
-    /** Checks the permits when no thread can run. */
+    /** Checks that no held permit is reported as available. Called when all threads are blocked. */
     void checkIdle(Call root) {
         root.require(permits.available() <= total - held, "permits: a held permit is not available", permits.available(), held);
     }
 
-    /** Checks, after the tree, that all permits have been returned. */
+    /** Checks that all permits have been released once the tree has finished. */
     void check(Call root) {
         root.require(permits.available() == total, "permits: all are returned", permits.available());
         root.require(held == 0, "permits: no attempt holds any", held);

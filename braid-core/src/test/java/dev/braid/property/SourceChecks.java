@@ -1,6 +1,6 @@
 package dev.braid.property;
 
-/** Checks how one call pulls tasks from its source, if that is an iterator or a stream. */
+/** Checks how a call pulls tasks from an iterator or stream. */
 final class SourceChecks {
 
     private final Call call;
@@ -8,7 +8,7 @@ final class SourceChecks {
     /** Whether a thread is in the source. */
     private boolean busy;
 
-    /** How many tasks the source has given. */
+    /** The number of tasks that the source has produced. */
     private int pulled;
 
     SourceChecks(Call call) {
@@ -42,8 +42,8 @@ final class SourceChecks {
     }
 
     /**
-     * Checks that {@code task} may begin: a task that was pulled, at any time before the return; any other, only while nothing has ended
-     * the run.
+     * Checks that {@code task} is allowed to start. A task that was already pulled from the source may start at any time until the call
+     * returns. Any other task may start only if the run has not been stopped.
      */
     void requireMayBegin(int task) {
         if (task < pulled) {

@@ -30,7 +30,7 @@ final class StepRunner {
     /** The exception that all tasks with {@link Tree.End#THROWS_SHARED} throw. */
     private final RuntimeException sharedException = new IllegalStateException("one instance for all");
 
-    /** Holds the tasks of a call until all of them have started. */
+    /** Blocks the tasks of a call until all of them have started. */
     private static final class Barrier {
         int arrived;
         final List<Thread> waiting = new ArrayList<>();
@@ -41,7 +41,7 @@ final class StepRunner {
         this.player = player;
     }
 
-    /** Makes an attempt of a task, and records it in {@code call}. */
+    /** Executes one attempt of a task, and records it in {@code call}. */
     @Nullable Integer runTask(Call call, int task) throws Exception {
         TestInternals.settlePace(call.run().policy().batchSize());
         Attempt attempt = call.attemptStarts(task);
@@ -59,7 +59,7 @@ final class StepRunner {
         return value;
     }
 
-    /** Runs the steps of {@code body}, then returns or throws as its end says. */
+    /** Runs the steps of {@code body}, then returns or throws as {@code body.end()} specifies. */
     @Nullable Integer runBody(Body body, Call call, Attempt attempt) throws Exception {
         List<Context.Registration> registrations = new ArrayList<>();
         try {
@@ -81,7 +81,7 @@ final class StepRunner {
                 int before = Thread.currentThread().isInterrupted() ? -1 : call.interruptChecks().userInterrupts();
                 host.sleepUninterruptibly(Duration.ofMillis(millis));
                 if (attempt.isBlock() && call.interruptChecks().userInterrupts() > before) {
-                    Thread.currentThread().interrupt(); // for the caller, who runs the block
+                    Thread.currentThread().interrupt(); // the block runs on the caller's thread, so restore the caller's interrupt
                 }
             }
             case Step.Sleep(int millis) -> checkWait(call, attempt, inShield, () -> host.sleep(Duration.ofMillis(millis)));
@@ -134,7 +134,7 @@ final class StepRunner {
         };
     }
 
-    /** Returns an onCancel action that checks when it is called, and itself calls a run. */
+    /** Returns an onCancel action that checks that it runs at most once and only after cancellation, and then starts a run of its own. */
     private Consumer<Throwable> onCancel(Call call, int task) {
         boolean[] called = new boolean[1];
         return cause -> {
@@ -146,7 +146,7 @@ final class StepRunner {
             try {
                 FanOut.limit(2).forEach(List.of(1, 2), each -> host.mayYield());
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // a user interrupt from before the cancel
+                Thread.currentThread().interrupt(); // restores an interrupt that the test sent before the cancellation
             }
         };
     }
@@ -158,7 +158,7 @@ final class StepRunner {
         void run() throws InterruptedException;
     }
 
-    /** Waits, and checks that an interrupt comes when one is due, and only then. */
+    /** Performs {@code wait}, and checks that it is interrupted if and only if it should be. */
     private void checkWait(Call call, Attempt attempt, boolean inShield, Wait wait) throws InterruptedException {
         long spent = host.spent();
         boolean mustWakeInTime = !inShield && call.run().policy().interrupts() && call.interruptChecks().mustWakeInTime(attempt);
@@ -188,7 +188,8 @@ final class StepRunner {
     }
 
     /**
-     * Waits until {@code done} or until a cancel. Tasks notice it by its interrupt; blocks and tasks without interrupts, in their context.
+     * Waits until {@code done} is true or the attempt is cancelled. A task normally detects cancellation by being interrupted. Blocks, and
+     * tasks with interrupts disabled, check their context instead.
      */
     private void await(Call call, Attempt attempt, BooleanSupplier done) throws InterruptedException {
         if (call.run().policy().interrupts() && !attempt.isBlock()) {

@@ -15,8 +15,8 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the attempts of one task in a call with an {@link AttemptPolicy}, and checks them against that policy and the reports to the
- * observer. Attempts come in <em>rounds</em>: a hedge adds an attempt to the round, a retry begins the next round.
+ * Records the attempts of one task in a call with an {@link AttemptPolicy}, and checks them against that policy and the observer's
+ * callbacks. Attempts come in <em>rounds</em>: a hedge adds an attempt to the current round, whereas a retry starts the next round.
  */
 final class TaskAttempts {
 
@@ -26,7 +26,7 @@ final class TaskAttempts {
     private final int task;
     private final List<Attempt> attempts = new ArrayList<>();
 
-    /** The current round, from 1. */
+    /** The current round, starting at 1. */
     private int round = 1;
 
     /** How many hedges the observer has reported in this round. */
@@ -37,7 +37,7 @@ final class TaskAttempts {
 
     private boolean ended;
 
-    /** Whether the task ended without a retry though its policy allowed one. */
+    /** Whether the task finished without a retry even though its policy allowed one. */
     private boolean notRetried;
 
     /** How many attempts the task's outcome reports. */
@@ -74,7 +74,7 @@ final class TaskAttempts {
         return attempt;
     }
 
-    /** Records that the function has ended; {@link Attempt#end} must have been called. */
+    /** Records that the task's function has returned or thrown. {@link Attempt#end} must be called first. */
     void attemptEnds(Attempt attempt) {
         shared.recordPermitsReturned(policy.weight());
         if (attempt.isSuccess()) {
@@ -85,7 +85,10 @@ final class TaskAttempts {
         }
     }
 
-    /** Returns whether the task may have ended though the observer has not reported it: no attempt runs, and no retry is certain. */
+    /**
+     * Returns whether the task may have finished even though the observer has not reported it. That is possible if no attempt is running
+     * and a retry is not guaranteed.
+     */
     boolean mayBeOver() {
         return !ended && attemptsInRound() > 0 && !isAnyRunning() && !isCertainlyRetried(attempts.getLast());
     }
@@ -111,9 +114,9 @@ final class TaskAttempts {
         return attempts.stream().filter(attempt -> attempt.round() == round).count();
     }
 
-    // Reports to the observer
+    // Observer callbacks
 
-    /** Records and checks that a hedge begins. */
+    /** Records the start of a hedge, and checks that it is allowed. */
     void hedged(Duration after) {
         call.require(policy.isHedged(), "no hedge unless the policy has one", task);
         call.require(!ended, "no hedge after the end of the task", task);
@@ -127,7 +130,7 @@ final class TaskAttempts {
                 "no hedge after a success", task);
     }
 
-    /** Records and checks that a retry will follow after {@code backOff}. */
+    /** Records that a retry will follow after {@code backOff}, and checks that it is allowed. */
     void retried(Outcome<?> attempt, Duration backOff) {
         RetryPolicy retry = policy.retry();
         call.require(round <= retry.times(), "no more retries than allowed", task, round);
@@ -161,7 +164,10 @@ final class TaskAttempts {
         call.require(fits, "the wait before a retry has the length that the policy says", task, backOff);
     }
 
-    /** Records and checks the end of the task. Returns the trace position of the last attempt's end, if the task ended with it. */
+    /**
+     * Records and checks the task's outcome. Returns the trace position at which the last attempt finished, provided that the task finished
+     * at the same point.
+     */
     Optional<Integer> taskEnds(Outcome<?> outcome) {
         call.require(!ended, "a task ends once", task);
         call.require(!isAnyRunning(), "P1 all attempts end before their task", task);
@@ -176,7 +182,7 @@ final class TaskAttempts {
             notRetried = shouldHaveBeenRetried(outcome);
         }
         boolean successLost = hasSucceeded() && !(outcome instanceof Outcome.Success<?>);
-        // A successful result that is to be retried may end in a cancelled task.
+        // If null results are retried, a task can succeed with null and then be cancelled during the retry.
         call.require(!successLost || policy.retry().onNull(), "P6 a success stays a success", task, outcome);
         if (policy.isHedged() || attemptsInRound() == 0) {
             return Optional.empty();
@@ -184,7 +190,7 @@ final class TaskAttempts {
         return Optional.of(attempts.getLast().endedAt());
     }
 
-    /** Returns how often the task may be reported as stuck: once for each attempt and, with a hedge, once for the task that awaits them. */
+    /** Returns how many times the task may be reported as stuck: once per attempt, plus once for the task itself if it is hedged. */
     int maxStuckReports() {
         return policy.isHedged() ? attempts.size() + 1 : round;
     }
@@ -213,12 +219,12 @@ final class TaskAttempts {
         if (thrown == null) {
             return false;
         }
-        // The failure of a hedged attempt is wrapped by the inner run of the two attempts, and may be wrapped again.
+        // Hedged attempts execute in a nested run, so their failure may be wrapped more than once.
         boolean wrapped = failure instanceof FanOutException && failure.getCause() != null && matches(thrown, failure.getCause());
         return wrapped || ResultChecks.matches(thrown, failure);
     }
 
-    /** Checks, after the call, that the task was retried as often as its policy says, unless something may have ended the run. */
+    /** Checks, after the call, that the task was retried whenever its policy required it, unless the run may have been cancelled. */
     void check() {
         call.require(!notRetried || call.mayBeCancelled(), "a task is retried as often as its policy says", task, round);
     }

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Iterates over the task indexes of a run, and behaves as its source says. */
+/** Iterates over a run's task indexes, and yields, sleeps, throws or blocks as its {@link Tree.Source} specifies. */
 final class TaskIterator implements Iterator<Integer> {
 
     private final VirtualTimeHost host;
@@ -15,7 +15,7 @@ final class TaskIterator implements Iterator<Integer> {
     private final Run run;
     private int next;
 
-    /** Whether the source has slept, thrown or blocked, which it does once. */
+    /** Whether the source has already slept, thrown or blocked. It does so only once. */
     private boolean hasBehaved;
 
     TaskIterator(VirtualTimeHost host, Call call) {

@@ -16,13 +16,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Races that involve task timeouts. Each test plays a fixed tree. */
+/** Tests races that involve task timeouts. Each test executes a fixed tree of runs. */
 @Tag("slow")
 class TaskTimeoutRaceTest {
 
     /**
-     * A task with a timeout, whose run was over, cancelled itself after its function had returned. Meanwhile the result of a task that had
-     * returned later came first.
+     * A task with a timeout must publish its result as soon as its function returns, even if the run is already cancelled. If it handled
+     * its own cancellation first, a task that returned later could overtake it.
      */
     @Test
     void P7_results_of_tasks_with_a_timeout_arrive_in_completion_order() {
@@ -38,11 +38,11 @@ class TaskTimeoutRaceTest {
     }
 
     /**
-     * The watchdog of timeouts was held up while it looked at the attempts, as by the garbage collector. It took that time for its own
-     * cost and paused for eight times as long, so the last task ran past its timeout and succeeded.
+     * The timeout watchdog rests between scans to limit its cost. A stall during a scan, such as a GC pause, must not lengthen that rest,
+     * or the last task would overrun its timeout and succeed.
      */
     @Test
-    void P9_a_pause_of_the_watchdog_does_not_delay_later_timeouts() {
+    void P9_a_stall_in_the_timeout_watchdog_does_not_delay_later_timeouts() {
         var timed = new Policy(2, false, true, 0, 1, 0, 0, ObserverKind.CHECKS, 1);
         var run = map(timed, COLLECTION,
                 task(new Step.Sleep(1)), task(new Step.Compute(1), new Step.Sleep(1)), task(new Step.Compute(1)), task(new Step.Sleep(2)));
@@ -52,7 +52,10 @@ class TaskTimeoutRaceTest {
         }
     }
 
-    /** An overdue attempt interrupted its own thread before its failure was recorded, and another thread read the source meanwhile. */
+    /**
+     * The failure of an overdue attempt must be recorded before the attempt interrupts its own thread. Otherwise, another thread could read
+     * from the source in between.
+     */
     @Test
     void P3_nothing_is_taken_from_the_source_after_an_overdue_attempt_has_thrown() {
         RandomTreesTest.play(-3_089_966_116_949_633_042L, 1);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The events of a played tree, in order, and the promises that were violated. */
+/** The events that occurred while a tree was executed, in order, and any guarantee violations. */
 final class Trace {
 
     /**
@@ -21,7 +21,7 @@ final class Trace {
         }
     }
 
-    /** More events than any tree has that comes to rest. */
+    /** An upper bound on the number of events that any terminating tree produces. */
     private static final int MAX_EVENTS = 200_000;
 
     private final VirtualTimeHost host;
@@ -46,7 +46,7 @@ final class Trace {
         return events.size();
     }
 
-    /** Records a violation of {@code promise} unless {@code holds}. */
+    /** Records a violation of the guarantee {@code promise} if {@code holds} is false. */
     void require(boolean holds, String promise, Call call, Object... details) {
         if (!holds) {
             violations.add(promise + ": call " + call.number() + " (" + call.run().form() + ") " + Arrays.toString(details));

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A random program as a value: a run, whose tasks may call further runs, and events that come from outside.
+ * Describes a random test program: a root run, whose tasks may start nested runs, plus external cancellations and interrupts.
  *
  * @param permits the size of the permit pool that all runs share
- * @param burst how many attempts the shared rate lets begin at once
- * @param schedule the seed that determines the order of threads
+ * @param burst the burst size of the shared rate limit
+ * @param schedule the seed that determines the thread interleaving
  */
 record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst, long schedule) {
 
@@ -16,7 +16,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         this(run, externalEvents, 1, 1, schedule);
     }
 
-    /** A cancel or interrupt from a thread outside the tree, {@code atMillis} after the start. */
+    /** A cancellation or interrupt from a thread outside the tree, {@code atMillis} after the start. */
     record ExternalEvent(int atMillis, Action action) {
         enum Action {
             CANCEL_THE_ROOT,
@@ -31,7 +31,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     }
 
     /**
-     * One call of a form. A scope has one body, its block, which forks the others.
+     * One call to a method such as {@code map}. For a scope, {@code tasks} contains only the block, which forks the actual tasks.
      *
      * @param resultsWanted the size of the quorum, or how many results of a stream are read before it is closed
      * @param barrier whether each task first waits until all tasks have started
@@ -67,14 +67,14 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         COLLECT,
         STREAM,
         SCOPE,
-        /** Has one task. */
+        /** Runs exactly one task. */
         CALL;
 
         boolean isCounted() {
             return this == QUORUM || this == STREAM;
         }
 
-        /** Returns whether the first failure of a task ends the run, unless the policy tolerates it. */
+        /** Returns whether the first task failure cancels the run, unless the policy tolerates it. */
         boolean isFailFast() {
             return this == MAP || this == FOR_EACH || this == COLLECT || this == STREAM || this == SCOPE || this == CALL;
         }
@@ -83,14 +83,14 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return this == FIRST_SUCCESS || this == QUORUM;
         }
 
-        /** Returns whether a window bounds the results that are held back. */
+        /** Returns whether a window limits the number of buffered results. */
         boolean hasWindow() {
             return this == COLLECT || this == STREAM;
         }
     }
 
     /**
-     * How to run. 0 means that a value is not set, or for {@code limit}, unlimited.
+     * The options of a run. A value of 0 leaves an option unset, so a {@code limit} of 0 means unlimited.
      *
      * @param contextTimeoutMillis the timeout of the context in which the run is called
      * @param batchSize how many tasks a worker claims at once, if the run allows it
@@ -140,7 +140,10 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return with(observerKind, batchSize, other, attemptPolicy);
         }
 
-        /** Adds an observer, too, if the attempt policy has any effect: only an observer sees which attempt ends a task. */
+        /**
+         * Returns a copy with the given attempt policy. If that policy has any effect, the copy also gets an observer, because only an
+         * observer can tell which attempt was a task's last.
+         */
         Policy withAttemptPolicy(AttemptPolicy other) {
             boolean needsObserver = observerKind == ObserverKind.NONE && other.isSet();
             return with(needsObserver ? ObserverKind.CHECKS : observerKind, batchSize, bounds, other.isSet() ? other : AttemptPolicy.ONCE);
@@ -161,12 +164,12 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
                     otherAttemptPolicy);
         }
 
-        /** Returns how many results may be held back, if the form has a window: the policy's window, or the default. */
+        /** Returns the maximum number of buffered results in a form that has a window: either the configured size or the default. */
         int effectiveWindow() {
             return window != 0 ? window : limit == 0 ? 256 : 2 * limit;
         }
 
-        /** Returns whether an attempt may be cancelled though its run is not. */
+        /** Returns whether an attempt may be cancelled even though its run is not. */
         boolean cancelsAttempts() {
             return taskTimeoutMillis != 0 || attemptPolicy.isHedged();
         }
@@ -188,13 +191,13 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     }
 
     /**
-     * How many tasks with equal keys may run at once, and how many tasks may fail.
+     * The per-key limit and the failure tolerance of a run.
      *
      * @param keys the number of different keys; 0 for no limit per key
      * @param perKey how many tasks with the same key may run at once
      * @param toleratedFailures how many tasks may fail; negative for the form's default
      * @param percent the percentage of tasks that may fail, which replaces {@code toleratedFailures}; negative if not set
-     * @param partial whether {@code outcomes} returns a partial answer at the deadline
+     * @param partial whether {@code outcomes} returns partial results at the deadline
      */
     record Bounds(int keys, int perKey, int toleratedFailures, int percent, boolean partial) {
 
@@ -219,9 +222,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         THROWS
     }
 
-    /**
-     * The source of tasks, and the index of the task before which it sleeps, throws or blocks; one that yields does so before each task.
-     */
+    /** The source of a run's tasks. It sleeps, throws or blocks once, before the task at index {@code at}, or yields before every task. */
     record Source(Kind kind, Behavior behavior, int at) {
         enum Kind {
             COLLECTION,
@@ -243,7 +244,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         }
     }
 
-    /** The program of one task, or of a scope's block: some steps, and then an end. */
+    /** The program of a task or a scope's block: a list of steps, followed by a return or a throw. */
     record Body(List<Step> steps, End end) {
 
         @Override
@@ -264,27 +265,27 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     }
 
     /**
-     * A step of a task. Levels count calls outwards: 0 is the task's own call, 1 the call around that; levels beyond the root mean the
-     * root.
+     * A step in a task. Where a step has a {@code level}, 0 denotes the task's own call, 1 the enclosing call, and so on. Levels beyond the
+     * root denote the root.
      */
     sealed interface Step {
         record Yield() implements Step {}
 
         record Sleep(int millis) implements Step {}
 
-        /** Lets time pass while no other thread runs, as a computation does. */
+        /** Simulates CPU-bound work by advancing the clock without letting other threads run. */
         record Compute(int millis) implements Step {}
 
         /** Sleeps, and swallows all interrupts meanwhile. */
         record IgnoreInterrupts(int millis) implements Step {}
 
-        /** Waits for the interrupt of a cancel or, in a policy without interrupts, for the cancel of its context. */
+        /** Blocks until the task is interrupted or, if interrupts are disabled, until its context is cancelled. */
         record UntilCancelled() implements Step {}
 
-        /** Takes steps in a shield, as cleanup does. */
+        /** Performs steps inside a shield, as cleanup code does. */
         record Shield(List<Step> steps) implements Step {}
 
-        /** Registers an action for the cancel of the task's context, and removes it at the end of the task if {@code deregistered}. */
+        /** Registers an onCancel action. If {@code deregistered} is true, the action is removed when the task finishes. */
         record OnCancel(boolean deregistered) implements Step {}
 
         record NestedRun(Run run) implements Step {
@@ -297,12 +298,14 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         /** Cancels the context of a call. */
         record CancelContext(int level) implements Step {}
 
-        /** Sets the interrupt flag of the task's own thread, as code does that catches an interrupt and cannot throw it. */
+        /**
+         * Sets the interrupt status of the task's own thread, like code that catches an {@code InterruptedException} but cannot rethrow it.
+         */
         record InterruptSelf() implements Step {}
 
         record InterruptCaller(int level) implements Step {}
 
-        /** Forks into the call at {@code level}; does nothing if that is no scope. */
+        /** Forks a task into the call at {@code level}. Does nothing unless that call is a scope. */
         record Fork(int level, Body body) implements Step {
             @Override
             public String toString() {
@@ -311,13 +314,13 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             }
         }
 
-        /** Cancels the call at {@code level} by {@code Scope.cancel}, not by its context; does nothing if that is no scope. */
+        /** Invokes {@code Scope.cancel} on the call at {@code level}, bypassing its context. Does nothing unless that call is a scope. */
         record CancelScope(int level) implements Step {}
 
-        /** Only in a block: joins, and if {@code caught}, catches the exception of the join. */
+        /** Joins the scope, and catches any exception if {@code caught} is true. Valid only in a scope's block. */
         record Join(boolean caught) implements Step {}
 
-        /** Only in a block: joins with the outcomes of each {@code every}th fork so far, from the last to the first. */
+        /** Calls {@code joinOutcomes} on every nth fork in reverse order, where n is {@code every}. Valid only in a scope's block. */
         record JoinOutcomes(int every) implements Step {}
     }
 

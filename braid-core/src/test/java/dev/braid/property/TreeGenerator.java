@@ -20,7 +20,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/** Generates random trees with jqwik, which shrinks them to smaller ones. */
+/** Generates random trees with jqwik, which can also shrink them. */
 final class TreeGenerator {
 
     /** How many levels of runs may be nested in the root. */
@@ -29,10 +29,10 @@ final class TreeGenerator {
     private static final int MAX_TASKS = 6;
     private static final int MAX_SHORT_TASKS = 30;
 
-    /** Milliseconds that exceed the grace period, so that a task that ignores interrupts for that long is reported as stuck. */
+    /** A duration in milliseconds that exceeds the grace period. A task that ignores interrupts for this long is reported as stuck. */
     private static final int LONGER_THAN_GRACE = 7_000;
 
-    /** Few different numbers, so that timers often coincide. */
+    /** The set of values is deliberately small, so that timers often fire at the same time. */
     private static final List<Integer> NUMBERS = List.of(1, 2, 5, 10, 20, 50);
 
     private TreeGenerator() {}
@@ -52,9 +52,9 @@ final class TreeGenerator {
     }
 
     /**
-     * Generates runs with up to {@code depth} levels of runs in them.
+     * Generates runs with up to {@code depth} levels of nested runs.
      *
-     * @param mayWait whether tasks may wait until they are cancelled; false in a shield, which a cancel does not reach
+     * @param mayWait whether tasks may wait until they are cancelled; false in a shield, which cancellation does not reach
      */
     private static Arbitrary<Run> runs(int depth, boolean mayWait) {
         int maxTasks = depth == DEPTH ? MAX_TASKS : MAX_TASKS / 2;
@@ -93,13 +93,13 @@ final class TreeGenerator {
                         bodies));
     }
 
-    /** Creates a run from random parts, changed where the run could not end or would be rejected. */
+    /** Creates a run from random parts, adjusting any combination that would hang or be rejected. */
     private static Run run(Form form, int resultsWanted, Policy policy, Source source, boolean barrier, List<Body> tasks) {
         if (form == Form.CALL && !tasks.isEmpty()) {
             return new Run(form, resultsWanted, policy, new Source(Kind.COLLECTION, Behavior.PLAIN, 0), false, tasks.subList(0, 1));
         }
         int n = tasks.size();
-        // A quorum of 0, or of more than the number of tasks, is rejected as the caller's mistake, which is not tested here.
+        // Braid rejects a quorum of 0 or one that exceeds the number of tasks, and argument validation is not tested here.
         int possibleResultsWanted = switch (form) {
             case QUORUM -> Math.clamp(resultsWanted, 1, Math.max(1, n));
             default -> resultsWanted;
@@ -107,7 +107,7 @@ final class TreeGenerator {
         boolean isRejected = n == 0
                 && (form == Form.CALL || ((form == Form.QUORUM || form == Form.FIRST_SUCCESS) && source.kind() != Kind.ITERATOR));
         Form possibleForm = isRejected ? Form.MAP : form;
-        // Only an interrupt ends the wait of a source that blocks.
+        // Only an interrupt can wake a blocked source, so the source must not block if interrupts are disabled.
         boolean plain = source.kind() == Kind.COLLECTION || (source.behavior() == Behavior.BLOCKS && !policy.interrupts());
         Source possibleSource = plain ? new Source(source.kind(), Behavior.PLAIN, 0) : source;
         // Tasks may wait for one another only if all can run at once.
@@ -229,13 +229,16 @@ final class TreeGenerator {
         return Arbitraries.frequency(Tuple.of(5, false), Tuple.of(1, true));
     }
 
-    /** Generates mostly 0, else one of {@link #NUMBERS} up to {@code maxValue}. */
+    /** Usually generates 0, and occasionally one of {@link #NUMBERS} up to {@code maxValue}. */
     private static Arbitrary<Integer> rarelyUpTo(int maxValue) {
         Integer[] numbers = NUMBERS.stream().filter(number -> number <= maxValue).toArray(Integer[]::new);
         return mostlyZero(5 * numbers.length, numbers);
     }
 
-    /** Generates 0 {@code zeros} times as often as each of {@code numbers}. Draws once: jqwik chooses slowly among arbitraries. */
+    /**
+     * Generates 0 with a weight of {@code zeros}, and each of {@code numbers} with a weight of 1. Uses a single draw, because jqwik is slow
+     * at choosing between arbitraries.
+     */
     private static Arbitrary<Integer> mostlyZero(int zeros, Integer... numbers) {
         List<Tuple.Tuple2<Integer, Integer>> all = new ArrayList<>(List.of(Tuple.of(zeros, 0)));
         for (Integer number : numbers) {

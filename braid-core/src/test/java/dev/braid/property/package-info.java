@@ -1,19 +1,20 @@
 /**
- * Random trees: programs of nested runs, played in virtual time and checked against the promises P1 to P10.
+ * Property tests that generate random programs of nested runs, called <em>trees</em>, execute them in virtual time, and check the
+ * guarantees P1 to P10.
  *
  * <ol>
- * <li><em>Generator.</em> {@link dev.braid.property.TreeGenerator} draws a {@link dev.braid.property.Tree} from a seed. A tree is plain
- *     data: a run with its policy and source, the steps of its tasks, which may call further runs, and cancels and interrupts from
- *     outside.</li>
- * <li><em>Run.</em> {@link dev.braid.property.Player} plays the tree on a host in virtual time, where the tree's schedule determines the
- *     order of threads. {@code PolicyFactory} and {@code RunDriver} make the real calls of Braid, {@code StepRunner} and {@code
+ * <li><em>Generator.</em> {@link dev.braid.property.TreeGenerator} generates a {@link dev.braid.property.Tree} from a seed. A tree is plain
+ *     data: a run with its policy and source, the steps of its tasks, which may start nested runs, and external cancellations and
+ *     interrupts.</li>
+ * <li><em>Run.</em> {@link dev.braid.property.Player} executes the tree in virtual time, where the tree's schedule determines the
+ *     thread interleaving. {@code PolicyFactory} and {@code RunDriver} make the actual calls to Braid, while {@code StepRunner} and {@code
  *     ScopeBlock} run the steps of tasks and blocks.</li>
  * <li><em>Checks.</em> Each run has a {@link dev.braid.property.Call}, which records its events and checks each event when it
- *     happens. The classes whose names end in {@code Checks} hold one part of the promises each; {@code CheckingObserver} compares the
- *     reports to observers with the record. {@link dev.braid.property.Trace} collects all events and violations.</li>
+ *     happens. Each class whose name ends in {@code Checks} verifies one group of guarantees, and {@code CheckingObserver} compares
+ *     observer callbacks with the recorded events. {@link dev.braid.property.Trace} collects all events and violations.</li>
  * </ol>
  *
- * <p>{@code RandomTreesTest} does this for many seeds. Regression tests such as {@code CancellationRaceTest} play fixed trees. Violations
+ * <p>{@code RandomTreesTest} does this for many seeds. Regression tests such as {@code CancellationRaceTest} use fixed trees. Violations
  * do not stop a tree, so a failure shows all of them.
  *
  * <p>One run in five is a scope, whose block and tasks fork, join, cancel, sleep, start other runs and throw. One run in three has options

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What happens to a result that {@code onResult} rejects when it cannot be retried. */
+/** Tests what happens when {@code onResult} rejects a result and no further retry is possible. */
 class ExhaustedRetriesTest {
 
     private static final Retry WHILE_BUSY = Retry.times(2).onResult(result -> result instanceof Reply reply && reply.status == 503);
@@ -103,7 +103,7 @@ class ExhaustedRetriesTest {
         }
     }
 
-    // By default
+    // Default behavior
 
     @Test
     void the_predicate_does_not_see_the_last_result() throws Exception {
@@ -145,14 +145,14 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void spending_the_budget_counts_as_exhausted() throws Exception {
+    void retries_count_as_exhausted_when_the_budget_runs_out() throws Exception {
         FanOut.limit(1).withRetry(WHILE_BUSY.within(RetryBudget.of(0, 1))).withObserver(observer).call(replying(503));
 
         assertThat(events).containsExactly("exhausted by " + new Reply(503, 2), "Success");
     }
 
     @Test
-    void giving_up_before_the_deadline_counts_as_exhausted() {
+    void retries_count_as_exhausted_when_the_backoff_would_outlast_the_deadline() {
         Simulation.inOrder(0, _ -> FanOut.limit(1)
                 .withTimeout(ofSeconds(5))
                 .withRetry(WHILE_BUSY.backoff(ofSeconds(10)))
@@ -166,7 +166,7 @@ class ExhaustedRetriesTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void the_last_result_is_discarded_once_and_then_thrown_in_the_failure(Form form) {
+    void the_last_result_is_discarded_once_and_included_in_the_exception(Form form) {
         FanOut policy = FanOut.limit(1)
                 .withRetry(WHILE_BUSY.failWhenExhausted())
                 .handlingDiscarded(Reply.class, reply -> events.add("discarded " + reply.attempt))
@@ -180,7 +180,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void the_failure_explains_why_it_came_early_and_keeps_earlier_exceptions() {
+    void the_exception_explains_why_retries_stopped_early_and_keeps_earlier_exceptions() {
         var refused = new IOException("connection refused");
         var attempts = new AtomicInteger();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(15)).withRetry(WHILE_BUSY.backoff(ofSeconds(10)).failWhenExhausted());
@@ -240,7 +240,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void P3_no_task_gets_the_permits_of_the_one_that_has_failed() {
+    void P3_permits_released_by_the_failed_task_do_not_start_another_task() {
         Simulation.inManySchedules(_ -> {
             var started = new AtomicInteger();
             FanOut policy = FanOut.limit(4).withPermits(Permits.of(1)).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());

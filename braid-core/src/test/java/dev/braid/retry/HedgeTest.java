@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A second attempt for a task that is slow, on a clock that the test moves. */
+/** Tests hedging, which starts a second attempt for a slow task, using a manual clock. */
 class HedgeTest {
 
     private static final FanOut HEDGED = FanOut.limit(1).withName("crawl").withHedge(ofSeconds(1));
@@ -68,7 +68,7 @@ class HedgeTest {
         };
     }
 
-    /** Called in the first attempt: starts the second one. */
+    /** Advances the clock to trigger the hedge, and waits for it to start. Called from the first attempt. */
     private void startSecondAttempt() throws InterruptedException {
         host.advance(ofSeconds(1));
         second.await();
@@ -115,7 +115,7 @@ class HedgeTest {
     }
 
     @Test
-    void the_first_attempt_can_win_after_the_second_has_begun() throws Exception {
+    void the_first_attempt_can_win_after_the_second_has_started() throws Exception {
         List<String> results = host.call(() -> HEDGED.map(
                 List.of(1),
                 attempts(
@@ -130,7 +130,7 @@ class HedgeTest {
     }
 
     @Test
-    void P2_a_failure_before_the_second_attempt_begins_fails_the_task() {
+    void P2_a_failure_before_the_second_attempt_starts_fails_the_task() {
         var failure = new IOException("disk on fire");
 
         List<Outcome<Object>> outcomes = new ArrayList<>();
@@ -195,7 +195,7 @@ class HedgeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void P6_a_cancel_of_the_run_cancels_both_attempts(boolean interrupts) throws InterruptedException {
+    void P6_cancelling_the_run_cancels_both_attempts(boolean interrupts) throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         var reason = new IOException("enough");
         List<Outcome<?>> outcomes = Collections.synchronizedList(new ArrayList<>());
@@ -226,7 +226,7 @@ class HedgeTest {
     }
 
     @Test
-    void P6_a_result_returned_after_the_cancel_is_a_success() throws InterruptedException {
+    void P6_a_result_returned_after_cancellation_is_a_success() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         List<Outcome<?>> outcomes = Collections.synchronizedList(new ArrayList<>());
 
@@ -288,7 +288,7 @@ class HedgeTest {
     });
 
     @Test
-    void P5_a_losing_attempt_that_does_not_end_is_reported() throws Exception {
+    void P5_a_losing_attempt_that_ignores_cancellation_is_reported_as_stuck() throws Exception {
         host.call(() -> HEDGED.withObserver(stuckObserver)
                 .withObserver(endObserver)
                 .map(
@@ -297,7 +297,7 @@ class HedgeTest {
                                 () -> {
                                     host.advance(ofSeconds(1));
                                     while (secondEnded.getCount() > 0) {
-                                        Polling.pause(); // is cancelled meanwhile, and ignores it
+                                        Polling.pause(); // this attempt is cancelled while it waits here, but keeps running
                                     }
                                     host.advance(ofSeconds(5));
                                     return "first";
@@ -308,7 +308,7 @@ class HedgeTest {
     }
 
     @Test
-    void P5_a_cancelled_hedged_task_is_reported_once_for_both_attempts() {
+    void P5_a_stuck_hedged_task_is_reported_once_rather_than_once_per_attempt() {
         assertThatThrownBy(() -> host.call(() -> HEDGED.withObserver(stuckObserver)
                         .withTimeout(ofSeconds(2))
                         .map(
@@ -330,10 +330,11 @@ class HedgeTest {
     }
 
     /**
-     * Otherwise, with a short delay on a busy machine, the timer fires before the first attempt has a thread, and no second attempt starts.
+     * If the delay started earlier, it could expire on a busy machine before the first attempt had a thread, and the hedge would never
+     * start.
      */
     @Test
-    void the_delay_begins_when_the_first_attempt_begins_and_not_while_it_waits_for_a_thread() throws Exception {
+    void the_hedge_delay_starts_only_when_the_first_attempt_is_running() throws Exception {
         String result = new LeapingHost().call(() -> HEDGED.map(
                         List.of(1),
                         attempts(
@@ -347,7 +348,7 @@ class HedgeTest {
         assertThat(result).isIn("first", "second");
     }
 
-    // The delay from observed latencies
+    // Invalid and extreme delays
 
     @Test
     void a_delay_that_is_not_positive_is_rejected() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The delays that the header {@code Retry-After} asks for, on a clock that stands at the beginning of 2026. */
+/** Tests parsing of the {@code Retry-After} header, with the clock fixed at the start of 2026. */
 class RetryAfterHeaderTest {
 
     private static final ZonedDateTime NOW = ZonedDateTime.of(2026, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
@@ -35,12 +35,12 @@ class RetryAfterHeaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Thu, 01 Jan 2026 00:01:30 GMT", "Thursday, 01-Jan-26 00:01:30 GMT", "Thu Jan  1 00:01:30 2026"})
-    void a_date_in_each_of_the_three_formats_is_a_delay_until_then(String date) throws InterruptedException {
+    void all_three_http_date_formats_are_parsed(String date) throws InterruptedException {
         assertThat(parse(date)).hasValue(ofSeconds(90));
     }
 
     @Test
-    void any_later_date_gives_the_time_until_then() throws InterruptedException {
+    void a_future_date_yields_the_time_remaining_until_that_date() throws InterruptedException {
         List<DateTimeFormatter> formats = List.of(
                 DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US),
                 DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.US),
@@ -56,7 +56,7 @@ class RetryAfterHeaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "Thu, 01 Jan 2026 00:00:00 GMT", "Wed, 31 Dec 2025 23:59:59 GMT", "Sunday, 06-Nov-94 08:49:37 GMT"})
-    void zero_and_dates_that_have_passed_ask_for_no_delay(String value) throws InterruptedException {
+    void zero_and_past_dates_yield_no_delay(String value) throws InterruptedException {
         assertThat(parse(value)).isEmpty();
     }
 
@@ -65,18 +65,18 @@ class RetryAfterHeaderTest {
             strings = {
                 "", " ", "-5", "+5", "1.5", "1e3", "５", "soon", "5 seconds", "2026-01-01T00:01:30Z", "Fri, 01 Jan 2026 00:01:30 GMT"
             })
-    void anything_else_asks_for_no_delay(String value) throws InterruptedException {
+    void a_malformed_value_yields_no_delay(String value) throws InterruptedException {
         assertThat(parse(value)).isEmpty();
     }
 
     @Test
-    void a_number_too_large_for_a_duration_is_the_longest_one() throws InterruptedException {
+    void a_number_that_overflows_is_clamped_to_the_maximum_duration() throws InterruptedException {
         assertThat(parse("9".repeat(1_000))).hasValue(ofSeconds(Long.MAX_VALUE));
     }
 
     @Test
     @SuppressWarnings("NullAway") // passes null on purpose
-    void null_is_rejected_by_name() {
+    void null_is_rejected_with_the_parameter_name() {
         assertThatThrownBy(() -> RetryAfterHeader.parse(null)).isInstanceOf(NullPointerException.class).hasMessage("value");
     }
 }

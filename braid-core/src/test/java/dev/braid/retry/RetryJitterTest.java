@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Jitter and the longest backoff. */
+/** Tests how jitter interacts with the maximum backoff. */
 class RetryJitterTest {
 
     private static final Retry RETRY = Retry.times(300).onResult(_ -> true).jitter(0.5);
     private static final Retry CAPPED = RETRY.backoff(ofMillis(200), 2, ofMillis(200));
 
     @Test
-    void delays_stay_spread_out_below_the_longest_backoff() {
+    void delays_keep_their_jitter_without_exceeding_the_maximum_backoff() {
         assertThat(delays(CAPPED)).allSatisfy(delay -> assertThat(delay).isBetween(ofMillis(100), ofMillis(200))).doesNotHaveDuplicates();
         assertThat(Collections.max(delays(RETRY.decorrelated(ofMillis(50), ofMillis(200))))).isBetween(ofMillis(190), ofMillis(200));
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** All calls that share a budget retry no more than it allows, however many of them fail at once. */
+/** Calls that share a retry budget never exceed it, no matter how many of them fail at once. */
 class RetryStormTest {
 
     private static final List<Integer> TASKS = IntStream.range(0, 100).boxed().toList();
@@ -25,9 +25,9 @@ class RetryStormTest {
         throw new IOException("down");
     }
 
-    /** A hundred calls of a hundred tasks, each with up to eleven attempts. */
+    /** Makes 100 calls with 100 tasks each, and allows every task up to 11 attempts. */
     @RepeatedTest(3)
-    void calls_that_fail_together_retry_no_more_than_their_budget() throws InterruptedException {
+    void calls_that_fail_together_do_not_exceed_their_shared_retry_budget() throws InterruptedException {
         RetryBudget budget = RetryBudget.of(0.1, 50);
         FanOut call = FanOut.unlimited().withRetry(Retry.times(10).within(budget));
 
@@ -40,7 +40,7 @@ class RetryStormTest {
     }
 
     @Test
-    void nested_calls_do_not_multiply_their_retries() throws InterruptedException {
+    void nested_calls_that_share_a_budget_do_not_multiply_their_retries() throws InterruptedException {
         FanOut call = FanOut.unlimited().withRetry(Retry.times(10).within(RetryBudget.of(0, 20)));
 
         call.outcomes(TASKS, outer -> call.outcomes(TASKS, middle -> call.map(List.of(1), this::fail)));

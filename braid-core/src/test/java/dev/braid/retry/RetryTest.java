@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Retries: how often a task is retried, after which results, and after which delay. */
+/** Tests how often a task is retried, which outcomes trigger a retry, and how long each retry is delayed. */
 class RetryTest {
 
     private final LeapingHost host = new LeapingHost();
@@ -134,7 +134,7 @@ class RetryTest {
     }
 
     @Test
-    void decorrelated_backoff_is_at_most_three_times_the_previous_one() throws Exception {
+    void a_decorrelated_delay_is_at_most_three_times_the_previous_delay() throws Exception {
         Duration first = ofMillis(50);
         Duration longest = ofSeconds(2);
         host.call(() -> with(Retry.times(200).decorrelated(first, longest)).map(List.of(1), failing(200)));
@@ -148,7 +148,7 @@ class RetryTest {
     }
 
     @Test
-    void random_numbers_come_from_the_host_so_a_run_can_be_repeated() throws Exception {
+    void random_delays_come_from_the_host_so_they_are_reproducible() throws Exception {
         var other = new LeapingHost();
         FanOut policy = with(Retry.times(9).decorrelated(ofMillis(50), ofSeconds(9)).jitter(0.5));
 
@@ -176,7 +176,7 @@ class RetryTest {
 
     // Requested delays
 
-    /** A failure that says when to try again. */
+    /** An exception that specifies when to retry. */
     private static final class BusyException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -192,7 +192,7 @@ class RetryTest {
         }
     }
 
-    /** Runs a task whose attempts end with {@code ends}, exceptions or results, and returns the pauses between them. */
+    /** Runs a task whose attempts throw or return the elements of {@code ends} in turn, and returns the delays between the attempts. */
     private List<Duration> pausesBetween(Retry retry, Object... ends) throws Exception {
         host.call(() -> with(retry).call(() -> {
             Object end = ends[attempts.getAndIncrement()];
@@ -205,7 +205,7 @@ class RetryTest {
     }
 
     @Test
-    void a_delay_from_the_exception_or_the_result_replaces_that_of_the_backoff() throws Exception {
+    void a_delay_requested_by_the_exception_or_the_result_overrides_the_backoff() throws Exception {
         Retry retry = Retry.times(9)
                 .backoff(ofMillis(100), 2)
                 .onResult(Duration.class::isInstance)
@@ -218,7 +218,7 @@ class RetryTest {
     }
 
     @Test
-    void the_first_delay_that_is_returned_applies() throws Exception {
+    void the_first_delay_function_that_returns_a_value_wins() throws Exception {
         Retry retry = Retry.times(9)
                 .delayFrom(IllegalStateException.class, _ -> Optional.empty())
                 .delayFrom(RuntimeException.class, _ -> Optional.of(ofSeconds(1)))
@@ -229,7 +229,7 @@ class RetryTest {
     }
 
     @Test
-    void a_requested_delay_of_any_length_is_possible_and_one_that_is_not_positive_means_at_once() throws Exception {
+    void a_nonpositive_requested_delay_retries_immediately_and_a_huge_delay_is_accepted() throws Exception {
         Retry retry = Retry.times(9).backoff(ofSeconds(1)).jitter(1).delayFrom(BusyException.class, BusyException::delay);
 
         assertThat(pausesBetween(
@@ -258,7 +258,7 @@ class RetryTest {
     }
 
     @Test
-    void P9_a_requested_delay_that_would_outlast_the_deadline_makes_the_failure_final_at_once() {
+    void P9_a_task_fails_immediately_if_its_requested_delay_would_outlast_the_deadline() {
         Retry retry = Retry.times(9).delayFrom(IOException.class, _ -> Optional.of(ofSeconds(60)));
 
         Throwable thrown = catchThrowable(
@@ -271,7 +271,7 @@ class RetryTest {
     }
 
     @Test
-    void P2_an_exception_of_the_delay_function_fails_the_task_with_the_failures_suppressed() {
+    void P2_an_exception_from_the_delay_function_fails_the_task_with_earlier_failures_suppressed() {
         Retry throwing = Retry.times(3).delayFrom(IOException.class, _ -> {
             throw new IllegalStateException("no idea");
         });
@@ -285,7 +285,7 @@ class RetryTest {
 
     @Test
     @SuppressWarnings("NullAway") // returns null on purpose
-    void a_delay_function_that_returns_null_is_named() {
+    void a_delay_function_that_returns_null_fails_with_a_clear_message() {
         Retry retry = Retry.times(3).delayFrom(IOException.class, _ -> null);
 
         assertThatThrownBy(() -> with(retry).call(() -> failing(9).apply(1)))
@@ -296,7 +296,7 @@ class RetryTest {
     // What is retried
 
     @Test
-    void onTimeout_retries_timeouts_alone_or_beside_other_exceptions() throws Exception {
+    void onTimeout_retries_timeouts_and_can_be_combined_with_other_rules() throws Exception {
         Throwable timeout = Exceptions.taskTimeout("too slow", ofSeconds(1));
 
         assertThat(attemptsOf(Retry.times(3).onTimeout(), timeout)).isEqualTo(4);
@@ -307,7 +307,7 @@ class RetryTest {
     }
 
     @Test
-    void only_the_named_exception_types_are_retried() throws Exception {
+    void only_the_listed_exception_types_are_retried() throws Exception {
         Retry retry = Retry.times(3).on(IOException.class).on(IllegalStateException.class).unless(FileNotFoundException.class);
 
         assertThat(attemptsOf(retry, new IOException())).isEqualTo(4);
@@ -368,7 +368,7 @@ class RetryTest {
     }
 
     @Test
-    void onCause_finds_an_exception_inside_of_others() throws Exception {
+    void onCause_matches_an_exception_anywhere_in_the_cause_chain() throws Exception {
         Retry retry = Retry.times(1).onCause(IOException.class);
         var end = new IllegalStateException("a");
         var circle = new IllegalStateException("b", end);
@@ -381,14 +381,14 @@ class RetryTest {
     }
 
     @Test
-    void unlessCause_finds_an_exception_inside_of_others() throws Exception {
+    void unlessCause_matches_a_wrapped_exception() throws Exception {
         Retry retry = Retry.times(1).unlessCause(FileNotFoundException.class);
 
         assertThat(attemptsUntilFailure(retry, new UncheckedIOException(new FileNotFoundException("page")))).isEqualTo(1);
         assertThat(attemptsUntilFailure(retry, new UncheckedIOException(new IOException("reset")))).isEqualTo(2);
     }
 
-    /** Returns after how many attempts a task has ended that always throws {@code thrown}. */
+    /** Returns the number of attempts made by a task that always throws {@code thrown}. */
     private static int attemptsUntilFailure(Retry retry, Exception thrown) throws InterruptedException {
         return with(retry)
                 .outcomes(List.of(1), _ -> {
@@ -399,7 +399,7 @@ class RetryTest {
     }
 
     @Test
-    void an_Error_is_retried_only_if_it_is_named() throws Exception {
+    void an_Error_is_retried_only_if_its_type_is_listed() throws Exception {
         assertThat(attemptsOf(Retry.times(3), new StackOverflowError())).isEqualTo(1);
         assertThat(attemptsOf(Retry.times(3).on(StackOverflowError.class), new StackOverflowError())).isEqualTo(4);
     }
@@ -424,7 +424,7 @@ class RetryTest {
     }
 
     @Test
-    void results_can_be_retried_and_the_last_one_is_returned() throws Exception {
+    void a_result_can_trigger_a_retry_and_the_last_result_is_returned() throws Exception {
         Retry retry = Retry.times(3).onResult(result -> result == null || result.equals(2));
 
         TaskFunction<Integer, @Nullable Integer, RuntimeException> function = task -> {
@@ -436,14 +436,14 @@ class RetryTest {
     }
 
     @Test
-    void a_predicate_for_results_gets_those_of_tasks_in_a_map_without_their_keys() throws Exception {
+    void the_result_predicate_receives_values_rather_than_entries_when_the_input_is_a_map() throws Exception {
         Retry retry = Retry.times(3).onResult(Integer.valueOf(1)::equals);
 
         assertThat(with(retry).map(Map.of("key", 0), _ -> attempts.incrementAndGet())).containsExactly(Map.entry("key", 2));
     }
 
     @Test
-    void P4_an_exception_of_the_result_predicate_fails_the_task() {
+    void P4_an_exception_from_the_result_predicate_fails_the_task() {
         Retry retry = Retry.times(3).onResult(result -> {
             throw new IllegalStateException("cannot tell");
         });
@@ -454,11 +454,11 @@ class RetryTest {
         assertThat(attempts).hasValue(1);
     }
 
-    // Cancels, deadlines, interrupts
+    // Cancellation, deadlines and interrupts
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void P4_a_backoff_ends_when_the_run_is_cancelled(boolean interrupts) {
+    void P4_cancelling_the_run_aborts_a_backoff(boolean interrupts) {
         var waiting = new CountDownLatch(1);
         List<Outcome<?>> outcomes = Collections.synchronizedList(new ArrayList<>());
         FanOut policy = FanOut.limit(2)
@@ -509,7 +509,7 @@ class RetryTest {
     }
 
     @Test
-    void P3_a_cancel_at_the_end_of_a_backoff_prevents_the_next_attempt() throws InterruptedException {
+    void P3_cancellation_at_the_end_of_a_backoff_prevents_the_next_attempt() throws InterruptedException {
         var cancelled = new CompletableFuture<CancellableContext>();
         var cancelling = new ManualHost() {
             private boolean waited;
@@ -533,7 +533,7 @@ class RetryTest {
     }
 
     @Test
-    void P9_a_backoff_that_would_outlast_the_deadline_does_not_begin() {
+    void P9_a_task_fails_immediately_if_its_backoff_would_outlast_the_deadline() {
         var manualHost = new ManualHost();
         FanOut policy = with(Retry.times(9).backoff(ofSeconds(2), 2)).withTimeout(ofSeconds(5));
 
@@ -580,7 +580,7 @@ class RetryTest {
     }
 
     @Test
-    void a_failure_says_that_the_retry_budget_is_used_up() {
+    void the_exception_reports_that_the_retry_budget_is_exhausted() {
         Retry retry = Retry.times(9).within(RetryBudget.of(0, 2));
 
         Throwable thrown = catchThrowable(() -> with(retry).map(List.of(1), failing(9)));
@@ -626,7 +626,7 @@ class RetryTest {
     // Invalid input
 
     @Test
-    void zero_times_means_a_single_attempt() throws InterruptedException {
+    void zero_retries_means_a_single_attempt() throws InterruptedException {
         var failure = new IOException("reset");
 
         List<Outcome<Object>> outcomes = FanOut.limit(1).withRetry(Retry.times(0)).outcomes(List.of(1), _ -> {
@@ -672,7 +672,7 @@ class RetryTest {
     }
 
     @Test
-    void P2_an_exception_of_the_result_predicate_has_the_earlier_failures_suppressed() {
+    void P2_earlier_failures_are_suppressed_in_an_exception_from_the_result_predicate() {
         var first = new IOException("first");
         var attempts = new AtomicInteger();
         Retry retry = Retry.times(3).onResult(result -> {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Calls from code that is in no context run in that of {@link FanOut#withBaseContext}. */
+/** A call made outside any context runs in the context supplied by {@link FanOut#withBaseContext}. */
 class BaseContextSpecTest {
 
     private final CancellableContext application = Context.current().withCancel();
@@ -35,7 +35,7 @@ class BaseContextSpecTest {
     }
 
     @Test
-    void P3_scopes_and_pipelines_too() {
+    void P3_scopes_and_pipelines_in_a_cancelled_base_context_run_nothing() {
         application.cancel(new IllegalStateException("shutting down"));
 
         assertThatThrownBy(() -> policy.scope(scope -> scope.fork(started::incrementAndGet))).hasRootCauseMessage("shutting down");
@@ -61,7 +61,7 @@ class BaseContextSpecTest {
     }
 
     @Test
-    void a_call_in_a_context_keeps_that() throws Exception {
+    void a_call_inside_another_context_ignores_the_base_context() throws Exception {
         Context request = Context.current().withCancel();
         application.cancel();
 
@@ -71,7 +71,7 @@ class BaseContextSpecTest {
     }
 
     @Test
-    void a_supplier_without_a_context_is_named() {
+    void a_supplier_that_returns_null_fails_with_a_clear_message() {
         assertThatThrownBy(() -> FanOut.limit(2).withBaseContext(() -> null).map(List.of(1), this::count))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessage("FanOut.withBaseContext: the context is null");

@@ -2,17 +2,17 @@ package dev.braid.spec;
 
 import java.util.concurrent.CountDownLatch;
 
-/** Steps of the tasks in these specifications. */
+/** Helper methods for the task bodies in this package's tests. */
 final class Bodies {
 
     private Bodies() {}
 
-    /** Parks until Braid interrupts it. */
+    /** Blocks until Braid interrupts the current thread. */
     static void untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
     }
 
-    /** Runs a little longer, so that a call that does not join returns noticeably too early. */
+    /** Keeps the task running a little longer, to expose a call that returns without waiting for its tasks. */
     static void linger() {
         for (int i = 0; i < 20; i++) {
             Thread.yield();

@@ -17,17 +17,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Limits, reading ahead of an iterator, and the visibility of the tasks' writes (P8, P10, P12). */
+/** Tests concurrency limits, iterator read-ahead, and the visibility of writes made by tasks (P8, P10, P12). */
 class BoundSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#all")
-    void P8_the_limit_is_used_in_full(Combination combination) throws Exception {
+    void P8_concurrency_reaches_the_limit(Combination combination) throws Exception {
         int n = combination.concurrency(1_000);
         var together = new CyclicBarrier(n);
 
         combination.run(n, task -> {
-            meet(together); // passes only when all n are here
+            meet(together); // returns only if all n tasks are running at once
             return task;
         });
 
@@ -36,7 +36,7 @@ class BoundSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#unlimited")
-    void P10_under_unlimited_a_thousand_tasks_wait_for_each_other_in_every_form(Combination combination)
+    void P10_a_thousand_tasks_can_wait_for_each_other_if_there_is_no_limit(Combination combination)
             throws Exception {
         var allThere = new CountDownLatch(1_000);
 
@@ -50,7 +50,7 @@ class BoundSpecTest {
     }
 
     @Test
-    void P10_all_tasks_run_when_many_short_ones_are_followed_by_waiting_ones() throws InterruptedException {
+    void P10_blocking_tasks_all_start_even_after_many_short_tasks() throws InterruptedException {
         // Short tasks are claimed in batches; if a thread waits in one task, other threads must run the rest of its batch.
         int waiting = 2_000;
         var allThere = new CountDownLatch(waiting);
@@ -67,9 +67,10 @@ class BoundSpecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 64})
-    void P8_tasks_that_wait_for_their_neighbors_end_at_any_limit_that_lets_both_run(int limit)
+    void P8_tasks_that_wait_for_the_next_task_finish_at_any_limit_of_at_least_2(int limit)
             throws InterruptedException {
-        // Batches of claimed tasks must not use up the limit: nobody could start the neighbors for which the running tasks wait.
+        // Tasks that are claimed in a batch but not yet started must not count toward the limit. Otherwise, no thread could start the tasks
+        // that the running tasks are waiting for.
         int n = 20_000;
         var ended = new AtomicIntegerArray(n);
         for (int round = 0; round < 5; round++) {
@@ -87,7 +88,7 @@ class BoundSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#all")
-    void P8_nested_runs_at_any_limit_end(Combination combination) throws Exception {
+    void P8_nested_runs_do_not_deadlock_at_any_limit(Combination combination) throws Exception {
         List<Integer> results = combination.run(3, outer -> {
             combination.run(3, inner -> {
                 combination.run(3, innermost -> innermost);
@@ -139,7 +140,7 @@ class BoundSpecTest {
         try {
             together.await();
         } catch (BrokenBarrierException e) {
-            // firstSuccess cancels tasks that have met but not returned yet
+            // firstSuccess cancels the other tasks, which may not have left the barrier yet.
         }
     }
 }

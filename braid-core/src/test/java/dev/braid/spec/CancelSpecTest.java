@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How tasks are cancelled, and with which outcomes (P5, P6). */
+/** Tests how tasks are cancelled, and which outcomes they report (P5, P6). */
 class CancelSpecTest {
 
     private static final int IGNORED_INTERRUPTS = 3;
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
-    void P5_a_task_that_swallows_interrupts_gets_more_until_it_ends(Combination combination) throws Exception {
+    void P5_a_task_that_swallows_interrupts_is_interrupted_repeatedly_until_it_finishes(Combination combination) throws Exception {
         var started = new CountDownLatch(4);
         var swallowed = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
@@ -54,7 +54,7 @@ class CancelSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#all")
-    void P5_without_interrupts_only_the_context_cancels_tasks(Combination combination) throws Exception {
+    void P5_withoutInterrupts_signals_cancellation_only_through_the_context(Combination combination) throws Exception {
         var started = new CountDownLatch(1);
         var interrupted = new AtomicBoolean();
         CancellableContext parent = Context.current().withCancel();
@@ -79,7 +79,7 @@ class CancelSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
-    void P5_cleanup_in_a_shield_and_after_it_is_not_interrupted(Combination combination)
+    void P5_cleanup_is_not_interrupted_inside_a_shield_or_right_after_it(Combination combination)
             throws Exception {
         var started = new CountDownLatch(4);
         var inShield = new AtomicInteger();
@@ -110,7 +110,7 @@ class CancelSpecTest {
     }
 
     @Test
-    void P5_a_cancel_that_comes_during_a_shield_is_delivered_at_its_end() throws Exception {
+    void P5_a_task_cancelled_inside_a_shield_is_interrupted_when_it_leaves_the_shield() throws Exception {
         var shielded = new CountDownLatch(1);
         var cancelled = new CountDownLatch(1);
         var seen = new AtomicReference<Boolean>();
@@ -168,7 +168,7 @@ class CancelSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
-    void P6_a_cancelled_task_that_throws_has_not_failed_and_one_that_returns_has_succeeded(Combination combination) throws Exception {
+    void P6_a_cancelled_task_counts_as_cancelled_if_it_throws_and_as_successful_if_it_returns(Combination combination) throws Exception {
         var started = new CountDownLatch(4);
         Map<Long, Outcome<?>> outcomes = new ConcurrentHashMap<>();
         var observer = new Observer() {

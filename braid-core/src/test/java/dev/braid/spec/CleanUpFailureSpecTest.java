@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a cancelled task throws in its cleanup is not lost: the exception of the call shows it, or the log (P2). */
+/** A failure in a cancelled task's cleanup is not lost: it is attached to the call's exception, or logged (P2). */
 class CleanUpFailureSpecTest {
 
     private static final String LOGGED = "a cancelled task threw an error";
@@ -45,7 +45,7 @@ class CleanUpFailureSpecTest {
 
     private final AssertionError rollback = new AssertionError("rollback failed");
 
-    /** Waits until it is cancelled, and throws {@code cleanUp} in a finally, in place of the interrupt. */
+    /** Blocks until cancelled, and then throws {@code cleanUp} from a {@code finally} block, which masks the interrupt. */
     private static void waitAndFail(CountDownLatch waiting, Throwable cleanUp) throws Exception {
         waiting.countDown();
         try {
@@ -71,7 +71,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void P2_what_a_cleanup_throws_is_suppressed_in_the_first_failure(Combination combination, Throwable cleanUp) {
+    void P2_a_cleanup_failure_is_suppressed_in_the_first_failure(Combination combination, Throwable cleanUp) {
         var waiting = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> combination.run(2, task -> {
@@ -97,7 +97,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("reportsOfTheCancel")
-    void P2_what_only_reports_the_cancel_is_left_out(Exception report) {
+    void P2_an_exception_that_only_signals_the_cancellation_is_omitted(Exception report) {
         Throwable thrown = failWith(report);
 
         assertThat(thrown).hasMessage("disk full");
@@ -116,7 +116,7 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_errors_are_suppressed_before_exceptions_and_logged_if_there_are_too_many() {
+    void P2_errors_are_suppressed_in_preference_to_exceptions_and_any_excess_errors_are_logged() {
         Throwable[] cleanUps = IntStream.range(0, 40)
                 .mapToObj(i -> i % 2 == 0 ? new IOException("copy " + i) : new AssertionError("rollback " + i))
                 .toArray(Throwable[]::new);
@@ -130,7 +130,7 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_an_error_in_a_run_that_a_cancelled_task_waits_for_is_suppressed_with_the_exception_of_that_run() {
+    void P2_a_cleanup_error_in_a_nested_run_reaches_the_caller_inside_the_exception_of_that_run() {
         var waiting = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().forEach(List.of(1, 2), task -> {
@@ -151,7 +151,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("policiesWithNestedRuns")
-    void P2_an_exception_of_the_cleanup_reaches_the_outermost_call(FanOut policy) {
+    void P2_a_cleanup_exception_reaches_the_outermost_call(FanOut policy) {
         var waiting = new CountDownLatch(1);
         var cleanUp = new IOException("cannot delete the copy");
 
@@ -167,13 +167,13 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_the_failure_that_cancelled_the_run_does_not_count_as_an_error_of_the_cleanup() {
+    void P2_the_error_that_cancelled_the_run_is_not_also_reported_as_a_cleanup_error() {
         var waiting = new CountDownLatch(1);
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().withoutInterrupts().forEach(List.of(1, 2), task -> {
             if (task == 1) {
                 waiting.countDown();
                 while (true) {
-                    Context.current().throwIfCancelled(); // its exception has the failure as its cause
+                    Context.current().throwIfCancelled(); // throws an exception whose cause is the other task's error
                 }
             }
             waiting.await();
@@ -181,12 +181,12 @@ class CleanUpFailureSpecTest {
         }));
 
         assertThat(thrown).isSameAs(rollback);
-        assertThat(thrown.getSuppressed()).hasSize(1); // the place of the call
+        assertThat(thrown.getSuppressed()).hasSize(1); // the suppressed exception that records the call site
         assertThat(log.messages()).isEmpty();
     }
 
     @Test
-    void P2_the_exceptions_of_a_deadline_a_cancel_and_an_interrupt_show_it_too() {
+    void P2_a_cleanup_error_is_also_reported_after_a_deadline_a_cancellation_or_an_interrupt() {
         var host = new ManualHost();
         FanOut timed = FanOut.unlimited().withTimeout(ofSeconds(1));
         Throwable atDeadline = catchThrowable(() -> host.call(() -> timed.<Integer, Exception>call(() -> {
@@ -218,7 +218,7 @@ class CleanUpFailureSpecTest {
         }
     }
 
-    /** Calls that cancel a task and throw nothing. */
+    /** Returns calls that cancel a task but complete normally. */
     private static Stream<Call> callsWithResult() {
         return Stream.of(
                 new Call("race", () -> {
@@ -294,7 +294,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("callsWithResult")
-    void P2_an_error_is_logged_where_the_call_throws_nothing(Call call) throws Exception {
+    void P2_a_cleanup_error_is_logged_if_the_call_completes_normally(Call call) throws Exception {
         call.block.run();
 
         assertThat(log.messages()).singleElement().asString().contains(LOGGED);

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One of all forms × inputs × limits {1, 4, 64, unlimited}, with limit 4 also {@linkplain FanOut#forComputing() for computing}. The
- * promises hold for all of them.
+ * A combination of a form, an input type and a concurrency limit of 1, 4, 64 or unlimited. Limit 4 is also tested with
+ * {@link FanOut#forComputing()}. The guarantees must hold for every combination.
  */
 record Combination(Form form, Input input, int limit, boolean computing) {
 
@@ -27,7 +27,7 @@ record Combination(Form form, Input input, int limit, boolean computing) {
         return all().filter(Combination::isFailFast);
     }
 
-    /** Fail-fast, at limits 1, 4 and 64. */
+    /** Returns the fail-fast combinations that have a finite limit. */
     static Stream<Combination> failFastLimited() {
         return failFast().filter(combination -> combination.limit != UNLIMITED);
     }
@@ -57,7 +57,7 @@ record Combination(Form form, Input input, int limit, boolean computing) {
         return computing ? policy.forComputing() : policy;
     }
 
-    /** How many of {@code n} tasks run at once. */
+    /** Returns how many of {@code n} tasks can run at once. */
     int concurrency(int n) {
         return Math.min(limit, n);
     }
@@ -70,7 +70,7 @@ record Combination(Form form, Input input, int limit, boolean computing) {
         return form.run(policy, input, IntStream.range(0, n).boxed().toList(), function);
     }
 
-    /** The exception without the wrapper that a stream needs for checked exceptions. */
+    /** Returns {@code thrown} without the wrapper that a stream adds to checked exceptions. */
     Throwable unwrapped(Throwable thrown) {
         return form == Form.STREAM && thrown instanceof FanOutException && thrown.getCause() != null
                 ? thrown.getCause()

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Results are ordered or as completed, whatever the order in which the tasks end (P7). */
+/** Each form returns its results in input order or in completion order, as documented, no matter when the tasks finish (P7). */
 class CompletionSpecTest {
 
     private static final int TASKS = 150;
@@ -26,12 +26,13 @@ class CompletionSpecTest {
 
     @ParameterizedTest
     @MethodSource("withResults")
-    void P7_results_are_ordered_or_as_completed_for_any_order_in_which_tasks_end(Combination combination) throws Exception {
+    void P7_each_form_returns_results_in_its_documented_order_when_tasks_finish_in_random_order(Combination combination) throws Exception {
         for (int seed = 0; seed < 3; seed++) {
             List<Integer> endOrder = randomEndOrder(combination.concurrency(TASKS), seed);
             List<CountDownLatch> endOf =
                     Stream.generate(() -> new CountDownLatch(1)).limit(TASKS).toList();
-            int[] predecessor = new int[TASKS]; // the task that ends just before each one; the first has itself
+            // For each task, the task that finishes just before it. The first task to finish is its own predecessor.
+            int[] predecessor = new int[TASKS];
             for (int i = 0; i < TASKS; i++) {
                 predecessor[endOrder.get(i)] = endOrder.get(Math.max(0, i - 1));
             }
@@ -56,7 +57,7 @@ class CompletionSpecTest {
         }
     }
 
-    /** Returns a random order in which the tasks can end when {@code atOnce} of them run at once. */
+    /** Returns a random completion order that is feasible when {@code atOnce} tasks run at a time. */
     private static List<Integer> randomEndOrder(int atOnce, int seed) {
         var random = new Random(seed);
         List<Integer> endOrder = new ArrayList<>();

@@ -38,14 +38,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever ends a call, each result of a function is either received by the caller or passed to the action for discarded results, once.
- * Small runs on real threads, which a seed varies.
+ * However a call terminates, each result goes either to the caller or to the discard action, exactly once. The test uses small, randomized
+ * runs on real threads.
  */
 class DiscardedSpecTest {
 
     private static final int RUNS = 50;
 
-    /** What ends a call, if it does not end by itself before. */
+    /** The event that stops a call, unless the call finishes first. */
     enum End {
         NOTHING,
         FAILURE,
@@ -54,7 +54,7 @@ class DiscardedSpecTest {
         DEADLINE
     }
 
-    /** A result, and how often it was received and discarded. */
+    /** A result that counts how often it is received and discarded. */
     private static final class Item {
 
         private final AtomicInteger received = new AtomicInteger();
@@ -66,7 +66,7 @@ class DiscardedSpecTest {
         }
     }
 
-    /** A call of a form or a pipeline that passes on what its caller receives. */
+    /** Runs a form or a pipeline, and passes every result that the caller gets to {@code receiver}. */
     @FunctionalInterface
     private interface Call {
 
@@ -248,11 +248,11 @@ class DiscardedSpecTest {
         try {
             receiver.accept(fork.get());
         } catch (IllegalStateException discardedOrFailed) {
-            // the other way to end
+            // The fork failed or its result was discarded, so there is nothing to receive.
         }
     }
 
-    /** Runs {@code block} in a thread of its own; returns a latch for its end. */
+    /** Runs {@code block} on a new thread, and returns a latch that opens when the block finishes. */
     private static CountDownLatch inBackground(Runnable block) {
         var ended = new CountDownLatch(1);
         Thread.ofVirtual().start(() -> {
@@ -270,12 +270,12 @@ class DiscardedSpecTest {
             try {
                 latch.await();
             } catch (InterruptedException again) {
-                // by a task that interrupts the caller in each attempt
+                // Keep waiting. A task may interrupt the caller once per attempt.
             }
         }
     }
 
-    /** Receives two elements, and cancels the subscription. */
+    /** Returns a subscriber that receives two elements and then cancels its subscription. */
     private static Flow.Subscriber<Item> receivingSome(Consumer<Item> receiver) {
         return new Flow.Subscriber<>() {
 
@@ -347,7 +347,7 @@ class DiscardedSpecTest {
             context.run(() -> call.run(
                     policy(end, random), IntStream.range(0, tasks).boxed().toList(), function, item -> item.received.incrementAndGet()));
         } catch (Exception expected) {
-            // as the end demands
+            // The injected failure, cancellation, interrupt or deadline may make the call throw.
         } finally {
             boolean _ = Thread.interrupted();
         }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Calls that end early: with enough results, or because their caller or reader gives up (P1, P2, P12). */
+/** Tests calls that stop early because they have enough results, their caller is interrupted, or their stream is closed (P1, P2, P12). */
 class EarlyEndSpecTest {
 
     private static final int TASKS = 20;
@@ -34,7 +34,7 @@ class EarlyEndSpecTest {
 
     @ParameterizedTest
     @MethodSource("quorums")
-    void P1_the_losers_have_ended_when_the_winners_are_returned(Combination combination) throws Exception {
+    void P1_quorum_returns_only_after_the_losing_tasks_have_finished(Combination combination) throws Exception {
         for (int k = 1; k <= 3; k++) {
             int wanted = k;
             int atOnce = combination.concurrency(TASKS);
@@ -67,7 +67,7 @@ class EarlyEndSpecTest {
 
     @ParameterizedTest
     @MethodSource("streams")
-    void P1_closing_a_stream_cancels_and_joins_even_if_its_reader_is_interrupted(Combination combination) {
+    void P1_closing_a_stream_cancels_and_joins_its_tasks_even_if_the_reader_is_interrupted(Combination combination) {
         var running = new AtomicInteger();
         var cancelled = new AtomicInteger();
         boolean kept;
@@ -121,20 +121,20 @@ class EarlyEndSpecTest {
         assertThat(combination.unwrapped(thrown)).isInstanceOf(InterruptedException.class);
         assertThat(running).hasValue(0);
         assertThat(kept).as("interrupt flag").isEqualTo(combination.form() == Form.STREAM);
-        if (combination.form() != Form.STREAM) { // there the run begins with the read that finds the interrupt
+        if (combination.form() != Form.STREAM) { // a stream's first read starts the run before it notices the interrupt
             assertThat(started).hasValue(0);
         }
     }
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_the_callers_interrupt_takes_precedence_over_a_failure_at_the_same_time(Combination combination) {
+    void P2_an_interrupt_of_the_caller_takes_precedence_over_a_simultaneous_failure(Combination combination) {
         Thread caller = Thread.currentThread();
         var failure = new IOException("disk on fire");
 
         Throwable thrown = catchThrowable(() -> combination.run(1, task -> {
             Context.current().onCancel(cause -> {
-                caller.interrupt(); // the failure is recorded, and this thread has not left the run
+                caller.interrupt(); // the failure is already recorded, but the run is still waiting for this thread
                 while (caller.isInterrupted()) {
                     Thread.onSpinWait();
                 }

@@ -18,12 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** However a call ends, all its tasks have ended, no more than its limit ran at once, and none started after the cause (P1, P3, P4, P8). */
+/**
+ * However a call terminates, it waits for all its tasks, never exceeds its concurrency limit, and starts no task once it is cancelled (P1,
+ * P3, P4, P8).
+ */
 class EndingSpecTest {
 
     private static final int TASKS = 100;
 
-    /** Ways to end a call in the middle. */
+    /** The events that can stop a call early. */
     enum Ending {
         FAILURE,
         DEADLINE,
@@ -31,7 +34,7 @@ class EndingSpecTest {
         PARENT
     }
 
-    /** Settings that must not change how a call ends. */
+    /** Options that must not affect how a call terminates. */
     enum Variant implements UnaryOperator<FanOut> {
         NOTHING,
         NONE_TOLERATED,
@@ -105,14 +108,14 @@ class EndingSpecTest {
                 .as("interrupt flag: only a stream cannot throw the interrupt and has to keep it")
                 .isEqualTo(ending == Ending.INTERRUPT && combination.form() == Form.STREAM);
         while (allThere.getCount() > 0) {
-            allThere.countDown(); // the deadline may have passed before all had started
+            allThere.countDown(); // releases the helper thread if the deadline passed before all tasks started
         }
         ender.join();
     }
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P1_P8_a_call_without_failure_runs_each_task_once(Combination combination) throws Exception {
+    void P1_P8_a_successful_call_runs_each_task_once(Combination combination) throws Exception {
         var runs = new AtomicInteger[TASKS];
         for (int i = 0; i < TASKS; i++) {
             runs[i] = new AtomicInteger();
@@ -135,7 +138,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFastLimited")
-    void P3_of_20000_tasks_no_more_than_the_limit_start_when_the_first_fails(Combination combination) {
+    void P3_no_more_tasks_than_the_limit_start_if_the_first_task_fails(Combination combination) {
         var started = new AtomicInteger();
 
         Throwable thrown = catchThrowable(() -> combination.run(20_000, task -> {

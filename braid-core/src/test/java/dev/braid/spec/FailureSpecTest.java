@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The exceptions of calls whose tasks fail (P2, P4). */
+/** Tests which exception a call throws when its tasks fail (P2, P4). */
 class FailureSpecTest {
 
     private static final List<Integer> TASKS = IntStream.range(0, 40).boxed().toList();
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_the_failure_is_thrown_unchanged_with_the_place_of_the_call(Combination combination) {
+    void P2_the_original_exception_is_thrown_with_the_call_site_attached(Combination combination) {
         var failure = new IOException("disk on fire");
 
         Throwable thrown = catchThrowable(() -> combination.run(10, task -> {
@@ -84,7 +84,7 @@ class FailureSpecTest {
                 .isSameAs(error);
     }
 
-    // The usual hand-written fan-out in Go hangs when runtime.Goexit ends a goroutine without a result; the nearest equivalent in Java is
+    // A typical hand-written fan-out in Go hangs if runtime.Goexit terminates a goroutine without a result. The closest Java equivalent is
     // an Error.
     @Test
     void P4_an_Error_in_every_task_fails_the_run() {
@@ -99,7 +99,7 @@ class FailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_an_interrupt_that_braid_did_not_cause_is_not_taken_for_the_callers(Combination combination) {
+    void P2_a_spurious_InterruptedException_from_a_task_is_not_mistaken_for_a_caller_interrupt(Combination combination) {
         Throwable thrown = catchThrowable(() -> combination.run(10, task -> {
             throw new InterruptedException("of its own");
         }));
@@ -112,7 +112,7 @@ class FailureSpecTest {
     }
 
     @Test
-    void P2_later_failures_are_suppressed_up_to_sixteen_in_all() {
+    void P2_at_most_sixteen_exceptions_are_suppressed() {
         var together = new CyclicBarrier(TASKS.size());
 
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().withoutInterrupts().map(TASKS, task -> {
@@ -153,9 +153,9 @@ class FailureSpecTest {
         assertThat(failFast.getSuppressed()).anyMatch(IOException.class::isInstance);
     }
 
-    // The usual hand-written fan-out in Go returns the first error and drops the second.
+    // A typical hand-written fan-out in Go returns the first error and drops the second.
     @Test
-    void P2_firstSuccess_and_outcomes_report_both_of_two_failures() throws InterruptedException {
+    void P2_firstSuccess_and_outcomes_report_both_failures_when_two_tasks_fail() throws InterruptedException {
         var both = new CountDownLatch(2);
         TaskThatFails failing = task -> {
             both.countDown();
@@ -185,7 +185,7 @@ class FailureSpecTest {
     }
 
     @Test
-    void P2_failures_that_cause_each_other_make_no_cycle() {
+    void P2_no_cycle_is_created_when_one_failure_is_the_cause_of_another() {
         var inner = new IllegalStateException("inner");
         var outer = new IllegalStateException("outer", inner);
         var both = new CountDownLatch(2);
@@ -202,7 +202,7 @@ class FailureSpecTest {
     }
 
     @Test
-    void P2_an_exception_that_allows_no_suppressed_ones_is_thrown_too() {
+    void P2_an_exception_with_suppression_disabled_is_thrown_unchanged() {
         var closed = new ClosedException();
 
         assertThat(catchThrowable(() -> FanOut.limit(2).map(TASKS, task -> {
@@ -212,7 +212,7 @@ class FailureSpecTest {
         assertThat(closed.getSuppressed()).isEmpty();
     }
 
-    // mapConcurrent checks results in order: it reports a failure only when the slow first task has ended, two seconds late.
+    // By contrast, Gatherers.mapConcurrent checks results in order, so a first task that takes two seconds delays the failure by as long.
     @Test
     void P2_a_failure_is_thrown_without_waiting_for_a_slow_earlier_task() {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
@@ -233,7 +233,7 @@ class FailureSpecTest {
         assertThat(thrown).isInstanceOf(IOException.class);
     }
 
-    // parallel-collectors completes its future exceptionally and leaves the siblings running.
+    // By contrast, the parallel-collectors library completes its future exceptionally and leaves the other tasks running.
     @Test
     void P1_the_other_tasks_have_stopped_when_a_failure_is_thrown() {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
@@ -262,8 +262,8 @@ class FailureSpecTest {
         assertThat(running).hasValue(0);
     }
 
-    // The usual hand-written fan-out in Go hangs: it takes a task's own context.Canceled for a consequence of its cancel, and waits for a
-    // result that never comes.
+    // A typical hand-written fan-out in Go hangs here. It assumes that a task's context.Canceled error comes from cancelling the fan-out,
+    // and waits for a result that never arrives.
     @Test
     void P4_a_CancellationException_thrown_by_a_task_fails_the_run() {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The forms of {@link FanOut}, each of which runs in the same way on each kind of input: from a list of integers to a list of results. */
+/** Adapts every form of {@link FanOut}, with every input type, to a common signature that maps a list of integers to a list of results. */
 enum Form {
     MAP,
     FOR_EACH,
     OUTCOMES,
     FIRST_SUCCESS,
-    /** With all tasks as the quorum, so that one failure makes it impossible. */
+    /** A quorum that requires every task to succeed, so a single failure fails the call. */
     QUORUM,
     COLLECT,
     STREAM;
@@ -40,7 +40,7 @@ enum Form {
         return !input.isSized() || (this != QUORUM && this != FIRST_SUCCESS);
     }
 
-    /** Runs this form; the results of forms without results are empty. */
+    /** Runs this form and returns its results, or an empty list for {@code forEach}. */
     List<Integer> run(
             FanOut policy, Input input, List<Integer> tasks, TaskFunction<Integer, Integer, Exception> function)
             throws Exception {
@@ -124,7 +124,7 @@ enum Form {
         return byKey;
     }
 
-    /** Returns the values, and checks that the keys are in the order of the tasks. Tolerated failures have none. */
+    /** Returns the values, after checking that the keys are in input order. The keys of tolerated failures are absent. */
     private static <V> List<V> inOrderOf(Map<String, Integer> tasks, Map<String, V> results) {
         if (!tasks.keySet().stream().filter(results::containsKey).toList().equals(List.copyOf(results.keySet()))) {
             throw new AssertionError("keys " + results.keySet());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An interrupt reaches only the task for which it is meant (P5). */
+/** An interrupt reaches only its intended task (P5). */
 class InterruptSpecTest {
 
     private static final int TASKS = 300;
@@ -24,7 +24,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P5_an_interrupt_flag_that_a_task_leaves_set_reaches_neither_the_next_task_nor_the_caller(Combination combination)
+    void P5_an_interrupt_status_left_by_a_task_reaches_neither_the_next_task_nor_the_caller(Combination combination)
             throws Exception {
         var disturbed = new AtomicInteger();
 
@@ -42,7 +42,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("settling")
-    void P5_a_task_that_ends_as_it_is_interrupted_leaves_no_interrupt_to_the_next(Combination combination)
+    void P5_an_interrupt_that_races_with_task_completion_does_not_reach_the_next_task(Combination combination)
             throws Exception {
         var disturbed = new AtomicInteger();
         var timedOut = new AtomicInteger();
@@ -56,7 +56,7 @@ class InterruptSpecTest {
                 Thread.onSpinWait();
             }
             timedOut.incrementAndGet();
-            return task; // while the timeout interrupts it, or just before
+            return task; // races with the timeout's interrupt
         });
 
         assertThat(timedOut).hasValue(TASKS);

@@ -20,7 +20,7 @@ class JoinRunsSpecTest {
     private final CountDownLatch ending = new CountDownLatch(1);
 
     @Test
-    void it_returns_nothing_when_all_runs_in_the_context_have_ended() throws Exception {
+    void joinRuns_ignores_runs_in_other_contexts() throws Exception {
         Thread other = start(Context.detached(), "other");
         assertThat(FanOut.joinRuns(application, LONG)).isEmpty();
         ending.countDown();
@@ -28,7 +28,7 @@ class JoinRunsSpecTest {
     }
 
     @Test
-    void it_returns_the_runs_that_are_left_at_the_timeout() throws Exception {
+    void joinRuns_returns_the_runs_that_are_still_active_at_the_timeout() throws Exception {
         Thread caller = start(application, "orders");
         assertThat(FanOut.joinRuns(application, Duration.ZERO)).extracting(RunInfo::name).containsExactly("orders");
         assertThat(FanOut.joinRuns(application, Duration.ofMillis(1))).hasSize(1);
@@ -37,7 +37,7 @@ class JoinRunsSpecTest {
     }
 
     @Test
-    void P1_a_cancelled_run_is_waited_for_until_its_cleanup_is_done() throws Exception {
+    void P1_joinRuns_waits_for_a_cancelled_run_to_finish_its_cleanup() throws Exception {
         Thread caller = start(application, "orders");
         application.cancel();
         Thread.ofVirtual().start(ending::countDown);
@@ -48,7 +48,7 @@ class JoinRunsSpecTest {
     }
 
     @Test
-    void runs_in_shields_and_detached_contexts_are_waited_for_too() throws Exception {
+    void joinRuns_also_waits_for_runs_in_shields_and_detached_contexts() throws Exception {
         List<Context> derived = application.call(() -> List.of(Context.shielded(), Context.detached(), Context.current().withTimeout(LONG)));
         for (Context context : derived) {
             var _ = start(context, "audit");
@@ -58,7 +58,7 @@ class JoinRunsSpecTest {
         assertThat(FanOut.joinRuns(application, LONG)).isEmpty();
     }
 
-    /** Starts a run whose task ends, interrupted or not, when the test lets it. */
+    /** Starts a run whose task blocks until {@link #ending} opens, even if the run is cancelled. */
     private Thread start(Context context, String name) throws InterruptedException {
         CountDownLatch running = new CountDownLatch(1);
         Thread caller = Thread.ofVirtual().start(() -> {
@@ -68,7 +68,7 @@ class JoinRunsSpecTest {
                     ending.await();
                 })));
             } catch (Exception _) {
-                // cancelled by the test
+                // Expected if the test cancels the run.
             }
         });
         running.await();

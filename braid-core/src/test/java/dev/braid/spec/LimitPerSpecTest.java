@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A limit for tasks with equal keys, in all forms. */
+/** Tests per-key concurrency limits in every form. */
 class LimitPerSpecTest {
 
     private static final int TASKS = 200;
@@ -24,7 +24,7 @@ class LimitPerSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P8_no_more_tasks_of_a_key_run_at_once_than_its_limit_and_each_task_runs_once(Combination combination)
+    void P8_the_per_key_limit_is_never_exceeded_and_each_task_runs_once(Combination combination)
             throws Exception {
         AtomicInteger[] runs = counters(TASKS);
         AtomicInteger[] runningPerKey = counters(KEYS);
@@ -53,10 +53,10 @@ class LimitPerSpecTest {
         }
     }
 
-    /** A window of one holds either a result that is held back, or the task that was set aside and for which that result waits. */
+    /** A window of 1 cannot hold both a buffered result and the deferred task that precedes it, so it is the most likely to deadlock. */
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P4_P7_nothing_waits_forever_in_the_narrowest_window(Combination combination) throws Exception {
+    void P4_P7_a_per_key_limit_does_not_deadlock_with_a_window_of_1(Combination combination) throws Exception {
         FanOut policy = combination.policy().withWindow(1).withLimitPer((Integer task) -> task % 3 == 0 ? 0 : task, 1);
 
         List<Integer> results = combination.run(policy, TASKS, task -> {
@@ -75,7 +75,7 @@ class LimitPerSpecTest {
 
     @ParameterizedTest
     @MethodSource("severalAtOnce")
-    void tasks_with_other_keys_pass_those_set_aside(Combination combination) throws Exception {
+    void tasks_with_other_keys_overtake_deferred_tasks(Combination combination) throws Exception {
         var passed = new CountDownLatch(1);
         FanOut policy = combination.policy().withLimitPer((Integer task) -> task < 4 ? "slow" : "quick", 1);
 
@@ -93,7 +93,7 @@ class LimitPerSpecTest {
 
     @ParameterizedTest
     @MethodSource("severalAtOnce")
-    void P3_after_a_cancel_tasks_set_aside_run_only_if_they_came_from_an_iterator(Combination combination) {
+    void P3_deferred_tasks_run_after_cancellation_only_if_they_came_from_an_iterator_or_stream(Combination combination) {
         var others = new CountDownLatch(1);
         var started = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();

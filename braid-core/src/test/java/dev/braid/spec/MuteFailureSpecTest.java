@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Exceptions whose own methods throw are reported like others: a call throws them, or an exception with them as its cause (P2). */
+/**
+ * A broken exception, whose methods such as {@code getMessage} throw, is reported like any other: the call throws it, either directly or as
+ * a cause (P2).
+ */
 class MuteFailureSpecTest {
 
     @SuppressWarnings({"ThrowableEqualsHashCode", "TypeParameterUnusedInFormals"})
@@ -82,7 +85,7 @@ class MuteFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_every_form_throws_such_an_exception(Combination combination) {
+    void P2_every_form_propagates_an_exception_whose_methods_throw(Combination combination) {
         assertIsOrWrapsFailure(thrownBy(() -> combination.run(10, task -> {
             throw failure;
         })));
@@ -103,7 +106,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void P2_retries_hedges_scopes_races_and_pipelines_throw_such_an_exception() {
+    void P2_retries_hedges_scopes_races_and_pipelines_propagate_an_exception_whose_methods_throw() {
         FanOut again = FanOut.limit(2).withRetry(Retry.times(3)).withHedge(Hedge.after(Duration.ofHours(1)));
         assertIsOrWrapsFailure(thrownBy(() -> again.map(List.of(1), _ -> {
             throw failure;
@@ -125,7 +128,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void a_context_cancelled_with_such_an_exception_has_it_as_its_cause() {
+    void a_context_can_be_cancelled_with_an_exception_whose_methods_throw() {
         CancellableContext context = Context.current().withCancel();
         context.cancel(failure);
 
@@ -140,7 +143,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void a_channel_closed_with_such_an_exception_throws_it_as_a_cause() {
+    void a_channel_can_be_closed_with_an_exception_whose_methods_throw() {
         Channel<Integer> channel = Channel.buffered(1);
         channel.close(failure);
 
@@ -151,7 +154,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void an_outcome_contains_such_an_exception() throws InterruptedException {
+    void an_outcome_can_hold_an_exception_whose_methods_throw() throws InterruptedException {
         Outcome<Integer> outcome = FanOut.unlimited().<Integer, Integer>outcomes(List.of(1), _ -> {
             throw failure;
         }).getFirst();
@@ -160,7 +163,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void P4_an_exception_with_an_endless_chain_of_causes_ends_the_run() {
+    void P4_an_exception_with_an_infinite_cause_chain_does_not_hang_the_run() {
         class EndlessException extends RuntimeException {
 
             private static final long serialVersionUID = 1;
@@ -178,7 +181,7 @@ class MuteFailureSpecTest {
     }
 
     @Test
-    void a_propagator_that_throws_such_an_exception_and_has_no_name_is_reported() {
+    void a_failing_propagator_is_reported_even_if_its_toString_throws() {
         var asked = new AtomicInteger();
         Propagator mute = new Propagator() {
             @Override

@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** However a call ends, an observer receives the outcome of each task once (P6). */
+/** However a call terminates, an observer receives each task's outcome exactly once (P6). */
 class ObservedSpecTest {
 
     private static final int TASKS = 100;
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.EndingSpecTest#endings")
-    void P6_cancelled_tasks_have_not_failed_and_the_summary_has_the_cause(Combination combination, Ending ending) {
+    void P6_the_summary_reports_the_cause_and_does_not_count_cancelled_tasks_as_failed(Combination combination, Ending ending) {
         int atOnce = combination.concurrency(TASKS);
         var started = new AtomicInteger();
         var recorder = new Recorder();
@@ -38,7 +38,7 @@ class ObservedSpecTest {
         FanOut underTest = ending == Ending.DEADLINE ? policy.withTimeout(Duration.ofMillis(20)) : policy;
 
         Throwable thrown = catchThrowable(() -> parent.run(() -> combination.run(underTest, TASKS, task -> {
-            if (started.incrementAndGet() == atOnce) { // the last to come ends the call
+            if (started.incrementAndGet() == atOnce) { // the last task to start stops the call
                 switch (ending) {
                     case FAILURE -> throw failure;
                     case INTERRUPT -> caller.interrupt();

@@ -27,12 +27,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A single task runs and ends alike in all forms, those for a single call included (P1, P2, P3, P4, P6, P9, P11). */
+/** A single task behaves the same in every form, including {@code call} and {@code run} (P1, P2, P3, P4, P6, P9, P11). */
 class OneTaskSpecTest {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
 
-    /** Runs the function on the task 0, in one form. */
+    /** Applies the function to the single element 0, using one particular form. */
     interface OneTaskForm {
         void run(FanOut policy, TaskFunction<Integer, Integer, Exception> function) throws Exception;
     }
@@ -47,7 +47,7 @@ class OneTaskSpecTest {
         return Stream.concat(
                 ofCalls,
                 Combination.ofLimit4()
-                        .filter(combination -> combination.form() != Form.OUTCOMES) // returns the failure
+                        .filter(combination -> combination.form() != Form.OUTCOMES) // outcomes() returns failures instead of throwing
                         .map(combination -> Named.of(
                                 combination.toString(), (policy, function) -> runUnwrapped(combination, policy, function))));
     }
@@ -58,7 +58,7 @@ class OneTaskSpecTest {
             combination.run(policy, 1, function);
         } catch (FanOutException e) {
             if (combination.form() == Form.STREAM) {
-                Thread.interrupted(); // stays set for the reader of a stream, which cannot throw the InterruptedException itself
+                Thread.interrupted(); // A stream cannot throw InterruptedException, so it leaves the interrupt status set. Clear it.
             }
             throw combination.unwrapped(e) instanceof Exception unwrapped ? unwrapped : e;
         }
@@ -70,7 +70,7 @@ class OneTaskSpecTest {
 
     @ParameterizedTest
     @MethodSource("endings")
-    void P1_P2_P4_P9_the_call_throws_what_ended_it_when_its_task_has_ended(OneTaskForm form, Ending ending) {
+    void P1_P2_P4_P9_a_stopped_call_waits_for_its_task_and_then_throws_the_matching_exception(OneTaskForm form, Ending ending) {
         CancellableContext parent = Context.current().withCancel();
         Thread caller = Thread.currentThread();
         var running = new AtomicInteger();
@@ -105,7 +105,7 @@ class OneTaskSpecTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void P3_in_a_cancelled_context_nothing_runs(OneTaskForm form) {
+    void P3_nothing_runs_in_a_cancelled_context(OneTaskForm form) {
         var started = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
         parent.cancel();
@@ -143,7 +143,7 @@ class OneTaskSpecTest {
 
     @ParameterizedTest
     @MethodSource("forms")
-    void P11_the_task_runs_in_a_thread_of_its_own_with_the_scoped_values_of_the_policy(OneTaskForm form) throws Exception {
+    void P11_the_task_runs_on_a_separate_virtual_thread_and_sees_the_propagated_scoped_values(OneTaskForm form) throws Exception {
         var user = new AtomicReference<String>();
         var thread = new AtomicReference<Thread>();
 

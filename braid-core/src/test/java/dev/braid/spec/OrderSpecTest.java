@@ -20,20 +20,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The order of results, and the window of those held back behind a slow task (P7). */
+/** Tests the order of results, and the window that limits how many are buffered behind a slow task (P7). */
 class OrderSpecTest {
 
     private static final int TASKS = 40;
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ordered")
-    void P7_results_are_in_the_order_of_their_tasks_whatever_the_order_in_which_these_end(Combination combination)
+    void P7_results_are_in_input_order_regardless_of_completion_order(Combination combination)
             throws Exception {
         CountDownLatch[] ended = latches(TASKS);
 
         List<Integer> results = combination.run(TASKS, task -> {
             if (combination.limit() > 1 && task % 2 == 0) {
-                ended[task + 1].await(); // each even task ends after its neighbor
+                ended[task + 1].await(); // each even task waits for the following odd task to finish
             }
             ended[task].countDown();
             return 10 * task;
@@ -43,7 +43,7 @@ class OrderSpecTest {
     }
 
     @Test
-    void P7_a_stream_is_as_completed() throws InterruptedException {
+    void P7_stream_returns_results_in_completion_order() throws InterruptedException {
         var read = new CountDownLatch(1);
         try (Stream<Integer> stream = FanOut.limit(2).stream(List.of(0, 1), task -> {
             if (task == 0) {
@@ -61,7 +61,7 @@ class OrderSpecTest {
     }
 
     @Test
-    void P7_a_quorum_is_as_completed() throws InterruptedException {
+    void P7_quorum_returns_results_in_completion_order() throws InterruptedException {
         var oneEnded = new CountDownLatch(1);
         var observer = new Observer() {
             @Override
@@ -82,7 +82,7 @@ class OrderSpecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 8, 100})
-    void P7_collect_holds_back_at_most_a_window(int window) throws InterruptedException {
+    void P7_collect_buffers_no_more_results_than_the_window_allows(int window) throws InterruptedException {
         var started = new AtomicInteger();
         var delivered = new AtomicInteger();
         var maxUndelivered = new AtomicInteger();
@@ -93,7 +93,7 @@ class OrderSpecTest {
             maxUndelivered.accumulateAndGet(started.incrementAndGet() - delivered.get(), Math::max);
             ahead.countDown();
             if (task == 0) {
-                ahead.await(); // a slow first task: others start until the window is full, this one included
+                ahead.await(); // stalls the first task until the started tasks, including this one, fill the window
             }
             return task;
         }, delivering(delivered));
@@ -122,7 +122,7 @@ class OrderSpecTest {
     }
 
     @Test
-    void P7_a_stream_that_is_not_read_starts_no_more_than_a_window() throws InterruptedException {
+    void P7_a_stream_runs_at_most_one_window_ahead_of_its_reader() throws InterruptedException {
         var started = new AtomicInteger();
         var full = new CountDownLatch(6);
         try (Stream<Integer> stream = FanOut.limit(3).withWindow(6).stream(
@@ -132,7 +132,7 @@ class OrderSpecTest {
                     return task;
                 })) {
             Iterator<Integer> reader = stream.iterator();
-            assertThat(reader.hasNext()).isTrue(); // takes one
+            assertThat(reader.hasNext()).isTrue(); // takes the first result out of the window
             full.await();
             int taken = 1;
             while (taken < 50) {
@@ -144,7 +144,7 @@ class OrderSpecTest {
         }
     }
 
-    // The usual hand-written fan-out in Go appends results as they arrive.
+    // By contrast, a typical hand-written fan-out in Go appends results as they arrive.
     @Test
     void P7_map_returns_results_in_input_order_when_all_tasks_wait_for_the_last() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An attempt returns its permits when its outcome counts (P3), and before other code of the user's, which may need them (P4). */
+/**
+ * An attempt releases its permits after its outcome has taken effect (P3), but before any user callback runs, because the callback may need
+ * the same permits (P4).
+ */
 class PermitsSpecTest {
 
     private static final int CALLS = 200;
@@ -50,7 +53,7 @@ class PermitsSpecTest {
 
     @ParameterizedTest
     @MethodSource("failFastUnlimited")
-    void P3_no_task_that_waits_for_a_permit_begins_after_the_first_failure(Combination combination) {
+    void P3_tasks_waiting_for_a_permit_do_not_start_after_the_first_failure(Combination combination) {
         var began = new AtomicInteger();
 
         for (int call = 0; call < CALLS; call++) {
@@ -74,7 +77,7 @@ class PermitsSpecTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("policiesForAttempts")
-    void P3_no_attempt_that_waits_for_a_permit_begins_after_the_last_one_of_a_task_has_failed(String name, FanOut attempts, int number) {
+    void P3_attempts_waiting_for_a_permit_do_not_start_after_a_task_fails_its_last_attempt(String name, FanOut attempts, int number) {
         for (int call = 0; call < CALLS; call++) {
             var attemptsOfTask = new AtomicIntegerArray(3);
             var failed = new AtomicBoolean();
@@ -99,7 +102,7 @@ class PermitsSpecTest {
 
     @ParameterizedTest
     @MethodSource("policiesForRaces")
-    void P3_the_loser_of_a_race_does_not_begin_after_the_winner(FanOut attempts) throws Exception {
+    void P3_a_task_waiting_for_a_permit_does_not_start_after_the_race_is_won(FanOut attempts) throws Exception {
         for (int call = 0; call < CALLS; call++) {
             var began = new AtomicInteger();
 
@@ -110,7 +113,7 @@ class PermitsSpecTest {
     }
 
     @RepeatedTest(CALLS)
-    void P3_a_hedge_does_not_begin_after_the_first_result() throws Exception {
+    void P3_a_hedge_waiting_for_a_permit_does_not_start_after_the_first_attempt_succeeds() throws Exception {
         var began = new AtomicInteger();
 
         policy.withHedge(ofNanos(1)).run(() -> {
@@ -125,7 +128,7 @@ class PermitsSpecTest {
     }
 
     @Test
-    void P4_collectors_observers_and_actions_may_use_the_permits_of_their_tasks() throws Exception {
+    void P4_collectors_and_observers_can_acquire_the_permits_that_their_task_held() throws Exception {
         var used = new AtomicInteger();
         var observer = new Observer() {
             @Override
@@ -144,7 +147,7 @@ class PermitsSpecTest {
     }
 
     @Test
-    void P4_the_functions_of_a_retry_and_observers_of_attempts_may_use_the_permits() throws Exception {
+    void P4_retry_callbacks_and_attempt_observers_can_acquire_the_permits_that_the_attempt_held() throws Exception {
         var asked = new AtomicInteger();
         Retry retry = Retry.times(1)
                 .onResult(result -> {
@@ -185,7 +188,7 @@ class PermitsSpecTest {
     }
 
     @Test
-    void P4_actions_for_cancels_and_discarded_results_may_use_the_permits_of_the_task_that_caused_them() {
+    void P4_onCancel_and_discard_actions_can_acquire_the_permits_that_the_failed_task_held() {
         var used = new AtomicInteger();
         FanOut discarding = policy.withLimit(1).handlingDiscarded(Integer.class, _ -> one.run(used::incrementAndGet));
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scoped values and thread-locals reach the tasks of all forms and inputs (P11). */
+/** Scoped values and thread-locals propagate to tasks in every form and for every input type (P11). */
 class PropagationSpecTest {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
@@ -29,7 +29,7 @@ class PropagationSpecTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void P11_each_task_finds_the_scoped_values_and_thread_locals_of_the_policy(Combination combination) throws Exception {
+    void P11_each_task_sees_the_scoped_values_and_thread_locals_that_the_policy_propagates(Combination combination) throws Exception {
         FanOut policy = combination.policy().withScopedValues(USER).withPropagator(Propagator.of(LOCAL));
         Set<String> found = Collections.synchronizedSet(new HashSet<>());
 
@@ -49,7 +49,7 @@ class PropagationSpecTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void P11_a_propagator_of_the_context_reaches_each_task_and_its_nested_calls(Combination combination) throws Exception {
+    void P11_a_propagator_set_on_the_context_applies_to_each_task_and_its_nested_calls(Combination combination) throws Exception {
         Set<String> found = Collections.synchronizedSet(new HashSet<>());
 
         LOCAL.set("local");

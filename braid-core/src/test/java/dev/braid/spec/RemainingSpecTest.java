@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The time that tasks have left, and the report of a missed deadline, in every form (P9); exact times are tested on a manual clock. */
+/**
+ * Tests, in every form, the remaining time that tasks see and the message for a missed deadline (P9). Other tests check exact times with a
+ * manual clock.
+ */
 class RemainingSpecTest {
 
     private static final int TASKS = 100;

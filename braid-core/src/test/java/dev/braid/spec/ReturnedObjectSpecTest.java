@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the form: the functions of a policy and its observers receive the objects that tasks return, and no wrapper of Braid's. */
+/** In every form, policy callbacks and observers receive the objects that tasks return, never an internal wrapper. */
 class ReturnedObjectSpecTest {
 
     private static final List<Integer> TASKS = List.of(1_001, 1_002, 1_003, 1_004);
@@ -40,7 +40,7 @@ class ReturnedObjectSpecTest {
     private static Stream<Call> calls() {
         return Stream.concat(
                 Stream.of(Form.values())
-                        .filter(form -> form != Form.FOR_EACH) // its tasks return nothing
+                        .filter(form -> form != Form.FOR_EACH) // forEach tasks return no result
                         .flatMap(form -> Stream.of(Input.values())
                                 .map(input -> new Call(form + " of " + input, (policy, f) -> form.run(policy, input, TASKS, f)))),
                 Stream.of(
@@ -73,7 +73,7 @@ class ReturnedObjectSpecTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void functions_of_a_policy_and_observers_receive_what_tasks_return(Call call) throws Exception {
+    void policy_callbacks_and_observers_receive_the_objects_that_tasks_return(Call call) throws Exception {
         assertReceived(call, FanOut.limit(2));
         assertReceived(call, FanOut.limit(2).withHedge(Hedge.after(Duration.ofMinutes(1))));
         assertReceived(call, FanOut.limit(2).withLimitPer((Object _) -> "key", 1));
@@ -101,7 +101,7 @@ class ReturnedObjectSpecTest {
         for (List<Object> received : List.of(retried, delays, observed)) {
             assertThat(received).isNotEmpty().isSubsetOf(returned);
         }
-        assertThat(discarded).isSubsetOf(returned); // none by reduce
+        assertThat(discarded).isSubsetOf(returned); // may be empty, because reduce discards nothing
     }
 
     private static Observer observer(List<Object> observed) {
@@ -137,7 +137,7 @@ class ReturnedObjectSpecTest {
             }
 
             private void add(Outcome<?> outcome) {
-                // An element that failed before passes through a stage as its exception.
+                // Skip the element that failed upstream, which passes through this stage with its exception as the value.
                 if (outcome instanceof Outcome.Success<?>(var value, _) && !(value instanceof ArithmeticException)) {
                     observed.add(value);
                 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A shield also keeps away interrupts that Braid did not send: those of the caller's own thread (P5). */
+/** A shield also defers interrupts that Braid did not send, such as an interrupt of the calling thread by the application (P5). */
 class ShieldSpecTest {
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class ShieldSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P5_an_interrupt_during_a_run_in_a_shield_arrives_after_the_shield(Combination combination) throws Exception {
+    void P5_an_interrupt_during_a_shielded_run_is_deferred_until_the_shield_exits(Combination combination) throws Exception {
         Thread caller = Thread.currentThread();
 
         List<Integer> results = Context.shielded().call(() -> combination.run(10, task -> {
@@ -113,7 +113,7 @@ class ShieldSpecTest {
 
     @ParameterizedTest
     @MethodSource("waits")
-    void P5_no_wait_of_Braids_in_a_shield_ends_by_an_interrupt_of_the_thread(Wait wait) throws Exception {
+    void P5_blocking_Braid_calls_in_a_shield_complete_despite_a_pending_interrupt(Wait wait) throws Exception {
         Thread.currentThread().interrupt();
 
         Context.shielded().run(wait.block);
@@ -122,7 +122,7 @@ class ShieldSpecTest {
     }
 
     @Test
-    void P5_a_task_that_was_interrupted_by_others_completes_its_shield() throws Exception {
+    void P5_a_task_interrupted_by_user_code_completes_its_shielded_block() throws Exception {
         var cleanedUp = new AtomicBoolean();
 
         boolean interrupted = FanOut.limit(1).call(() -> {
@@ -136,7 +136,7 @@ class ShieldSpecTest {
     }
 
     @Test
-    void P5_onCancel_and_discard_actions_of_an_interrupted_caller_are_completed() throws Exception {
+    void P5_an_onCancel_action_completes_even_if_the_cancelling_thread_is_interrupted() throws Exception {
         var closed = new CountDownLatch(2);
         var context = Context.current().withCancel();
         context.onCancel(_ -> uninterrupted(closed));
@@ -152,11 +152,11 @@ class ShieldSpecTest {
     }
 
     /**
-     * A shield withheld the interrupt of a cancelled task, to restore it at the end of the shield. In a run without interrupts, that was
-     * the user's own interrupt, and it was not restored.
+     * A shield clears a cancelled task's interrupt status on entry and restores it on exit. It must do so even in a run with interrupts
+     * disabled, where the interrupt can only have come from user code.
      */
     @Test
-    void P5_a_shield_in_a_run_without_interrupts_preserves_the_users_interrupt() {
+    void P5_a_shield_preserves_an_interrupt_from_user_code_even_if_interrupts_are_disabled() {
         CancellableContext around = Context.current().withCancel();
         var kept = new AtomicBoolean();
 

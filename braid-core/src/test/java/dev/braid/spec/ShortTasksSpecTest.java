@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Threads claim short tasks in batches; the limit and cancellation still hold (P3, P8, P10). */
+/** The concurrency limit and cancellation still work when threads claim short tasks in batches (P3, P8, P10). */
 @Tag("slow")
 class ShortTasksSpecTest {
 
@@ -51,7 +51,7 @@ class ShortTasksSpecTest {
 
     @ParameterizedTest
     @MethodSource("parallel")
-    void P3_once_a_task_can_see_the_failure_no_other_is_claimed(Combination combination) {
+    void P3_no_more_tasks_are_claimed_once_the_failure_is_visible(Combination combination) {
         var startedBefore = new AtomicInteger(-1);
         var started = new AtomicInteger();
         var bothStarted = new CountDownLatch(2);
@@ -82,11 +82,12 @@ class ShortTasksSpecTest {
 
     @ParameterizedTest
     @MethodSource("limited")
-    void P8_P10_after_many_short_tasks_the_limit_is_still_used_in_full_and_not_exceeded(Combination combination)
+    void P8_P10_concurrency_still_matches_the_limit_after_many_short_tasks(Combination combination)
             throws Exception {
         int limit = combination.limit();
         int meetings = 5;
-        // One barrier for each meeting. With a shared one, a task that starts late would wait for tasks beyond the window of results.
+        // Use one barrier per group of tasks. With a shared barrier, a task that starts late would wait for tasks outside the result
+        // window, which cannot start.
         List<CyclicBarrier> barriers = Stream.generate(() -> new CyclicBarrier(limit)).limit(meetings).toList();
         var running = new AtomicInteger();
         var maxRunning = new AtomicInteger();
@@ -100,7 +101,8 @@ class ShortTasksSpecTest {
             return task;
         });
 
-        if (combination.computing()) { // these threads claim tasks beyond the limit, and must begin the first of them if all wait
+        // With forComputing(), threads claim tasks beyond the limit, and must start the first of those if all running tasks block.
+        if (combination.computing()) {
             assertThat(maxRunning.get()).isBetween(limit, 2 * limit - 1);
         } else {
             assertThat(maxRunning).hasValue(limit);

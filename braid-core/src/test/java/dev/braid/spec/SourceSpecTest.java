@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Iterators and streams are read on demand, by one thread at a time, and joined even if they throw or block. */
+/** Iterators and streams are read on demand, by one thread at a time. A call waits for a read in progress, even if it throws or blocks. */
 class SourceSpecTest {
 
     static Stream<Combination> iteratorsAndStreams() {
@@ -38,7 +38,7 @@ class SourceSpecTest {
 
     @ParameterizedTest
     @MethodSource("iteratorsAndStreams")
-    void P8_a_source_is_read_only_as_threads_become_free_and_by_one_at_a_time(Combination combination)
+    void P8_a_source_is_read_on_demand_by_one_thread_at_a_time(Combination combination)
             throws Exception {
         var pulled = new AtomicInteger();
         var ended = new AtomicInteger();
@@ -99,7 +99,7 @@ class SourceSpecTest {
 
     @ParameterizedTest
     @MethodSource("iteratorsAndStreams")
-    void P1_P2_a_source_that_throws_fails_the_call_and_cancels_the_tasks_taken_before(Combination combination) {
+    void P1_P2_a_source_that_throws_fails_the_call_and_cancels_the_running_tasks(Combination combination) {
         var running = new AtomicInteger();
         int given = combination.concurrency(20) - 1;
         var failure = new IllegalStateException("connection closed");
@@ -125,7 +125,7 @@ class SourceSpecTest {
     }
 
     @Test
-    void P2_outcomes_throws_the_exception_of_its_source() {
+    void P2_outcomes_rethrows_an_exception_from_its_source() {
         var failure = new IllegalStateException("page 3 is gone");
         Iterator<Integer> source = IntStream.range(0, 100)
                 .mapToObj(i -> {
@@ -196,7 +196,7 @@ class SourceSpecTest {
         Throwable thrown = catchThrowable(() -> FanOut.limit(4).forEach(source, task -> {
             if (task == 2) {
                 while (inSource.get() == 0) {
-                    Polling.pause(); // another thread waits for a third task
+                    Polling.pause(); // waits until another thread is blocked in the source
                 }
                 throw new IOException("disk on fire");
             }
@@ -238,7 +238,7 @@ class SourceSpecTest {
         return combination.form().run(combination.policy(), combination.input(), tasks, function);
     }
 
-    /** The integers from 0 on, each of which is passed to {@code before} when it is taken. */
+    /** A sequence of integers, starting at 0, that calls {@code before} with each element as it is pulled. */
     private static final class WatchedSource extends AbstractList<Integer> {
 
         private final int size;

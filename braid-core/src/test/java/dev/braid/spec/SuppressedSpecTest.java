@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which exceptions are failures, and which are suppressed in the thrown one (P2, P4). */
+/** Tests which exceptions count as failures, and which are suppressed in the exception that the call throws (P2, P4). */
 class SuppressedSpecTest {
 
     private static final int TASKS = 40;
@@ -51,7 +51,7 @@ class SuppressedSpecTest {
 
     @ParameterizedTest
     @MethodSource("firstSuccess")
-    void P2_when_all_fail_the_first_has_fifteen_others_and_the_place_of_the_call_suppressed(Combination combination) {
+    void P2_the_call_site_and_fifteen_later_failures_are_suppressed_when_all_tasks_fail(Combination combination) {
         List<Throwable> inOrder = new ArrayList<>();
 
         Throwable thrown = catchThrowable(() -> combination.run(TASKS, task -> {
@@ -77,7 +77,7 @@ class SuppressedSpecTest {
 
     @ParameterizedTest
     @MethodSource("continuingAfterFailures")
-    void P2_a_cancellation_has_the_failures_so_far_suppressed(Combination combination) {
+    void P2_earlier_failures_are_suppressed_in_the_CancelledException(Combination combination) {
         var failure = new IOException("disk on fire");
         var failed = new CountDownLatch(1);
         var observer = new Observer() {
@@ -104,7 +104,7 @@ class SuppressedSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_a_constant_exception_neither_grows_nor_changes(Combination combination) {
+    void P2_a_reused_exception_gains_at_most_sixteen_suppressed_exceptions_and_is_otherwise_unchanged(Combination combination) {
         var constant = new IllegalStateException("constant");
         StackTraceElement[] stack = constant.getStackTrace();
 
@@ -152,7 +152,8 @@ class SuppressedSpecTest {
 
     @ParameterizedTest
     @MethodSource("cancellations")
-    void P4_a_cancellation_exception_without_a_cancel_is_a_failure(Combination combination, RuntimeException cancellation) {
+    void P4_a_cancellation_exception_from_a_task_that_was_not_cancelled_is_a_failure(
+            Combination combination, RuntimeException cancellation) {
         Throwable thrown = catchThrowable(() -> combination.run(TASKS, task -> {
             if (task == 3) {
                 throw cancellation;
@@ -165,7 +166,7 @@ class SuppressedSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P4_a_nested_run_that_misses_its_deadline_is_a_failure_of_the_task(Combination combination) {
+    void P4_a_nested_run_that_misses_its_deadline_fails_the_enclosing_task(Combination combination) {
         FanOut inner = FanOut.limit(1).withName("inner").withTimeout(Duration.ofMillis(1));
 
         Throwable thrown = catchThrowable(() -> combination.run(3, task -> {
@@ -180,7 +181,7 @@ class SuppressedSpecTest {
     }
 
     @Test
-    void P4_cancellation_exceptions_of_uncancelled_tasks_are_failures_in_outcomes() throws Exception {
+    void P4_outcomes_reports_cancellation_exceptions_from_uncancelled_tasks_as_failures() throws Exception {
         List<Exception> thrown = List.of(
                 new CancellationException("of its own"),
                 new CancelledException("of its own"),

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What one task leaves on its thread, the next one does not find (P11). */
+/** Changes that a task makes to its thread do not leak into the next task (P11). */
 class ThreadStateSpecTest {
 
-    private static final int TASKS = 2_000; // enough for batches
+    private static final int TASKS = 2_000; // enough tasks for threads to claim them in batches
 
-    /** The properties of the calling thread that code can change; the name without the index of a task. */
+    /** The mutable properties of a thread. The name excludes the task index suffix. */
     private record ThreadState(ClassLoader loader, int priority, String name) {
 
         static ThreadState current() {
@@ -57,7 +57,7 @@ class ThreadStateSpecTest {
         return result;
     }
 
-    /** For so long that a policy for computing moves the next tasks to another thread. */
+    /** Spins long enough for a {@code forComputing()} policy to move the following tasks to another thread. */
     private static void computeForLong() {
         long start = System.nanoTime();
         while (System.nanoTime() - start < 2_000_000) {
@@ -67,14 +67,14 @@ class ThreadStateSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
-    void P11_each_task_finds_its_thread_as_the_run_started_it(Combination combination) throws Exception {
+    void P11_each_task_starts_with_the_original_thread_state(Combination combination) throws Exception {
         combination.run(combination.policy().withName("crawl"), TASKS, this::leaveChanges);
 
         assertThat(found).containsExactly(EXPECTED);
     }
 
     @Test
-    void P11_a_failed_task_or_attempt_leaves_nothing_to_the_next() throws Exception {
+    void P11_a_failed_attempt_does_not_leak_its_class_loader_to_later_attempts_or_tasks() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withRetry(Retry.times(1));
 
         List<Outcome<Integer>> outcomes = policy.outcomes(List.of(1, 2, 3), i -> {
@@ -91,7 +91,7 @@ class ThreadStateSpecTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P11_an_iterator_and_a_collector_leave_nothing_to_the_next_task(FanOut policy) throws Exception {
+    void P11_an_iterator_or_collector_does_not_leak_its_class_loader_to_the_next_task(FanOut policy) throws Exception {
         Iterator<Integer> tasks = IntStream.range(0, TASKS).mapToObj(ThreadStateSpecTest::change).iterator();
 
         policy.withName("crawl").collect(
@@ -108,7 +108,7 @@ class ThreadStateSpecTest {
     }
 
     @Test
-    void P11_tasks_of_an_executor_leave_nothing_to_those_of_others() throws Exception {
+    void P11_executor_tasks_do_not_leak_thread_state_to_each_other() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withName("crawl").executor()) {
             List<Future<Integer>> futures = IntStream.range(0, TASKS).mapToObj(i -> executor.submit(() -> leaveChanges(i))).toList();
             executor.execute(() -> leaveChanges(0));
@@ -120,7 +120,7 @@ class ThreadStateSpecTest {
     }
 
     @Test
-    void P11_a_handler_of_uncaught_exceptions_gets_the_failure_of_its_own_command_alone() {
+    void P11_an_uncaught_exception_handler_applies_only_to_the_command_that_set_it() {
         List<String> handled = Collections.synchronizedList(new ArrayList<>());
         try (ExecutorService executor = FanOut.limit(1).executor()) {
             for (String command : List.of("one", "two")) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tolerated failures, in all forms without a rule of their own. */
+/** Tests failure tolerance in every form. {@code quorum} and {@code firstSuccess} ignore it and apply their own rules. */
 class ToleratingSpecTest {
 
     private static final int TASKS = 40;
@@ -27,7 +27,7 @@ class ToleratingSpecTest {
 
     @ParameterizedTest
     @MethodSource("tolerating")
-    void P7_failed_tasks_are_left_out_and_the_other_results_stay_in_order(Combination combination) throws Exception {
+    void P7_failed_tasks_are_omitted_and_the_other_results_stay_in_order(Combination combination) throws Exception {
         for (UnaryOperator<FanOut> with : List.<UnaryOperator<FanOut>>of(
                 policy -> policy.tolerating(10), policy -> policy.toleratingFraction(0.25), FanOut::toleratingAll)) {
             var ran = new AtomicInteger();
@@ -51,7 +51,7 @@ class ToleratingSpecTest {
 
     @ParameterizedTest
     @MethodSource("tolerating")
-    void P2_P3_the_first_failure_too_many_is_thrown_with_the_earlier_ones_and_stops_the_run(Combination combination) {
+    void P2_P3_exceeding_the_tolerance_stops_the_run_and_reports_the_earlier_failures_too(Combination combination) {
         int atOnce = combination.concurrency(TASKS);
         var started = new AtomicInteger();
         Throwable[] failures = Stream.generate(() -> new IOException("disk on fire")).limit(3).toArray(Throwable[]::new);
@@ -73,7 +73,7 @@ class ToleratingSpecTest {
 
     @ParameterizedTest
     @MethodSource("tolerating")
-    void P2_if_too_large_a_fraction_fails_one_failure_is_thrown_with_earlier_ones(Combination combination) {
+    void P2_exceeding_the_tolerated_fraction_throws_with_the_earlier_failures_suppressed(Combination combination) {
         FanOut policy = combination.policy().toleratingFraction(0.2).withWindow(TASKS);
 
         Throwable thrown = catchThrowable(() -> combination.run(policy, TASKS, ToleratingSpecTest::failEveryFourth));
@@ -95,10 +95,10 @@ class ToleratingSpecTest {
                 .isEmpty();
     }
 
-    /** A quorum of all but one is possible with one failure, whatever is tolerated. */
+    /** Only the number of required successes determines how many tasks may fail. */
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#all")
-    void a_quorum_has_a_rule_of_its_own(Combination combination) throws Exception {
+    void quorum_and_firstSuccess_ignore_the_failure_tolerance(Combination combination) throws Exception {
         if (combination.form() == Form.FIRST_SUCCESS) {
             assertThat(combination.run(combination.policy().tolerating(0), TASKS, task -> {
                         if (task < TASKS - 1) {

@@ -31,13 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** With {@code handlingUnstarted}, each task that a run has taken either begins before the cancel or reaches the action (P3). */
+/** With {@code handlingUnstarted}, every element that a run takes either starts before cancellation or is passed to the action (P3). */
 class UnstartedSpecTest {
 
     private static final int TASKS = 100;
 
     private final List<Integer> begun = Collections.synchronizedList(new ArrayList<>());
-    private final List<Integer> unstarted = new ArrayList<>(); // by one thread
+    private final List<Integer> unstarted = new ArrayList<>(); // written only by the calling thread
 
     private FanOut handling(FanOut policy) {
         Thread caller = Thread.currentThread();
@@ -59,7 +59,7 @@ class UnstartedSpecTest {
 
     @ParameterizedTest
     @MethodSource("failFast")
-    void P3_no_task_begins_after_the_failure_and_none_is_lost(Combination combination, FanOut policy) {
+    void P3_every_element_taken_by_a_failed_run_either_starts_or_is_reported_as_unstarted(Combination combination, FanOut policy) {
         Throwable thrown = catchThrowable(() -> combination.run(handling(policy), TASKS, task -> {
             begun.add(task);
             if (task == 0) {
@@ -72,14 +72,14 @@ class UnstartedSpecTest {
         assertThat(combination.unwrapped(thrown)).isInstanceOf(IOException.class);
         assertThat(unstarted).isSorted();
         List<Integer> taken = Stream.concat(begun.stream(), unstarted.stream()).sorted().toList();
-        assertThat(taken).isEqualTo(IntStream.range(0, taken.size()).boxed().toList()); // each once, without a gap
+        assertThat(taken).isEqualTo(IntStream.range(0, taken.size()).boxed().toList()); // no duplicates and no gaps
         if (combination.input().isSized()) {
             assertThat(taken).hasSize(TASKS);
         }
     }
 
     @Test
-    void P3_elements_that_were_set_aside_are_not_begun() {
+    void P3_deferred_elements_are_reported_as_unstarted_after_a_failure() {
         var setAside = new CountDownLatch(16);
         Iterator<Integer> calls = Stream.iterate(0, n -> n + 1).peek(_ -> setAside.countDown()).iterator();
 
@@ -124,7 +124,7 @@ class UnstartedSpecTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("waitingPolicies")
-    void P3_an_element_whose_task_waits_is_not_lost(String name, FanOut policy) {
+    void P3_an_element_waiting_for_permits_or_a_token_is_not_lost(String name, FanOut policy) {
         Iterator<Integer> tasks = IntStream.range(0, 20).iterator();
 
         assertThatThrownBy(() -> handling(policy).forEach(tasks, task -> {
@@ -139,7 +139,7 @@ class UnstartedSpecTest {
     }
 
     @Test
-    void P3_an_element_that_an_iterator_returns_after_the_cancel_is_not_lost() {
+    void P3_an_element_that_an_iterator_returns_after_cancellation_is_not_lost() {
         var asked = new CountDownLatch(1);
         Iterator<Integer> tasks = Stream.iterate(0, n -> n + 1).peek(n -> {
             if (n == 1) {
@@ -162,7 +162,7 @@ class UnstartedSpecTest {
 
     @ParameterizedTest
     @MethodSource("limitsOfOne")
-    void P3_forks_that_have_not_begun_are_handled_by_their_arguments(FanOut policy) {
+    void P3_the_action_receives_the_arguments_of_forks_that_never_started(FanOut policy) {
         assertThatThrownBy(() -> handling(policy).scopeRun((Scope<IOException> scope) -> {
             var forked = new CountDownLatch(1);
             scope.forkRun(0, _ -> {
@@ -178,7 +178,7 @@ class UnstartedSpecTest {
     }
 
     @RepeatedTest(20)
-    void P3_elements_that_have_reached_a_stage_of_a_pipeline_are_not_lost() {
+    void P3_elements_that_have_reached_a_pipeline_stage_are_not_lost() {
         List<Integer> read = Collections.synchronizedList(new ArrayList<>());
         List<Integer> handled = Collections.synchronizedList(new ArrayList<>());
         FanOut policy = FanOut.limit(4).withLimitPer(identity(), 1).handlingUnstarted(Integer.class, handled::add);
@@ -195,7 +195,7 @@ class UnstartedSpecTest {
     }
 
     @Test
-    void P3_the_remaining_tasks_of_a_race_for_the_first_success_are_handled() throws Exception {
+    void P3_firstSuccess_reports_the_remaining_tasks_as_unstarted() throws Exception {
         int first = handling(FanOut.limit(1)).firstSuccess(List.of(1, 2, 3), task -> task);
 
         assertThat(first).isEqualTo(1);
@@ -203,7 +203,7 @@ class UnstartedSpecTest {
     }
 
     @Test
-    void P3_all_tasks_of_a_caller_that_was_interrupted_before_the_call_are_handled() {
+    void P3_all_tasks_are_reported_as_unstarted_if_the_caller_is_already_interrupted() {
         FanOut policy = handling(FanOut.limit(2));
         Thread.currentThread().interrupt();
 

@@ -11,7 +11,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
-/** Braid's events in a recording of the JDK Flight Recorder, sorted by end time. */
+/** Braid's events in a JFR recording, sorted by end time. */
 public record FlightRecording(List<RecordedEvent> events) {
 
     public static final String RUN = "dev.braid.Run";
@@ -24,7 +24,7 @@ public record FlightRecording(List<RecordedEvent> events) {
     public static final Map<String, String> ONLY_RUNS = Map.of(TASK + "#enabled", "false");
     public static final Map<String, String> ONLY_TASKS = Map.of(TASK + "#threshold", "0 ns", RUN + "#enabled", "false");
 
-    /** Changes no setting of the events. */
+    /** Uses the default settings for all events. */
     public static final Map<String, String> DEFAULT = Map.of();
 
     /** Starts a recording. */

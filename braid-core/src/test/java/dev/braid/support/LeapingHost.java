@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A host on which every timer is due at once and moves the clock on by its delay. For code that waits in one thread only. */
+/** A host that fires each timer immediately, by advancing its clock by the timer's delay. Use it only if a single thread waits. */
 public final class LeapingHost extends ManualHost {
 
     private final List<Duration> waits = new ArrayList<>();

@@ -18,13 +18,13 @@ public final class LogRecorder implements BeforeEachCallback, AfterEachCallback 
 
     private final List<String> messages = Collections.synchronizedList(new ArrayList<>());
 
-    /** Called with each message by the thread that logs it. */
+    /** Receives each message on the logging thread. */
     private volatile Consumer<String> listener = _ -> {};
 
-    /** Records while a test of the extended class runs. */
+    /** Creates a recorder, which is active during each test of the class that registers it. */
     public LogRecorder() {}
 
-    /** Calls {@code listener}, too, with each message. */
+    /** Sets a listener that receives each message as it is recorded. */
     public void setListener(Consumer<String> listener) {
         this.listener = listener;
     }

@@ -1,6 +1,6 @@
 package dev.braid.support;
 
-/** Provides all loggers in the JVM of the tests; registered in a service file. */
+/** Routes every {@code System.Logger} in the test JVM to {@link LogRecorder}. Registered as a service provider. */
 public final class LogRecorderFinder extends System.LoggerFinder {
 
     /** Called by the service loader. */

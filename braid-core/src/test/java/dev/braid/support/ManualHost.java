@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A host whose clock moves only when a test advances it. Timers run in the thread that does so. Threads are real. */
+/** A host with real threads and a clock that moves only when a test advances it. Timers run on the thread that advances the clock. */
 public class ManualHost implements Host {
 
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");

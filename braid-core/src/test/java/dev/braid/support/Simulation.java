@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a test in virtual time with many thread schedules, and records notes with the second in which they were made. */
+/** Runs a test in virtual time under many thread schedules. The test can record notes, which are timestamped in virtual seconds. */
 public final class Simulation {
 
     private static final int SCHEDULES = 25;
@@ -35,14 +35,17 @@ public final class Simulation {
         void run(Simulation simulation) throws Exception;
     }
 
-    /** Runs {@code body} repeatedly, each time with another schedule of its threads. */
+    /** Runs {@code body} repeatedly, each time with a different thread schedule. */
     public static void inManySchedules(Body body) {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             inOrder(seed, body);
         }
     }
 
-    /** As {@link #inManySchedules}, for a test with hundreds of similar cases. The schedules depend on the base seed. */
+    /**
+     * Like {@link #inManySchedules}, but with fewer schedules, for tests that have hundreds of similar cases. The schedules are derived
+     * from the base seed.
+     */
     public static void inFewSchedules(Body body) {
         for (long seed : Seeds.ofSchedules("few", FEW_SCHEDULES)) {
             inOrder(seed, body);
@@ -80,7 +83,7 @@ public final class Simulation {
         assertThat(host.uncaught()).isEmpty();
     }
 
-    // For the code of a test
+    // Methods for test bodies
 
     public long seconds() {
         return host.nanoTime() / 1_000_000_000;
@@ -94,7 +97,7 @@ public final class Simulation {
         Context.sleep(ofSeconds(seconds));
     }
 
-    /** Does cleanup that takes a second; returns whether it ended without an interrupt. */
+    /** Simulates one second of cleanup, and returns whether it finished without being interrupted. */
     public boolean cleanUp() {
         var done = new CountDownLatch(1);
         runConcurrently(() -> {
@@ -118,12 +121,12 @@ public final class Simulation {
         notes.add(what + " at " + seconds());
     }
 
-    /** Notes the value of {@code look} at this second. */
+    /** Schedules a note that records the value of {@code look} at the given second. */
     public void noteAt(int second, Supplier<?> look) {
         host.schedule(ofSeconds(second).toNanos() - host.nanoTime(), () -> note(look.get()));
     }
 
-    /** Returns the notes sorted by time, and within a second by text, because their order varies with the schedule. */
+    /** Returns the notes in time order. Notes from the same second are sorted by text, because their order varies with the schedule. */
     public List<String> notes() {
         return notes.stream()
                 .sorted(Comparator.comparingLong((String note) -> Long.parseLong(note.replaceAll(".* at ", "")))
@@ -131,7 +134,7 @@ public final class Simulation {
                 .toList();
     }
 
-    /** Lets the code that {@link #runConcurrently} has started finish, if that takes less than a week. */
+    /** Sleeps for a virtual week, so that threads started by {@link #runConcurrently} can finish. */
     public static void awaitOthers() throws InterruptedException {
         Context.sleep(Duration.ofDays(7));
     }

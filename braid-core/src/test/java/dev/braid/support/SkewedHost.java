@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A manual host whose clocks can be set forward and back without effect on its timers. */
+/** A manual host whose clocks can be set forward or back without affecting its timers. */
 public final class SkewedHost extends ManualHost {
 
     private final AtomicLong skew = new AtomicLong();
@@ -22,12 +22,12 @@ public final class SkewedHost extends ManualHost {
         return super.now().plusNanos(wallSkew.get());
     }
 
-    /** Moves the clock that measures elapsed time. */
+    /** Shifts the monotonic clock, and the wall clock with it. */
     public void skew(Duration by) {
         skew.addAndGet(by.toNanos());
     }
 
-    /** Moves the wall clock. */
+    /** Shifts only the wall clock. */
     public void skewWall(Duration by) {
         wallSkew.addAndGet(by.toNanos());
     }

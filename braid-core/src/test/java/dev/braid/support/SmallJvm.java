@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs programs in a JVM with a heap of 64 MB, to show that they need no more. */
+/** Runs programs in a separate JVM with a 64 MB heap, to test their memory use. */
 public final class SmallJvm {
 
     private SmallJvm() {}
 
-    /** Runs {@code program} to its end and returns its output, which must fit into the buffer of a pipe. */
+    /** Runs {@code program} to completion and returns its output, which must fit in the pipe buffer. */
     public static String run(List<String> options, Class<?> program, String argument) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -25,7 +25,7 @@ public final class SmallJvm {
         command.addAll(List.of(program.getName(), argument));
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
-            process.waitFor(); // limited by the timeout of the test
+            process.waitFor(); // bounded by the test's timeout
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } finally {
             process.destroyForcibly();

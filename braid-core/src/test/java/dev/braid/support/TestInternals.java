@@ -10,7 +10,7 @@ import dev.braid.internal.limit.RateLimiter;
 import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
-/** Gives tests in other packages access to internals: a host of their own for a run, and a pace that does not depend on the real clock. */
+/** Gives tests in other packages access to internals, such as running on a custom host or fixing a worker's batch size. */
 public final class TestInternals {
 
     private TestInternals() {}
@@ -26,7 +26,7 @@ public final class TestInternals {
         return AttemptAccess.RATE.get().apply(rate).limiter();
     }
 
-    /** Makes the worker of the calling task claim {@code batchSize} tasks at once from now on, without reading the real clock. */
+    /** Fixes the batch size of the current task's worker at {@code batchSize}, so that it no longer depends on the real clock. */
     public static void settlePace(int batchSize) {
         TaskWorker worker = TaskWorker.current();
         if (worker != null) {

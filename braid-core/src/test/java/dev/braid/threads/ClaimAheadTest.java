@@ -11,17 +11,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Threads that compute claim and pull many short tasks at once. Then tasks, or the source, wait after all. */
+/**
+ * With {@code forComputing()}, threads claim or pull many short tasks at once. These tests check what happens if the tasks or the source
+ * then block.
+ */
 class ClaimAheadTest {
 
     private static final int LIMIT = 3;
 
-    /** Enough for threads to learn that tasks are short. */
+    /** The number of short tasks that come first, which is enough for threads to start batching. */
     private static final int SHORT = 200;
 
     private final List<Integer> tasks = IntStream.range(0, SHORT + 100).boxed().toList();
 
-    /** In real time, since threads start at once in virtual time. */
+    /** Runs in real time, because thread startup is instantaneous in virtual time. */
     @Test
     void P10_without_a_limit_all_tasks_may_wait_for_each_other() throws Exception {
         int quick = 100_000;
@@ -39,7 +42,7 @@ class ClaimAheadTest {
     }
 
     @Test
-    void P8_less_than_twice_as_many_tasks_run_as_the_limit_says_when_all_wait() {
+    void P8_concurrency_stays_below_twice_the_limit_when_all_tasks_block() {
         Simulation.inManySchedules(_ -> {
             var running = new AtomicInteger();
             var maxRunning = new AtomicInteger();
@@ -57,14 +60,14 @@ class ClaimAheadTest {
     }
 
     @Test
-    void P4_an_element_reaches_its_task_while_the_source_waits_for_that() {
+    void P4_a_source_can_wait_for_its_previous_element_to_be_processed() {
         Simulation.inManySchedules(_ -> {
             List<CountDownLatch> processed = tasks.stream().map(_ -> new CountDownLatch(1)).toList();
 
             long elements = Pipeline.from(tasks)
                     .peek(task -> {
                         if (task > SHORT) {
-                            Simulation.sleep(1); // other threads find nothing to do
+                            Simulation.sleep(1); // lets the other threads run out of work
                             processed.get(task - 1).await();
                         }
                     })

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Long computations beside other virtual threads. If these had to wait for a computation to end, the tests would hang. */
+/** Long CPU-bound tasks must not starve other virtual threads. These tests would hang if they did. */
 class ForComputingTest {
 
     /** More tasks than there are carriers. */
@@ -30,7 +30,7 @@ class ForComputingTest {
         return IntStream.range(0, number).boxed().toList();
     }
 
-    /** Computes until {@code all} tasks have arrived. */
+    /** Spins until {@code all} tasks have called this method. */
     private static void computeUntilAllArrived(AtomicInteger arrived, int all) {
         arrived.incrementAndGet();
         while (arrived.get() < all) {
@@ -46,7 +46,7 @@ class ForComputingTest {
     }
 
     @Test
-    void other_virtual_threads_run_while_tasks_compute_on_all_processors() throws Exception {
+    void other_virtual_threads_run_while_CPU_bound_tasks_occupy_all_cores() throws Exception {
         var arrived = new AtomicInteger();
         var otherThreadRan = new AtomicBoolean();
         int all = Runtime.getRuntime().availableProcessors();
@@ -54,7 +54,7 @@ class ForComputingTest {
         FanOut.perCore().forEach(tasks(all), task -> {
             computeUntilAllArrived(arrived, all);
             if (task == 0) {
-                Thread.ofVirtual().start(() -> otherThreadRan.set(true)); // another request
+                Thread.ofVirtual().start(() -> otherThreadRan.set(true)); // simulates an unrelated request
             }
             while (!otherThreadRan.get()) {
                 Thread.onSpinWait();
@@ -65,7 +65,7 @@ class ForComputingTest {
     }
 
     @Test
-    void a_racer_that_sleeps_can_win_against_racers_that_compute() throws Exception {
+    void a_sleeping_task_can_win_a_race_against_CPU_bound_tasks() throws Exception {
         List<Integer> racers = tasks(MANY + 1);
 
         int winner = FanOut.unlimited().forComputing().firstSuccess(racers, racer -> {
@@ -82,7 +82,7 @@ class ForComputingTest {
         assertThat(winner).isEqualTo(MANY);
     }
 
-    /** The check parks the thread to let others run, which must not consume an earlier unpark. */
+    /** {@code throwIfCancelled} parks the thread to let other threads run. Doing so must not consume the permit of an earlier unpark. */
     @Test
     void P4_checking_for_cancellation_does_not_consume_a_wakeup() throws Exception {
         var woken = new AtomicInteger();
@@ -111,7 +111,7 @@ class ForComputingTest {
     @Test
     void long_tasks_after_short_ones_move_to_a_platform_thread() throws Exception {
         List<Boolean> onCarrier = FanOut.limit(1).forComputing().map(tasks(300), task -> {
-            if (task >= 220) { // more tasks than may run between two reads of the clock
+            if (task >= 220) { // enough long tasks that the worker reads the clock at least once and notices them
                 computeForLong();
             }
             return Thread.currentThread().isVirtual();
@@ -121,7 +121,7 @@ class ForComputingTest {
     }
 
     @Test
-    void P11_platform_threads_are_named_after_tasks_and_have_the_callers_class_loader_but_no_inherited_thread_locals() throws Exception {
+    void P11_platform_threads_get_the_task_name_and_class_loader_but_inherit_no_thread_locals() throws Exception {
         var arrived = new AtomicInteger();
         List<String> observed = Collections.synchronizedList(new ArrayList<>());
         Thread caller = Thread.currentThread();
@@ -168,7 +168,7 @@ class ForComputingTest {
         assertThat(ended).hasValue(MANY - 1);
     }
 
-    /** Each level waits for the next. With a platform thread for each of them, the system would run out of threads. */
+    /** Each recursion level waits for the next. If every waiting task held a platform thread, the system would run out of threads. */
     @Test
     void P10_deep_recursion_does_not_run_out_of_threads() throws Exception {
         assertThat(leaves(11)).isEqualTo(2048);

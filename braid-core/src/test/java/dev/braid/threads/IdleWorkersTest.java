@@ -28,14 +28,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** In a run with a window or an iterator, workers without a task stay until the run finishes. Each simulation checks that they exit then. */
+/**
+ * In a run with a window or an iterator, idle workers stay alive until the run finishes. Every simulation also checks that they exit
+ * afterwards.
+ */
 class IdleWorkersTest {
 
     private static final FanOut FOUR = FanOut.limit(4);
     private static final List<Integer> TASKS = Collections.nCopies(40, 1);
 
     @Test
-    void a_stage_with_a_slow_sink_opens_a_thread_local_at_most_once_per_slot() {
+    void a_stage_with_a_slow_sink_initializes_a_thread_local_at_most_once_per_slot() {
         Simulation.inManySchedules(_ -> {
             var opened = new AtomicInteger();
             ThreadLocal<Integer> client = ThreadLocal.withInitial(opened::incrementAndGet);
@@ -65,7 +68,7 @@ class IdleWorkersTest {
     }
 
     @Test
-    void P8_a_run_keeps_1024_threads_of_a_larger_burst() {
+    void P8_a_run_keeps_only_1024_idle_threads_after_a_larger_burst() {
         Simulation.inOrder(0, _ -> {
             Set<Thread> threads = ConcurrentHashMap.newKeySet();
             try (var results = FanOut.limit(1_500).stream(Stream.generate(() -> 1), seconds -> {
@@ -82,7 +85,7 @@ class IdleWorkersTest {
     }
 
     @Test
-    void P8_a_quiet_group_keeps_only_the_thread_that_waits_for_its_next_element() {
+    void P8_an_idle_group_keeps_only_the_thread_that_waits_for_its_next_element() {
         Simulation.inFewSchedules(_ -> {
             Set<Thread> threads = ConcurrentHashMap.newKeySet();
             Pipeline<Integer> bursts = Pipeline.generate(out -> {
@@ -145,7 +148,7 @@ class IdleWorkersTest {
     }
 
     @Test
-    void P1_idle_workers_exit_at_the_deadline_although_nobody_reads() {
+    void P1_idle_workers_exit_at_the_deadline_even_if_the_stream_is_not_being_read() {
         Simulation.inManySchedules(_ -> {
             try (var results = FOUR.withTimeout(ofSeconds(5)).stream(TASKS, _ -> Thread.currentThread())) {
                 Iterator<Thread> reader = results.iterator();
@@ -172,8 +175,8 @@ class IdleWorkersTest {
     }
 
     @Test
-    void the_platform_threads_of_CPU_bound_tasks_stay_until_their_run_finishes() throws InterruptedException {
-        int limit = Runtime.getRuntime().availableProcessors() + 1; // more than can compute on virtual threads
+    void the_platform_threads_of_CPU_bound_tasks_stay_alive_until_their_run_finishes() throws InterruptedException {
+        int limit = Runtime.getRuntime().availableProcessors() + 1; // more tasks than carriers, so some need platform threads
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
         var allStarted = new CountDownLatch(limit);
         try (var results = FanOut.limit(limit).forComputing().withWindow(limit).stream(Stream.generate(() -> 1), task -> {

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A {@link PipedInputStream} fails its writer once the thread that read it last has exited. A writer that then closes the pipe, as SSH
- * clients do, makes the run succeed with part of its input.
+ * Threads that read a run's input must stay alive, because writing to a {@link PipedInputStream} fails once the last thread that read from
+ * it has exited. If the writer then closed the pipe, as SSH clients do, the run would succeed with truncated input.
  */
 class PipedInputTest {
 
@@ -51,12 +51,12 @@ class PipedInputTest {
 
     @ParameterizedTest
     @MethodSource("imports")
-    void a_run_that_waits_for_room_reads_all_of_a_pipe(Import slowImport) {
+    void a_run_reads_the_whole_pipe_even_if_its_window_fills_up(Import slowImport) {
         Simulation.inManySchedules(simulation -> assertThat(slowImport.apply(download(simulation)).intValue()).isEqualTo(LINES));
     }
 
     @Test
-    void with_a_thread_per_task_a_buffer_reads_all_of_a_pipe() {
+    void a_threadPerTask_stage_reads_the_whole_pipe_through_a_buffer() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<String> buffered = Pipeline.lines(download(simulation)).buffer(2);
 
@@ -95,7 +95,7 @@ class PipedInputTest {
         return pipe;
     }
 
-    /** Reads one packet at a time, and waits for it first, because the JDK's own wait would take real time. */
+    /** A pipe that delivers one packet per read. It waits on a semaphore, because the JDK's own wait would take real time. */
     private static final class VirtualTimePipe extends PipedInputStream {
         private final Semaphore packets = new Semaphore(0);
 

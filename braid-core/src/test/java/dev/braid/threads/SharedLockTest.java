@@ -48,7 +48,7 @@ class SharedLockTest {
         private void record() {
             long[] thread = {Thread.currentThread().threadId()};
             ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread, true, false)[0];
-            if (info != null) { // a platform thread
+            if (info != null) { // null for a virtual thread
                 calls.add(Arrays.stream(info.getLockedMonitors())
                         .map(monitor -> String.valueOf(monitor.getLockedStackFrame()))
                         .filter(frame -> frame.contains("dev.braid"))
@@ -78,7 +78,7 @@ class SharedLockTest {
         assertThat(probe.calls).containsOnly("unlocked");
     }
 
-    /** A submitter that notices a cancellation in progress finishes it, and so runs the actions of the executor's other tasks. */
+    /** A submitter that notices a cancellation in progress helps to complete it, and so runs the onCancel actions of other tasks. */
     @ParameterizedTest
     @MethodSource("boundedQueues")
     void an_executor_does_not_run_onCancel_actions_under_its_lock(FanOut policy) throws Exception {
@@ -86,7 +86,7 @@ class SharedLockTest {
         var registered = new CompletableFuture<Boolean>();
         var cancelling = new CompletableFuture<Boolean>();
         var submitted = new CompletableFuture<Boolean>();
-        ((ContextNode) base).onCancelled(() -> { // holds the cancellation back from the executor
+        ((ContextNode) base).onCancelled(() -> { // pauses the cancellation before it reaches the executor
             cancelling.complete(true);
             submitted.join();
         });

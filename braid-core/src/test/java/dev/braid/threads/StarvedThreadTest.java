@@ -14,14 +14,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * With at least twice as many computing tasks as processors, the tasks passed the carriers to one another when they checked for a cancel: a
- * new virtual thread waited until they had ended.
+ * CPU-bound tasks yield their carriers when they check for cancellation. Even with two or more such tasks per core, they must not yield
+ * only to one another, or a new virtual thread would starve until they finish.
  */
 class StarvedThreadTest {
 
     private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
 
-    /** Many carriers get fewer tasks each. With {@code -Dtest.cpus} they may share a few cores, on which 1,000 tasks would take minutes. */
+    /**
+     * The more carriers there are, the fewer tasks each gets. With {@code -Dtest.cpus}, many carriers may share a few cores, and 1,000
+     * tasks would then take minutes.
+     */
     private static final List<Integer> TASKS = IntStream.range(0, Math.clamp(128, 2 * CARRIERS, 16 * CARRIERS)).boxed().toList();
 
     private static final FanOut LIMITED = FanOut.limit(TASKS.size());
@@ -53,7 +56,7 @@ class StarvedThreadTest {
 
     @ParameterizedTest
     @MethodSource("runs")
-    void P4_new_virtual_threads_run_while_any_number_of_tasks_compute(Run run) throws Exception {
+    void P4_CPU_bound_tasks_do_not_starve_new_virtual_threads(Run run) throws Exception {
         startThreadsDuring(run, ended -> {
             while (!ended.isDone()) {
                 Context.current().throwIfCancelled();
@@ -63,17 +66,17 @@ class StarvedThreadTest {
 
     @ParameterizedTest
     @MethodSource("runs")
-    void P4_new_virtual_threads_run_while_any_number_of_pipelines_compute(Run run) throws Exception {
+    void P4_CPU_bound_pipelines_do_not_starve_new_virtual_threads(Run run) throws Exception {
         startThreadsDuring(run, ended -> Pipeline.range(0, Long.MAX_VALUE).takeWhile(_ -> !ended.isDone()).forEach(_ -> {}));
     }
 
-    /** Computes until {@code ended} is done. */
+    /** Keeps the CPU busy until {@code ended} completes. */
     private interface Task {
 
         void run(CompletableFuture<?> ended) throws InterruptedException;
     }
 
-    /** Has all tasks compute until a number of new threads have run, one after the other. */
+    /** Keeps all tasks busy until {@link #NEW_THREADS} new virtual threads have run in sequence. */
     private static void startThreadsDuring(Run run, Task task) throws Exception {
         var begun = new CountDownLatch(TASKS.size());
         var ended = new CompletableFuture<>();

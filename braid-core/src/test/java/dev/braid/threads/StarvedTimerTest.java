@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Workers that called Thread.yield passed their carriers only to each other: another virtual thread that slept for 5 ms woke up when the
- * run was over, two seconds later.
+ * CPU-bound workers must not starve timers. {@code Thread.yield} is not enough, because the workers would pass their carriers only to each
+ * other. A virtual thread that sleeps for 5 ms during a two-second run would then wake up only after the run.
  */
 class StarvedTimerTest {
 
@@ -35,7 +35,7 @@ class StarvedTimerTest {
         });
         List<Integer> tasks = IntStream.range(0, TASKS).boxed().toList();
 
-        // Tasks compute until the sleeper has woken up five times, which must happen long before the last task.
+        // Tasks spin until the sleeper has woken up five times, which must happen long before the last task.
         int seen = FanOut.unlimited().map(tasks, task -> naps.get() < 5 ? spin() : 1).stream()
                 .mapToInt(i -> i)
                 .sum();
@@ -47,7 +47,7 @@ class StarvedTimerTest {
 
     /** The timer itself must not need a carrier. */
     @Test
-    void P9_a_deadline_comes_while_tasks_hold_all_carriers() {
+    void P9_a_deadline_fires_even_while_tasks_occupy_all_carriers() {
         List<Integer> tasks =
                 IntStream.range(0, 2 * Runtime.getRuntime().availableProcessors()).boxed().toList();
 

@@ -91,7 +91,9 @@ class ThreadNamesTest {
         assertThat(names).contains("crawl").last().isEqualTo("crawl/19999");
     }
 
-    /** Some tasks are long, so that new threads steal from batches. Names are checked before and after that. */
+    /**
+     * Some tasks are slow, so that new threads steal from existing batches. Each task checks its thread's name before and after its work.
+     */
     @RepeatedTest(20)
     void a_thread_never_has_the_name_of_another_task() throws Exception {
         Set<String> wrong = ConcurrentHashMap.newKeySet();
@@ -108,7 +110,7 @@ class ThreadNamesTest {
     }
 
     @RepeatedTest(20)
-    void a_thread_whose_task_has_failed_never_has_the_name_of_another_task() throws Exception {
+    void a_thread_never_has_the_name_of_another_task_even_after_a_failure() throws Exception {
         Set<String> wrong = ConcurrentHashMap.newKeySet();
         FanOut.limit(4).withName("crawl").toleratingAll().forEach(tasks(1_000), i -> {
             checkName(i, wrong);
@@ -194,7 +196,7 @@ class ThreadNamesTest {
     }
 
     @Test
-    void a_thread_dump_shows_each_task_by_name_and_where_it_waits(@TempDir Path folder) throws Exception {
+    void a_thread_dump_shows_the_name_and_stack_of_each_task(@TempDir Path folder) throws Exception {
         Path dump = folder.resolve("dump.txt");
         var asleep = new CountDownLatch(1);
         var wakeUp = new Semaphore(0);

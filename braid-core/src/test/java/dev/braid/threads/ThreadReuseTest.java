@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Reusing threads neither limits concurrency nor passes an interrupt to the next task (P5, P10). */
 class ThreadReuseTest {
 
-    // A pool of any size, even a large one, is a hidden limit.
+    // A thread pool of any fixed size would impose a hidden concurrency limit.
     @Test
     void P10_ten_thousand_tasks_can_wait_for_one_another() throws InterruptedException {
         var allThere = new CountDownLatch(10_000);
