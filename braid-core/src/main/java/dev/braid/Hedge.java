@@ -13,7 +13,7 @@ import java.time.Duration;
  * <p>Each retry can be hedged. The first result wins even if {@link Retry#onResult} then rejects it, so a hedged task should throw an
  * exception for an error status.
  *
- * <p>When an attempt wins, the context that both attempts share is cancelled, so the result
+ * <p>When an attempt wins, its context may be cancelled along with the loser's, so the result
  * {@linkplain TaskForms#firstSuccess must not depend on it}.
  *
  * <p>If the first attempt fails within the delay, the task fails. After that, it fails only if both attempts fail. It then throws the

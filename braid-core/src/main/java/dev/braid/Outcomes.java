@@ -47,20 +47,20 @@ public final class Outcomes {
         return select(outcomes, Outcome.Success.class, Outcome::getOrThrow);
     }
 
-    /** Returns the exceptions of the tasks that failed. */
+    /** Returns the exceptions of the tasks that failed. Cancelled tasks are omitted. */
     public static List<Throwable> failures(Collection<? extends Outcome<?>> outcomes) {
         Objects.requireNonNull(outcomes, "outcomes");
         return outcomes.stream().filter(outcome -> isInstance(Outcome.Failure.class, outcome)).map(Outcomes::exception).toList();
     }
 
-    /** Returns the exceptions of the tasks that failed, keyed by their zero-based index among all outcomes. */
+    /** Returns the exceptions of the tasks that failed, keyed by their zero-based index among all outcomes. Cancelled tasks are omitted. */
     public static Map<Integer, Throwable> failuresByIndex(Collection<? extends Outcome<?>> outcomes) {
         Map<Integer, Outcome<?>> byIndex = new LinkedHashMap<>();
         Objects.requireNonNull(outcomes, "outcomes").forEach(outcome -> byIndex.put(byIndex.size(), outcome));
         return failures(byIndex);
     }
 
-    /** Returns the exceptions of the tasks that failed, with their original keys. */
+    /** Returns the exceptions of the tasks that failed, with their original keys. Cancelled tasks are omitted. */
     public static <K> Map<K, Throwable> failures(Map<? extends K, ? extends Outcome<?>> outcomes) {
         return select(outcomes, Outcome.Failure.class, Outcomes::exception);
     }

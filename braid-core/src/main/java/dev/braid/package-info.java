@@ -76,8 +76,8 @@
  * exception without being cancelled has failed. This guarantee has three exceptions:
  * <ul>
  * <li>A call waits for a read of its input. Interrupts do not abort a read from {@code System.in} or from a process, so a quiet input
- *     delays the call despite any deadline. Destroy the process in an {@link dev.braid.Context#onCancel onCancel} action, or let a daemon
- *     thread feed a channel.
+ *     delays the call despite any deadline. Kill the process and its descendants in an {@link dev.braid.Context#onCancel onCancel} action,
+ *     or let a daemon thread feed a channel.
  * <li>A call waits for the functions in its policy. One that needs a lock that the caller holds can deadlock the call, despite any
  *     deadline.
  * <li>A call can hang if the JVM <a href="#out-of-memory">runs out of memory</a>.
@@ -147,7 +147,8 @@
  *
  * <p>A parallel stage inside a pipeline's {@code using}, {@code flatMap} or {@code groupBy} is created later, on another thread, and
  * captures that thread's values. To give it the caller's values, list them both in the stage's policy and in the pipeline's:
- * {@code pipeline.under(policy)}.
+ * {@code pipeline.under(p -> p.withScopedValues(…))}. Do not pass the stage's whole policy, because its discard action would then also undo
+ * the results of other stages.
  *
  * <p>Worker threads inherit no thread-locals. A thread-local that one task leaves behind may be visible to a later task of the same run or
  * executor, unless you use {@link dev.braid.FanOut#threadPerTask() threadPerTask()}.

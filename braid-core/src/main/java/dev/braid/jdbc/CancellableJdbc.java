@@ -63,7 +63,8 @@ import org.jspecify.annotations.Nullable;
  *       can then store NULL, so declare the column {@code NOT NULL} or call the procedure in a shield.
  *   <li><b>An update of a MyISAM or Aria table can stop halfway</b>, because these engines cannot roll back. Run such writes in a shield.
  *   <li>With MariaDB's driver, part of a cancelled batch may still run, so run batches in a transaction.
- *   <li>An interrupt can close an H2 file database and <b>lose committed rows</b>, so use {@link dev.braid.FanOut#withoutInterrupts()}.
+ *   <li>An interrupt can close an H2 file database and <b>lose committed rows</b>, so {@linkplain Context#shielded() shield} each use of a
+ *       connection.
  * </ul>
  *
  * <p>The package documentation has the exact rules for {@linkplain dev.braid.jdbc##how-cancellation-works cancellation},
