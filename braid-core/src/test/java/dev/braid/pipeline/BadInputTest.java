@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Invalid input is rejected at once, by name and value, before anything runs. */
+/** Invalid arguments are rejected before anything runs, with a message that includes the method name and the value. */
 @NullUnmarked
 class BadInputTest {
 
@@ -78,7 +78,7 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0}({1})")
     @MethodSource("values")
-    void an_invalid_value_is_rejected_and_named(String call, String value, ThrowingCallable callable) {
+    void an_invalid_value_is_rejected_with_a_message_that_includes_it(String call, String value, ThrowingCallable callable) {
         assertThatThrownBy(callable)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Pipeline." + call)
@@ -159,7 +159,7 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0} names {1}")
     @MethodSource("nulls")
-    void a_null_argument_is_named(String call, String argument, ThrowingCallable callable) {
+    void a_null_argument_is_rejected_with_its_parameter_name(String call, String argument, ThrowingCallable callable) {
         var thrown = assertThatThrownBy(callable).as(call).isInstanceOf(NullPointerException.class);
         if (!argument.isEmpty()) {
             thrown.hasMessageContaining(argument);
@@ -217,18 +217,19 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("nullsFromFunctions")
-    void null_from_a_function_or_a_source_fails_the_pipeline_and_names_the_place(String call, String where, ThrowingCallable callable) {
+    void null_from_a_function_or_source_fails_the_pipeline_with_a_message_that_identifies_its_origin(
+            String call, String where, ThrowingCallable callable) {
         assertThatThrownBy(callable).as(call).isInstanceOf(NullPointerException.class).hasMessageContaining(where);
     }
 
     @Test
-    void a_null_duration_is_named() {
+    void a_null_duration_is_rejected_with_its_parameter_name() {
         assertThatThrownBy(() -> PIPELINE.throttle(1, null)).isInstanceOf(NullPointerException.class).hasMessageContaining("per");
         assertThatThrownBy(() -> PIPELINE.debounce(null)).isInstanceOf(NullPointerException.class).hasMessageContaining("quiet");
     }
 
     @Test
-    void a_negative_weight_fails_the_pipeline_and_is_named() {
+    void a_negative_weight_fails_the_pipeline_with_a_message_that_includes_it() {
         assertThatThrownBy(() -> Pipeline.of(1, 2).batchByWeight(5, i -> i == 2 ? -7L : 1L).count())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("batchByWeight")
@@ -236,7 +237,7 @@ class BadInputTest {
     }
 
     @Test
-    void an_array_of_others_is_copied() throws Exception {
+    void concat_copies_its_varargs_array() throws Exception {
         @SuppressWarnings({"unchecked", "rawtypes"})
         Pipeline<Integer>[] others = new Pipeline[] {Pipeline.of(2)};
         Pipeline<Integer> merged = Pipeline.of(1).concat(others);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The kinds of stages that can lie between two parts of a pipeline, each in a form that passes all elements on. */
+/** The kinds of stages that can separate two parts of a pipeline. Each stage is configured to forward every element. */
 enum Boundary {
     FUSED,
     PARALLEL,
@@ -38,7 +38,7 @@ enum Boundary {
         return this != PARALLEL_UNORDERED && this != PARALLEL_PER_KEY;
     }
 
-    /** Returns whether the stages before it read ahead in a task of their own, other than those of a parallel stage. */
+    /** Returns whether the upstream stages read ahead in a dedicated task. The tasks of a parallel stage do not count. */
     boolean readsAhead() {
         return switch (this) {
             case MERGE, MERGED_INTO, BUFFER, GENERATE, TIMED_BATCH, TIMED_BATCH_BY_WEIGHT, IDLE_TIMEOUT, THROTTLE -> true;
@@ -46,11 +46,11 @@ enum Boundary {
         };
     }
 
-    /** Returns how many elements it may read beyond those that the stages after it need. */
+    /** Returns the maximum number of elements that this stage may read ahead of downstream demand. */
     int readAhead() {
         return switch (this) {
             case FUSED, CONCAT, INTERLEAVE, ZIP, MERGE_SORTED, FLAT_MAP, OUTCOMES, BATCH, DISTINCT_WITHIN -> 0;
-            case BATCH_BY_WEIGHT -> 1; // it must weigh the next element to know that a list is complete
+            case BATCH_BY_WEIGHT -> 1; // the stage must weigh the next element to know that a batch is complete
             case PARALLEL, PARALLEL_UNORDERED, PARALLEL_PER_KEY -> 8 + 4;
             case PARALLEL_ONE_AT_A_TIME -> 2 + 1;
             case BUFFER -> 4 + 1;

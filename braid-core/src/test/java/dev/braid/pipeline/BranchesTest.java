@@ -46,13 +46,13 @@ class BranchesTest {
     }
 
     @Test
-    void a_branch_that_ends_early_does_not_hold_up_the_others() {
+    void a_branch_that_stops_early_does_not_block_the_others() {
         Simulation.inManySchedules(_ -> assertThat(upTo(1_000).<Integer>broadcast(b -> b.take(3), b -> b.filter(i -> i >= 998)).toList())
                 .containsExactlyInAnyOrder(0, 1, 2, 998, 999));
     }
 
     @Test
-    void the_input_stops_when_all_branches_have_ended_early() {
+    void the_source_stops_when_all_branches_have_stopped_early() {
         Simulation.inManySchedules(_ -> {
             var requested = new AtomicInteger();
             List<Integer> all = Pipeline.<Integer, Integer>unfold(0, i -> {
@@ -68,7 +68,7 @@ class BranchesTest {
     }
 
     @Test
-    void the_slowest_branch_sets_the_pace() {
+    void a_slow_branch_does_not_delay_a_fast_branch_while_its_buffer_has_space() {
         Simulation.inManySchedules(simulation -> {
             upTo(3).<Integer>broadcast(
                             b -> b.peek(i -> simulation.note("quick " + i)),
@@ -99,7 +99,7 @@ class BranchesTest {
     }
 
     @Test
-    void P2_a_failure_of_the_input_follows_the_elements_that_all_branches_received() {
+    void P2_an_upstream_failure_is_thrown_after_all_branches_have_received_the_earlier_elements() {
         Simulation.inManySchedules(_ -> {
             List<Integer> received = Collections.synchronizedList(new ArrayList<>());
 
@@ -127,7 +127,7 @@ class BranchesTest {
     }
 
     @Test
-    void a_free_branch_takes_the_next_element() {
+    void balance_sends_the_next_element_to_an_idle_branch() {
         Simulation.inManySchedules(simulation -> {
             upTo(6).<Integer>balance(2, b -> b.peek(i -> {
                         Simulation.sleep(i == 0 ? 10 : 1);
@@ -184,7 +184,7 @@ class BranchesTest {
     }
 
     @Test
-    void P8_at_the_bound_the_least_recently_used_group_is_closed() {
+    void P8_the_least_recently_used_group_is_closed_when_the_group_limit_is_reached() {
         Simulation.inManySchedules(_ -> assertThat(Pipeline.of("a1", "b1", "a2", "c1", "a3", "b2")
                         .groupBy(s -> s.charAt(0), 2, (_, group) -> group.collecting(Collectors.toList()))
                         .toList())
@@ -211,7 +211,7 @@ class BranchesTest {
     }
 
     @Test
-    void P2_a_failure_of_the_input_follows_the_results_of_the_groups() {
+    void P2_an_upstream_failure_is_thrown_after_the_groups_have_emitted_their_results() {
         Simulation.inManySchedules(_ -> {
             List<String> received = new ArrayList<>();
 
@@ -231,7 +231,7 @@ class BranchesTest {
     }
 
     @Test
-    void a_failure_in_a_group_ends_the_pipeline() {
+    void a_failure_in_a_group_fails_the_pipeline() {
         Simulation.inManySchedules(_ -> assertThat(catchThrowable(() -> upTo(1_000)
                         .groupBy(i -> i % 2, 4, (key, group) -> group.map(i -> {
                             if (i == 7) {
@@ -243,7 +243,7 @@ class BranchesTest {
                 .hasCauseInstanceOf(IOException.class));
     }
 
-    // Stages for branches
+    // Stages that are useful inside branches
 
     @Test
     void collecting_emits_the_result_of_a_collector() throws Exception {
@@ -257,7 +257,7 @@ class BranchesTest {
     }
 
     @Test
-    void an_element_whose_pipeline_fails_has_failed() throws Exception {
+    void a_failure_in_an_inner_pipeline_of_flatMap_becomes_a_failed_element() throws Exception {
         assertThat(upTo(4)
                         .flatMap(i -> i == 2
                                 ? Pipeline.of(20).concat(Pipeline.using(
@@ -317,10 +317,10 @@ class BranchesTest {
         assertThat(Pipeline.range(0, 50_000)
                         .flatMap(x -> Pipeline.of(x).broadcast(2, branches -> branches.get(0).zip(branches.get(1), Long::sum)))
                         .count())
-                .isEqualTo(50_000); // anything kept of each would make the run slower and slower
+                .isEqualTo(50_000); // retaining state for each inner pipeline would make the run progressively slower
     }
 
-    /** Each branch of the inner split leads back to the outer branch, which was therefore counted as used twice, and rejected. */
+    /** Every branch of the inner split leads back to the same outer branch, which must not be rejected as being used twice. */
     @Test
     void a_branch_may_be_split_again() throws Exception {
         Pipeline<Integer> numbers = Pipeline.of(1, 2, 3);
@@ -338,7 +338,7 @@ class BranchesTest {
         assertThat(numbers.groupBy(x -> x, 3, (_, group) -> group.<Integer>broadcast(x -> x, x -> x)).count()).isEqualTo(6);
     }
 
-    /** The check for branches that are used twice also looks behind an inner split. */
+    /** The check for branches that are used twice also follows the input of an inner split. */
     @Test
     void a_branch_that_is_split_and_also_used_directly_is_rejected() {
         assertThatThrownBy(() -> Pipeline.of(1).broadcast(2, all -> all.get(0)
@@ -353,7 +353,7 @@ class BranchesTest {
                 .hasMessageContaining("uses branch 0 more than once");
     }
 
-    /** When the task that fills a branch was cancelled, the branch seemed to have ended, and the next one was read. */
+    /** If the task that fills a branch is cancelled, {@code concat} must not treat that branch as complete and read the next branch. */
     @Test
     void P3_concat_does_not_move_on_to_the_next_branch_after_cancellation() {
         Simulation.inManySchedules(simulation -> {

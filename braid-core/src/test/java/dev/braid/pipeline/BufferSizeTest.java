@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code buffer(n)} beside a stage that has buffers sets their size. */
+/** Placing {@code buffer(n)} next to a stage that has internal buffers sets the size of those buffers. */
 @Tag("slow")
 class BufferSizeTest {
 
     private static final int SIZE = 7;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Runs a pipeline of the source's elements, and passes each to {@code sink} at its end. */
+    /** Runs a pipeline that reads from {@code source} and passes each output element to {@code sink}. */
     @FunctionalInterface
     interface Run {
 
         void run(Pipeline<byte[]> source, TaskConsumer<byte[], InterruptedException> sink) throws InterruptedException;
     }
 
-    /** Builds a pipeline that passes all elements on. */
+    /** Builds a pipeline that forwards every element. */
     @FunctionalInterface
     interface Stages {
 
@@ -40,9 +40,9 @@ class BufferSizeTest {
     }
 
     /**
-     * A pipeline with a buffer of {@link #SIZE} in every place where elements wait.
+     * A pipeline in which every buffer has a capacity of {@link #SIZE}.
      *
-     * @param buffers the number of these places
+     * @param buffers the number of buffers
      */
     record Buffered(String how, int buffers, Run run) {
 
@@ -91,7 +91,7 @@ class BufferSizeTest {
 
     @ParameterizedTest
     @MethodSource("pipelines")
-    void P8_a_buffer_sets_how_many_elements_wait_where_it_stands(Buffered pipeline) {
+    void P8_buffer_sets_the_capacity_of_the_adjacent_stage(Buffered pipeline) {
         Simulation.inManySchedules(_ -> {
             var taken = new AtomicInteger();
             List<byte[]> received = new ArrayList<>();
@@ -101,13 +101,13 @@ class BufferSizeTest {
             pipeline.run.run(Pipeline.from(all).peek(_ -> taken.incrementAndGet()), element -> {
                 received.add(element);
                 if (received.size() <= 3) {
-                    Simulation.sleep(10); // until all buffers are full
+                    Simulation.sleep(10); // lets all buffers fill up
                     waiting.add(taken.get() - received.size());
                 }
             });
 
             assertThat(received).isEqualTo(all);
-            int underWay = 3; // in the hands of the tasks between the buffers
+            int underWay = 3; // elements held by the tasks between the buffers
             assertThat(waiting).allSatisfy(count -> assertThat(count).isBetween(SIZE, pipeline.buffers * SIZE + underWay));
         });
     }
@@ -118,7 +118,7 @@ class BufferSizeTest {
                 .isEqualTo("done\n");
     }
 
-    /** Runs all pipelines in a small heap, one after the other. Their elements of a megabyte are made faster than the sink reads them. */
+    /** Runs each pipeline in turn in a small heap. The source produces 1 MB elements faster than the sink consumes them. */
     public static void main(String[] args) throws InterruptedException {
         for (Buffered pipeline : pipelines().toList()) {
             pipeline.run.run(Pipeline.range(0, Long.parseLong(args[0])).map(_ -> new byte[1_000_000]), element -> {
@@ -131,7 +131,7 @@ class BufferSizeTest {
     }
 
     @Test
-    void P8_a_buffer_sets_how_many_elements_a_gatherer_takes_ahead() {
+    void P8_buffer_limits_how_far_a_gatherer_reads_ahead() {
         Simulation.inManySchedules(_ -> {
             var taken = new AtomicInteger();
             var received = new AtomicInteger();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** An exception that a function throws because it was cancelled is not reported as a failure of the pipeline (P6). */
 class CancelledFunctionTest {
 
-    /** Closing the stream threw the exception with which the function had reacted to the cancellation. */
+    /** Closing the stream cancels the function, which responds by throwing an exception. {@code close()} must not rethrow it. */
     @Test
     void P6_closing_a_stream_does_not_throw_the_exception_of_a_cancelled_function() {
         Simulation.inManySchedules(_ -> {
@@ -28,7 +28,7 @@ class CancelledFunctionTest {
         });
     }
 
-    /** The subscriber received the exception with which the function had reacted to the cancellation, in place of the deadline. */
+    /** The deadline cancels the function, which responds by throwing an exception. That exception must not mask the deadline. */
     @Test
     void P6_a_subscriber_receives_the_deadline_exception_instead_of_the_cancelled_functions_exception() {
         Simulation.inManySchedules(_ -> {
@@ -64,7 +64,7 @@ class CancelledFunctionTest {
         });
     }
 
-    /** When the branches needed no more elements, the source was interrupted, and its exception was taken for a failure of the input. */
+    /** The source is interrupted once the branches need no more elements. The resulting exception is not an upstream failure. */
     @Test
     void P6_the_exception_of_a_source_that_is_stopped_by_its_branches_is_ignored() {
         Simulation.inManySchedules(_ -> {
@@ -76,7 +76,7 @@ class CancelledFunctionTest {
         });
     }
 
-    /** The exception with which a function had reacted to the cancellation became a failed element, and was handled as such. */
+    /** The function responds to cancellation by throwing an exception, which must not reach {@code recover}. */
     @Test
     void P6_the_exception_of_a_cancelled_function_does_not_become_a_failed_element() {
         Simulation.inManySchedules(simulation -> {
@@ -91,7 +91,7 @@ class CancelledFunctionTest {
         });
     }
 
-    /** Sleeps. Turns an interrupt into another exception, as a closed connection does. */
+    /** Sleeps, and translates an interrupt into another exception, as a connection does when an interrupt closes it. */
     private static int sleepTranslatingInterrupt(int element, int seconds) {
         try {
             Simulation.sleep(seconds);

@@ -32,7 +32,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void zip_pairs_elements_until_one_has_ended() throws Exception {
+    void zip_pairs_elements_until_either_pipeline_is_exhausted() throws Exception {
         assertThat(from(0, 3).zip(from(10, 15), Integer::sum).toList()).containsExactly(10, 12, 14);
         assertThat(from(0, 5).zip(from(10, 12), Integer::sum).toList()).containsExactly(10, 12);
         assertThat(from(0, 5).zip(Pipeline.empty(), (i, _) -> i).toList()).isEmpty();
@@ -47,7 +47,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void concat_starts_each_pipeline_when_the_previous_one_has_ended() throws Exception {
+    void concat_starts_each_pipeline_after_the_previous_pipeline_has_completed() throws Exception {
         List<String> events = Collections.synchronizedList(new ArrayList<>());
 
         from(0, 2).peek(i -> events.add("a" + i))
@@ -124,7 +124,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void interleave_reads_no_pipeline_before_its_turn() throws Exception {
+    void interleave_does_not_read_ahead() throws Exception {
         List<Integer> requested = Collections.synchronizedList(new ArrayList<>());
 
         from(0, 5).peek(requested::add).interleave(from(10, 15).peek(requested::add)).take(3).count();
@@ -133,7 +133,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void mergeSorted_sorts_the_elements_of_sorted_pipelines_and_keeps_the_order_of_equal_ones() throws Exception {
+    void mergeSorted_performs_a_stable_merge_of_sorted_pipelines() throws Exception {
         for (int seed = 0; seed < 200; seed++) {
             var random = new Random(seed);
             List<List<String>> inputs = Stream.generate(() -> 'a' + random.nextInt(26))
@@ -152,7 +152,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void mergeSorted_reads_one_element_of_each_pipeline_ahead_and_the_next_when_it_is_needed() throws Exception {
+    void mergeSorted_reads_at_most_one_element_ahead_in_each_pipeline() throws Exception {
         List<String> events = new ArrayList<>();
 
         from(0, 9).peek(i -> events.add("a" + i))
@@ -170,7 +170,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void mergeSorted_emits_nothing_that_a_failed_pipeline_might_have_preceded() {
+    void mergeSorted_stops_emitting_when_it_reaches_a_failure_in_either_input() {
         List<Integer> arrived = new ArrayList<>();
         Pipeline<Integer> failing = Pipeline.of(1, 2, 3).peek(i -> {
             if (i == 3) {
@@ -209,7 +209,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void a_failure_in_a_merged_pipeline_ends_the_others() {
+    void a_failure_in_a_merged_pipeline_cancels_the_others() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Integer> failing = slowRange(5, 0, 1).peek(_ -> {
                 throw new IllegalStateException("disk on fire");
@@ -225,7 +225,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void P8_a_fast_merged_pipeline_waits_for_room() {
+    void P8_merge_applies_backpressure_to_a_fast_pipeline() {
         Simulation.inManySchedules(simulation -> {
             var requested = new AtomicInteger();
 
@@ -250,7 +250,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void P8_a_buffer_reads_ahead_by_its_capacity_at_most() {
+    void P8_the_capacity_of_a_buffer_bounds_its_read_ahead() {
         Simulation.inManySchedules(simulation -> {
             var requested = new AtomicInteger();
 
@@ -298,7 +298,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void merge_does_not_let_new_elements_overtake_one_that_waits_for_a_slow_sink() {
+    void merge_preserves_arrival_order_when_the_sink_is_slow() {
         Simulation.inManySchedules(_ -> {
             Pipeline<String> polls = Pipeline.range(0, 100).peek(_ -> Simulation.sleep(2)).map(second -> "poll " + second);
             Pipeline<String> commands = Pipeline.of("stop").peek(_ -> Simulation.sleep(3));

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks in virtual time that deadlocks are detected regardless of the stages involved and of the thread schedule. */
 class DeadlockDetectionTest {
 
-    /** The deadlock detector took a stage that waits for its next period for one that can continue by itself, each time anew. */
+    /** {@code sample} wakes up once per period, but the deadlock detector must not conclude from this that it can make progress. */
     @Test
     void P4_a_deadlock_that_involves_sample_is_detected() {
         Simulation.inManySchedules(_ -> {
@@ -32,7 +32,7 @@ class DeadlockDetectionTest {
         });
     }
 
-    /** The deadlock detector took branches that wait for the one that is pulling for some that can continue by themselves. */
+    /** While one branch of {@code balance} pulls from upstream, the others wait for it. The detector must treat them as blocked too. */
     @Test
     void P4_a_deadlock_that_involves_balance_is_detected() {
         Simulation.inManySchedules(_ -> {
@@ -43,7 +43,7 @@ class DeadlockDetectionTest {
         });
     }
 
-    /** The deadlock detector failed a stage that only waited behind the cycle. Nobody read that failure, and no second check followed. */
+    /** Failing a stage that merely waits downstream of the cycle does not break the deadlock, because nothing reads that failure. */
     @ParameterizedTest
     @MethodSource("readingAhead")
     void P4_a_deadlock_is_detected_even_if_a_stage_outside_the_cycle_also_waits(UnaryOperator<Pipeline<Integer>> stage) {
@@ -60,7 +60,7 @@ class DeadlockDetectionTest {
         return Stream.of(all -> all.sample(ofMillis(5)), all -> all.map(x -> x).buffer(1_000));
     }
 
-    /** The deadlock detector took a stage that starts with the first request for one that can continue by itself. */
+    /** Some stages start only on the first request. Until then, the detector must not assume that they can make progress. */
     @ParameterizedTest
     @MethodSource("lagging")
     void P4_a_deadlock_upstream_of_an_unstarted_stage_is_detected(UnaryOperator<Pipeline<Integer>> stage) {
@@ -88,7 +88,7 @@ class DeadlockDetectionTest {
                 all -> all.throttle(1, ofSeconds(1)).parallel(FanOut.limit(2), x -> x).merge(Pipeline.of(1)));
     }
 
-    /** A branch that the reader had finished with was not closed, filled up, and blocked the others. */
+    /** A branch must be closed when its reader has finished with it. Otherwise its buffer fills up and blocks the other branches. */
     @Test
     void P4_a_finished_branch_of_an_interleave_does_not_block_the_other_branches() {
         Simulation.inManySchedules(_ -> assertThat(Pipeline.from(many())

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Branches that are joined again can wait for each other at their bounded buffers. Such a run fails and names the full edge. */
+/** Branches that are joined again can deadlock on their bounded buffers. The run then fails and reports which buffer is full. */
 @Tag("slow")
 class DeadlockTest {
 
     private static final long LATE = 50_000;
 
-    /** Drops the first {@link #LATE} elements, and so lags behind a branch that keeps all. */
+    /** Drops the first {@link #LATE} elements, so this branch lags behind a branch that keeps every element. */
     private static Pipeline<Long> late(Pipeline<Long> branch) {
         return branch.filter(x -> x >= LATE);
     }
@@ -77,7 +77,7 @@ class DeadlockTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("stuck")
-    void P4_a_deadlocked_graph_fails_and_names_the_full_edge(String how, Pipeline<Long> pipeline, String edge) {
+    void P4_a_deadlocked_graph_fails_and_reports_which_buffer_is_full(String how, Pipeline<Long> pipeline, String edge) {
         assertThatThrownBy(pipeline::count)
                 .as(how)
                 .isInstanceOf(IllegalStateException.class)
@@ -87,7 +87,7 @@ class DeadlockTest {
     }
 
     @Test
-    void the_elements_before_a_deadlock_have_no_gap() {
+    void no_element_is_skipped_before_a_deadlock_is_reported() {
         List<Long> given = new ArrayList<>();
 
         assertThatThrownBy(() -> Pipeline.range(0, 300)
@@ -98,7 +98,7 @@ class DeadlockTest {
         assertThat(given).isEqualTo(LongStream.range(0, given.size()).boxed().toList());
     }
 
-    /** Runs one task at a time, with a slow observer: between the end of a task and the start of the next, no thread works. */
+    /** Runs one task at a time with a slow observer, so that no stage is active in the gap between two tasks. */
     private static Pipeline<Long> oneTaskAtATime() {
         var slow = new Observer() {
             @Override
@@ -121,13 +121,14 @@ class DeadlockTest {
     }
 
     /**
-     * The first task of the second branch ends only when the first branch is full, and meanwhile waits neither for an element nor for room.
+     * Returns a pipeline in which the second branch's first task blocks until the first branch's buffer is full. This is not a deadlock,
+     * because the task is not waiting for an element or for buffer space.
      */
     private static Pipeline<Long> slowToStart() {
         var full = new CountDownLatch(1);
         return Pipeline.range(0, 2 * LATE)
                 .peek(x -> {
-                    if (x == 257) { // the buffer of the first branch holds 1 to 256
+                    if (x == 257) { // the first branch's buffer now holds elements 1 to 256
                         full.countDown();
                     }
                 })
@@ -144,7 +145,8 @@ class DeadlockTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("notStuck")
-    void a_graph_that_makes_progress_is_not_reported_as_deadlocked(String how, Pipeline<Long> pipeline, long count) throws InterruptedException {
+    void a_graph_that_makes_progress_is_never_reported_as_deadlocked(
+            String how, Pipeline<Long> pipeline, long count) throws InterruptedException {
         for (int i = 0; i < 5; i++) {
             assertThat(pipeline.count()).as(how).isEqualTo(count);
         }
@@ -168,7 +170,7 @@ class DeadlockTest {
     }
 
     @Test
-    void P4_a_small_buffer_takes_more_where_the_branches_would_wait_for_each_other() throws Exception {
+    void P4_a_small_buffer_accepts_extra_elements_if_the_branches_would_otherwise_deadlock() throws Exception {
         Pipeline<Long> joined = Pipeline.range(0, 1_000)
                 .broadcast(2, branches -> branches.get(0).buffer(64).zip(branches.get(1).drop(100), (one, other) -> other - one));
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Stages that never hold up their source: buffers that drop elements, and sample. */
+/** Tests the stages that never block their source: buffers that drop elements, and {@code sample}. */
 class DroppedElementsTest {
 
     /** Emits 0, 1, 2 and so on, one each second. */
@@ -79,11 +79,11 @@ class DroppedElementsTest {
     }
 
     @Test
-    void sample_emits_the_last_element_of_each_period_and_the_very_last_one() {
+    void sample_emits_the_last_element_of_each_period_and_the_final_element() {
         Simulation.inManySchedules(simulation -> {
             eachSecond(8).sample(ofSeconds(3)).forEach(simulation::note);
 
-            // at 3 and 6 an element arrives just as the period ends, and may belong to either period
+            // At 3 s and 6 s, an element arrives just as the period ends, so it may belong to either period.
             assertThat(simulation.notes()).last().isEqualTo("7 at 8");
             assertThat(simulation.notes().getFirst()).matches("[12] at 3");
             assertThat(simulation.notes().get(1)).matches("[45] at 6");

@@ -47,7 +47,7 @@ class EmitAfterStopTest {
     }
 
     @Test
-    void a_producer_that_checks_the_generators_context_loses_one_buffer_however_slow_unsubscribing_is() {
+    void a_producer_that_checks_for_cancellation_loses_only_one_buffer_even_if_unsubscribing_is_slow() {
         Simulation.inManySchedules(simulation -> {
             var taken = new AtomicInteger();
 

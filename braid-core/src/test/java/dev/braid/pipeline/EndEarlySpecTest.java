@@ -12,16 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * When a sink needs no more elements, all tasks upstream have ended before it returns, and at most the bounded number of elements was read
- * ahead (P1).
- */
+/** When a sink needs no more elements, all upstream tasks finish before it returns (P1), and the read-ahead stays within its bound. */
 class EndEarlySpecTest {
 
     private static final int ENDLESS = Integer.MAX_VALUE;
     private static final int NEEDED = 21;
 
-    /** Ways to need only the first {@link #NEEDED} elements. */
+    /** The ways to stop a pipeline after its first {@link #NEEDED} elements. */
     enum EarlyEnd {
         TAKE,
         TAKE_TO_LIST,
@@ -44,7 +41,7 @@ class EndEarlySpecTest {
             }
         }
 
-        /** Returns how many further elements must be read before the end is known. */
+        /** Returns the number of extra elements that the pipeline must read before it knows that it can stop. */
         int extraRequests() {
             return this == ZIPPED ? 1 : 0;
         }
@@ -71,11 +68,11 @@ class EndEarlySpecTest {
     }
 
     static Stream<Arguments> closing() {
-        // in a generator, it is an exception of an interrupted function, which is ignored
+        // In a generator, a failure to close is thrown by an interrupted function, so it is ignored.
         return combined(boundary -> boundary != Boundary.GENERATE, _ -> true);
     }
 
-    /** Returns whether the boundary passes the deciding element on without reading a later one. */
+    /** Returns whether the stage forwards the last needed element without having to read a later element. */
     private static boolean isExact(Boundary boundary) {
         return boundary.isOrdered() && boundary != Boundary.BATCH_BY_WEIGHT;
     }
@@ -88,7 +85,7 @@ class EndEarlySpecTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void P1_P8_the_source_is_read_ahead_by_the_bound_at_most(Boundary boundary, EarlyEnd end) {
+    void P1_P8_read_ahead_stays_within_its_bound_on_an_early_stop(Boundary boundary, EarlyEnd end) {
         Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
@@ -96,7 +93,7 @@ class EndEarlySpecTest {
 
             probe.assertEnded();
             int calls = probe.calls();
-            int slack = boundary.isOrdered() ? 0 : boundary.readAhead(); // the deciding element may arrive that much later
+            int slack = boundary.isOrdered() ? 0 : boundary.readAhead(); // reordering can delay the last needed element this much
             assertThat(probe.requested()).isBetween(NEEDED - slack, NEEDED + end.extraRequests() + boundary.readAhead() + slack);
             Simulation.sleep(100);
             assertThat(probe.calls()).as("nothing was called afterwards").isEqualTo(calls);
@@ -105,7 +102,7 @@ class EndEarlySpecTest {
 
     @ParameterizedTest
     @MethodSource("exact")
-    void P1_an_early_end_interrupts_a_source_that_blocks(Boundary boundary, EarlyEnd end) {
+    void P1_an_early_stop_interrupts_a_blocked_source(Boundary boundary, EarlyEnd end) {
         Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, PipelineProbe::blockUntilInterrupted);
 
@@ -118,7 +115,7 @@ class EndEarlySpecTest {
 
     @ParameterizedTest
     @MethodSource("exact")
-    void P6_an_exception_caused_by_an_early_end_is_ignored(Boundary boundary, EarlyEnd end) {
+    void P6_an_exception_caused_by_an_early_stop_is_ignored(Boundary boundary, EarlyEnd end) {
         Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, () -> {
                 try {
@@ -136,13 +133,13 @@ class EndEarlySpecTest {
 
     @ParameterizedTest
     @MethodSource("exactOnDemand")
-    void a_failure_after_the_deciding_element_does_not_change_the_result(Boundary boundary, EarlyEnd end) {
+    void a_failure_after_the_last_needed_element_does_not_change_the_result(Boundary boundary, EarlyEnd end) {
         assertLaterFailureChangesNothing(boundary, end);
     }
 
     @ParameterizedTest
     @MethodSource("exactReadingAhead")
-    void a_failure_that_reading_ahead_meets_after_the_deciding_element_does_not_change_the_result(
+    void a_failure_while_reading_ahead_past_the_last_needed_element_does_not_change_the_result(
             Boundary boundary, EarlyEnd end) {
         assertLaterFailureChangesNothing(boundary, end);
     }
@@ -161,7 +158,7 @@ class EndEarlySpecTest {
 
     @ParameterizedTest
     @MethodSource("ordered")
-    void a_failure_before_the_deciding_element_is_thrown(Boundary boundary, EarlyEnd end) {
+    void a_failure_to_produce_the_last_needed_element_is_thrown(Boundary boundary, EarlyEnd end) {
         Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED - 1, () -> {
                 throw new IllegalStateException("disk on fire");

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** When a pipeline has ended, in whatever way and with whatever stages, no task runs and all resources are closed (P1, P2, P4). */
+/**
+ * Once a pipeline has terminated, no task is running and all resources are closed, regardless of its stages and of how it terminated (P1,
+ * P2, P4).
+ */
 class EndingSpecTest {
 
     private static final int AT = 20;
@@ -51,7 +54,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @MethodSource("stops")
-    void P1_P4_a_cancelled_pipeline_ends_all_its_work(Boundary boundary, Place waits, StopCause cause) {
+    void P1_P4_a_cancelled_pipeline_stops_all_its_work(Boundary boundary, Place waits, StopCause cause) {
         Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(waits, AT, PipelineProbe::blockUntilInterrupted);
             Thread caller = Thread.currentThread();
@@ -86,7 +89,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @MethodSource("places")
-    void P1_P2_a_failure_anywhere_ends_the_pipeline_and_is_thrown(Boundary boundary, Place fails) {
+    void P1_P2_a_failure_anywhere_stops_the_pipeline_and_is_thrown(Boundary boundary, Place fails) {
         Simulation.inFewSchedules(simulation -> {
             var failure = new IOException("disk on fire");
             var probe = new PipelineProbe(fails, AT, () -> {
@@ -125,7 +128,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P1_a_pipeline_that_runs_to_its_end_emits_all_elements_and_closes_its_source(Boundary boundary) {
+    void P1_a_pipeline_that_runs_to_completion_emits_all_elements_and_closes_its_source(Boundary boundary) {
         Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
@@ -160,7 +163,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P3_under_a_cancelled_context_nothing_is_opened(Boundary boundary) {
+    void P3_nothing_is_opened_in_a_cancelled_context(Boundary boundary) {
         Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
             CancellableContext parent = Context.current().withCancel();
@@ -175,7 +178,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P3_an_interrupted_caller_opens_nothing(Boundary boundary) {
+    void P3_nothing_is_opened_if_the_caller_is_already_interrupted(Boundary boundary) {
         Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
             Thread.currentThread().interrupt();
@@ -189,7 +192,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P1_a_function_that_ignores_interrupts_is_joined(Boundary boundary) {
+    void P1_the_pipeline_waits_for_a_function_that_ignores_interrupts(Boundary boundary) {
         Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.BEFORE, AT, () -> simulation.sleepUninterruptibly(30));
 

@@ -16,10 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each failed element stalled {@code sample} for two periods, and made {@code debounce} emit an element in the middle of a burst. */
+/**
+ * Failed elements must not disturb time-based stages, for example by stalling {@code sample} or by making {@code debounce} emit an element
+ * in the middle of a burst.
+ */
 class FailedElementsInTimedStagesTest {
 
-    /** The stages that keep only the latest element. Elements arrive every two seconds, so never just as a timer expires. */
+    /** Returns the stages that keep only the latest element. Their timers never coincide with an arrival, which occurs every 2 s. */
     static Stream<Named<UnaryOperator<Pipeline<Long>>>> thinningStages() {
         return Stream.of(
                 Named.of("sample", in -> in.sample(ofSeconds(1_001))),
@@ -80,7 +83,7 @@ class FailedElementsInTimedStagesTest {
 
     @ParameterizedTest
     @MethodSource("thinningStages")
-    void a_failed_element_with_no_element_before_it_passes_at_once(UnaryOperator<Pipeline<Long>> stage) {
+    void a_failed_element_is_forwarded_immediately_if_no_element_is_pending(UnaryOperator<Pipeline<Long>> stage) {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Long> thinned = stage.apply(everyTwoSeconds(3).map(i -> failIf(i < 2, i + 1)));
 
@@ -90,7 +93,7 @@ class FailedElementsInTimedStagesTest {
 
     @ParameterizedTest
     @MethodSource("thinningStages")
-    void at_most_256_failed_elements_wait_behind_an_element(UnaryOperator<Pipeline<Long>> stage) {
+    void at_most_256_failed_elements_queue_behind_a_pending_element(UnaryOperator<Pipeline<Long>> stage) {
         Simulation.inFewSchedules(_ -> {
             List<Long> received = recovered(stage.apply(Pipeline.range(0, 301).map(i -> failIf(i > 0, i)))).toList();
 
@@ -138,7 +141,7 @@ class FailedElementsInTimedStagesTest {
     }
 
     @Test
-    void P4_a_graph_that_is_stuck_behind_the_failed_elements_of_a_sample_fails() {
+    void P4_a_deadlock_is_detected_when_sample_is_blocked_by_failed_elements() {
         Simulation.inFewSchedules(_ -> {
             Pipeline<Long> stuck = Pipeline.range(0, 2_000).broadcast(2, all -> {
                 Pipeline<Long> failures = recovered(all.get(1).map(i -> failIf(true, i)).sample(ofSeconds(1)));

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Elements whose function fails, with a stage downstream that handles them. */
+/** Tests failed elements: a function throws for one element, and a downstream stage handles the failure. */
 class FailedElementsTest {
 
     private static int rejectTwo(int i) throws IOException {
@@ -94,7 +94,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void a_failed_element_takes_no_turn_in_the_rate_of_a_later_stage() throws Exception {
+    void a_failed_element_does_not_consume_a_rate_limit_token_in_a_later_stage() throws Exception {
         FanOut twice = FanOut.limit(1).withRate(Rate.slidingWindow(2, Duration.ofDays(1))).withTimeout(Duration.ofHours(1));
 
         List<Integer> left = oneToThree().parallel(FanOut.limit(1), i -> rejectTwo(i)).parallel(twice, i -> i).dropFailed(_ -> {}).toList();
@@ -104,7 +104,7 @@ class FailedElementsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("functions")
-    void outcomes_emits_a_failed_element_in_its_place_and_continues(String name, Pipeline<Integer> pipeline) throws Exception {
+    void outcomes_emits_a_failed_element_in_input_order_and_continues(String name, Pipeline<Integer> pipeline) throws Exception {
         List<String> outcomes = pipeline.outcomes().map(Outcomes::text).toList();
 
         assertThat(outcomes).as(name).containsExactly("1 at 1", "no two at 1", "3 at 1");
@@ -131,7 +131,7 @@ class FailedElementsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("functions")
-    void dropFailed_reports_what_the_failing_stage_received(String name, Pipeline<Integer> pipeline) throws Exception {
+    void dropFailed_reports_the_input_element_of_the_stage_that_failed(String name, Pipeline<Integer> pipeline) throws Exception {
         List<String> reported = Collections.synchronizedList(new ArrayList<>());
         FailureListener listener = (element, failure) -> reported.add(element + ": " + failure.getMessage());
 
@@ -142,7 +142,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void dropFailed_reports_the_failure_in_place_of_an_element_if_there_is_none() throws Exception {
+    void dropFailed_passes_the_exception_as_the_element_if_no_element_caused_the_failure() throws Exception {
         List<Object> reported = new ArrayList<>();
         Collector<Integer, ?, Integer> failing = Collector.of(() -> 0, (_, _) -> {}, (a, _) -> a, _ -> {
             throw new IllegalStateException("disk on fire");
@@ -154,7 +154,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void dropFailed_accepts_the_method_of_a_list_and_several_listeners() throws Exception {
+    void dropFailed_accepts_an_overloaded_method_reference_or_several_listeners() throws Exception {
         List<Throwable> failures = new ArrayList<>();
         List<Object> elements = new ArrayList<>();
         Pipeline<Integer> failing = oneToThree().map(i -> rejectTwo(i));
@@ -180,13 +180,13 @@ class FailedElementsTest {
     }
 
     @Test
-    void an_element_whose_predicate_fails_passes_a_dropWhile_and_dropping_continues() throws Exception {
+    void dropWhile_emits_a_failed_element_and_keeps_dropping_if_its_predicate_throws() throws Exception {
         assertThat(Pipeline.of(0, 2, 0, 1, 0).dropWhile(i -> rejectTwo(i) == 0).outcomes().map(Outcomes::text).toList())
                 .containsExactly("no two at 1", "1 at 1", "0 at 1");
     }
 
     @Test
-    void the_failure_of_a_key_is_the_failure_of_its_element() throws Exception {
+    void an_element_fails_if_the_key_function_throws() throws Exception {
         List<Outcome<Integer>> outcomes =
                 Pipeline.of(2).parallelPer(i -> rejectTwo(i), FanOut.limit(1), i -> i).outcomes().toList();
 
@@ -196,7 +196,7 @@ class FailedElementsTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void a_failed_element_keeps_its_place_through_any_stage(Boundary boundary) {
+    void a_failed_element_passes_through_any_stage_and_keeps_its_position_in_ordered_stages(Boundary boundary) {
         if (boundary == Boundary.GENERATE) {
             return; // a generator runs a separate pipeline
         }
@@ -230,13 +230,13 @@ class FailedElementsTest {
     }
 
     @Test
-    void a_failed_element_ends_the_current_batch_and_follows_it() throws Exception {
+    void a_failed_element_flushes_the_current_batch_and_is_emitted_after_it() throws Exception {
         assertThat(Pipeline.of(0, 1, 2, 3, 4).map(i -> rejectTwo(i)).batch(3).outcomes().map(Outcomes::text).toList())
                 .containsExactly("[0, 1] at 1", "no two at 1", "[3, 4] at 1");
     }
 
     @Test
-    void a_stage_handles_the_failures_since_the_previous_handler() throws Exception {
+    void each_handler_sees_only_the_failures_that_occur_after_the_previous_handler() throws Exception {
         List<String> all = Pipeline.of(1, 2, 3, 4)
                 .map(i -> rejectTwo(i))
                 .recover(_ -> 20)
@@ -271,7 +271,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void the_consumer_of_dropFailed_can_end_the_stream_by_throwing() {
+    void the_dropFailed_listener_can_fail_the_pipeline_by_throwing() {
         List<Integer> arrived = new ArrayList<>();
 
         assertThatThrownBy(() -> oneToThree().map(i -> rejectTwo(i)).dropFailed(_ -> {
@@ -282,7 +282,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void an_error_is_a_failure_too() throws Exception {
+    void an_Error_also_becomes_a_failed_element() throws Exception {
         List<String> outcomes = oneToThree().map(i -> {
             if (i == 2) {
                 throw new StackOverflowError("too deep");
@@ -325,7 +325,7 @@ class FailedElementsTest {
 
     @ParameterizedTest
     @EnumSource(FailureHandler.class)
-    void a_failure_of_the_source_ends_the_stream_despite_a_handler(FailureHandler handler) {
+    void a_source_failure_bypasses_handlers_and_fails_the_pipeline(FailureHandler handler) {
         var arrived = new AtomicInteger();
         var failure = new IllegalStateException("disk on fire");
         Pipeline<Integer> failing = Pipeline.generate(emitter -> {
@@ -342,7 +342,7 @@ class FailedElementsTest {
 
     @ParameterizedTest
     @EnumSource(FailureHandler.class)
-    void a_failure_to_close_ends_the_stream_despite_a_handler(FailureHandler handler) {
+    void a_failure_to_close_bypasses_handlers_and_fails_the_pipeline(FailureHandler handler) {
         var failure = new IllegalStateException("door stuck");
         Pipeline<Integer> failing = Pipeline.using(() -> "it", _ -> Pipeline.of(1), _ -> {
             throw failure;
@@ -353,7 +353,7 @@ class FailedElementsTest {
 
     @ParameterizedTest
     @EnumSource(FailureHandler.class)
-    void P4_a_cancelled_function_is_no_failed_element(FailureHandler handler) {
+    void P4_a_cancelled_function_does_not_produce_a_failed_element(FailureHandler handler) {
         Simulation.inManySchedules(simulation -> {
             Thread caller = Thread.currentThread();
             var arrived = new AtomicInteger();
@@ -373,7 +373,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void mapError_replaces_the_failure_that_ends_the_stream() {
+    void mapError_maps_a_source_failure_but_not_a_downstream_failure() {
         Pipeline<Integer> failing = Pipeline.generate(_ -> {
             throw new IOException("disk on fire");
         });
@@ -395,7 +395,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void an_outcome_after_a_parallel_stage_has_the_number_of_attempts() throws Exception {
+    void outcomes_after_a_parallel_stage_report_the_number_of_attempts() throws Exception {
         var twos = new AtomicInteger();
         FanOut policy = FanOut.limit(2).withRetry(Retry.times(2));
 

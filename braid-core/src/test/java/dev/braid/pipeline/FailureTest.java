@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The exception that a sink throws, and the elements that are processed before. */
+/** Tests which exception a sink throws when a pipeline fails, and which elements are still processed first. */
 class FailureTest {
 
     /** Kinds of exceptions that a user's function throws. */
@@ -61,7 +61,7 @@ class FailureTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void P2_P4_a_failure_is_thrown_as_it_is_or_wrapped_if_it_is_checked(Boundary boundary, Place place, FailureKind kind) {
+    void P2_P4_unchecked_failures_are_rethrown_and_checked_failures_are_wrapped(Boundary boundary, Place place, FailureKind kind) {
         Simulation.inManySchedules(_ -> {
             Throwable failure = kind.failure();
             var probe = new PipelineProbe(place, 5, () -> {
@@ -76,7 +76,7 @@ class FailureTest {
                 assertThat(thrown).isInstanceOf(FanOutException.class);
                 Throwable cause = thrown;
                 while (cause instanceof FanOutException carrier) {
-                    cause = carrier.getCause(); // a generator may have wrapped it already
+                    cause = carrier.getCause(); // a generator may already have wrapped the failure once
                 }
                 assertThat(cause).isSameAs(failure);
             }
@@ -109,7 +109,7 @@ class FailureTest {
 
     @ParameterizedTest
     @MethodSource("incompleteBatches")
-    void a_failure_follows_the_incomplete_batch_before_it(BatchStage stage, Place place, int count) {
+    void a_partial_batch_is_emitted_before_a_failure_is_thrown(BatchStage stage, Place place, int count) {
         Simulation.inManySchedules(simulation -> {
             var probe = new PipelineProbe(place, count, () -> {
                 throw new IllegalStateException("disk on fire");
@@ -144,7 +144,7 @@ class FailureTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void a_failure_downstream_stops_reading_upstream(Boundary boundary) {
+    void a_downstream_failure_stops_reads_from_the_source(Boundary boundary) {
         Simulation.inManySchedules(_ -> {
             var probe = new PipelineProbe(Place.SINK, 20, () -> {
                 throw new IllegalStateException("disk on fire");
@@ -158,7 +158,7 @@ class FailureTest {
     }
 
     @Test
-    void P2_a_failure_names_the_call_of_the_sink() {
+    void P2_a_suppressed_exception_shows_where_the_sink_was_called() {
         assertThatThrownBy(() -> Pipeline.of(1).forEach(_ -> {
             throw new IllegalStateException("disk on fire");
         })).satisfies(thrown -> assertThat(thrown.getSuppressed())
@@ -166,7 +166,7 @@ class FailureTest {
     }
 
     @Test
-    void P2_a_shared_exception_does_not_collect_suppressed_ones_without_bound() {
+    void P2_a_reused_exception_accumulates_at_most_16_suppressed_exceptions() {
         var shared = new IllegalStateException("disk on fire");
         for (int i = 0; i < 100; i++) {
             assertThatThrownBy(() -> Pipeline.of(1, 2, 3, 4)
@@ -182,7 +182,7 @@ class FailureTest {
     }
 
     @Test
-    void P2_the_failure_of_a_nested_pipeline_is_thrown_by_both() {
+    void P2_the_outer_pipeline_rethrows_the_failure_of_a_nested_pipeline() {
         var failure = new IllegalStateException("disk on fire");
 
         assertThatThrownBy(() -> Pipeline.of(1, 2)
@@ -207,7 +207,7 @@ class FailureTest {
         });
     }
 
-    /** Emits 0 to 3 from parallel tasks: 1 takes longest, and 3 fails when 0 and 2 have ended. */
+    /** Runs tasks 0 to 3 in parallel. Task 3 fails after tasks 0 and 2 have finished, while task 1 is still running. */
     private static Pipeline<Integer> failingWhileOneIsMissing() {
         return Pipeline.of(0, 1, 2, 3).parallel(FanOut.limit(4), i -> {
             Simulation.sleep(i == 1 ? 5 : i == 3 ? 2 : 1);
@@ -219,7 +219,7 @@ class FailureTest {
     }
 
     @Test
-    void P2_the_results_up_to_the_first_missing_one_precede_a_failure_in_parallel() {
+    void P2_a_failing_parallel_stage_emits_only_the_results_before_the_first_unfinished_task() {
         Simulation.inManySchedules(_ -> {
             List<Integer> arrived = new ArrayList<>();
 
@@ -231,7 +231,7 @@ class FailureTest {
     }
 
     @Test
-    void P2_the_values_of_outcomes_are_all_results_before_a_failure_and_then_the_failure() {
+    void P2_outcomes_with_getOrThrow_emits_all_earlier_results_before_throwing_a_failure() {
         Simulation.inManySchedules(_ -> {
             List<Integer> arrived = new ArrayList<>();
 

@@ -16,7 +16,7 @@ class FinishedGroupsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void P8_a_slow_sink_stops_the_source_when_groups_are_evicted(int groupSize) {
+    void P8_a_slow_sink_applies_backpressure_even_when_groups_are_evicted(int groupSize) {
         inFewSchedules(_ -> {
             var unread = new AtomicInteger();
             var peak = new AtomicInteger();
@@ -37,7 +37,7 @@ class FinishedGroupsTest {
     }
 
     @Test
-    void groups_without_results_do_not_block_the_next_ones() {
+    void groups_without_results_do_not_block_later_groups() {
         inFewSchedules(_ -> assertThat(Pipeline.range(0, 40)
                         .peek(_ -> sleep(1))
                         .<Long, Long>groupBy(n -> n, 1, (_, group) -> group.filter(n -> n % 10 == 0))
@@ -47,7 +47,7 @@ class FinishedGroupsTest {
     }
 
     @Test
-    void waiting_for_a_slow_sink_does_not_count_as_silence_in_an_open_group() {
+    void waiting_for_a_slow_sink_does_not_trigger_idleTimeout_in_an_open_group() {
         inFewSchedules(_ -> assertThat(Pipeline.range(0, 40)
                         .<Long, Long>groupBy(n -> n % 2 == 0 ? -1 : n, 3, (_, group) -> group.idleTimeout(ofSeconds(2)))
                         .buffer(1)

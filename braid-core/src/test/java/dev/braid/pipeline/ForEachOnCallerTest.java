@@ -64,7 +64,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void P3_a_failure_names_its_element_and_no_more_input_is_read() {
+    void P3_a_failure_identifies_its_element_and_stops_further_reads() {
         var taken = new AtomicInteger();
         var failure = new IOException("rejected");
         var messages = Pipeline.from(Stream.generate(taken::incrementAndGet).iterator()).under(p -> p.withTaskNames(id -> "message " + id));
@@ -82,7 +82,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void the_list_of_running_runs_shows_the_caller_as_the_task() throws Exception {
+    void FanOut_running_reports_the_calling_thread_as_the_task_thread() throws Exception {
         List<RunInfo> runs = new ArrayList<>();
 
         Pipeline.of(1).under(p -> p.withName("on caller")).forEachOnCaller(_ -> runs.addAll(FanOut.running()));
@@ -106,7 +106,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @MethodSource("blockingConsumers")
-    void P5_the_deadline_interrupts_the_caller_and_leaves_no_trace_of_the_interrupt(TaskConsumer<Integer, Exception> consumer) {
+    void P5_the_deadline_interrupts_the_caller_and_leaves_its_interrupt_status_clear(TaskConsumer<Integer, Exception> consumer) {
         inManySchedules(simulation -> {
             assertThatThrownBy(() -> NUMBERS.buffer(4).under(FIVE_SECONDS).forEachOnCaller(consumer))
                     .isInstanceOf(DeadlineExceededException.class)
@@ -183,7 +183,7 @@ class ForEachOnCallerTest {
         assertThat(taken).hasValue(0);
     }
 
-    // The caller's own interrupt
+    // Interrupts of the calling thread that Braid did not cause
 
     static Stream<Named<UnaryOperator<Pipeline<Integer>>>> failureHandlers() {
         return Stream.of(
@@ -197,7 +197,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @MethodSource("failureHandlers")
-    void no_stage_takes_the_callers_interrupt_for_a_failure(UnaryOperator<Pipeline<Integer>> handler) {
+    void no_stage_treats_an_interrupt_of_the_caller_as_a_failure(UnaryOperator<Pipeline<Integer>> handler) {
         List<Pipeline<Integer>> inputs = List.of(
                 NUMBERS.map(_ -> block()),
                 NUMBERS.map(_ -> block()).buffer(4),
@@ -214,7 +214,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @MethodSource("failureHandlers")
-    void an_interrupt_that_a_function_has_made_unchecked_stays_so(UnaryOperator<Pipeline<Integer>> handler) {
+    void an_interrupt_inside_callUnchecked_is_thrown_as_a_CancelledException(UnaryOperator<Pipeline<Integer>> handler) {
         inFewSchedules(simulation -> {
             Pipeline<Integer> pipeline = handler.apply(NUMBERS.buffer(4).map(_ -> Context.callUnchecked(ForEachOnCallerTest::block)));
             interruptCallerAt(simulation, 3);
@@ -241,7 +241,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_interrupt_stops_a_caller_that_never_waits_and_delivers_nothing(Boundary boundary) {
+    void an_interrupt_stops_the_caller_even_if_it_never_waits_for_input_and_no_element_reaches_the_sink(Boundary boundary) {
         inFewSchedules(simulation -> {
             Pipeline<Integer> pipeline = boundary.applyTo(NUMBERS).peek(_ -> Context.shielded().run(() -> sleep(2))).filter(_ -> false);
             interruptCallerAt(simulation, 3);
@@ -265,7 +265,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void P2_a_failure_to_close_is_suppressed_in_the_interrupt_or_the_deadline() {
+    void P2_a_failure_to_close_is_suppressed_in_the_interrupt_or_deadline_exception() {
         for (int second : new int[] {3, 9}) {
             inFewSchedules(simulation -> {
                 var failure = new IOException("cannot close");
@@ -285,7 +285,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BUFFER", "MERGE"})
-    void an_interrupted_exception_in_a_buffers_task_is_a_failure(Boundary boundary) {
+    void an_InterruptedException_in_the_task_that_fills_a_buffer_is_a_failure(Boundary boundary) {
         Pipeline<Integer> failing = NUMBERS.peek(_ -> {
             throw new InterruptedException("of another thread");
         });
@@ -299,7 +299,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_task_continues_after_the_deadline_of_its_pipeline(Boundary boundary) {
+    void a_task_can_continue_after_a_pipeline_that_it_runs_has_timed_out(Boundary boundary) {
         for (FanOut policy : List.of(FIVE_SECONDS, FIVE_SECONDS.withoutInterrupts())) {
             inFewSchedules(simulation -> {
                 FanOut.limit(1).forEach(List.of(boundary.applyTo(NUMBERS.throttle(1, ofSeconds(60)))), pipeline -> {
@@ -339,7 +339,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void nested_calls_each_throw_their_own_deadline() {
+    void each_nested_call_throws_the_exception_for_its_own_deadline() {
         inManySchedules(simulation -> {
             Pipeline<Integer> inner = NUMBERS.under(p -> p.withName("inner").withTimeout(ofSeconds(2)));
 
@@ -355,7 +355,7 @@ class ForEachOnCallerTest {
         });
     }
 
-    /** Waits for an interrupt. Unlike Braid's own waits, this one does not notice cancellation. */
+    /** Blocks until interrupted. Unlike Braid's blocking methods, this method does not respond to cancellation of the context. */
     private static Integer block() throws InterruptedException {
         new CountDownLatch(1).await();
         return 0;

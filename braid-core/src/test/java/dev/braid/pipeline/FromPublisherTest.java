@@ -78,9 +78,9 @@ class FromPublisherTest {
         assertThat(publisher.cancels).as("the publisher has ended by itself").hasValue(0);
     }
 
-    /** Like a server that reads requests from a socket inside {@code request}, and whose client waits for each response. */
+    /** Simulates a server that reads from a socket inside {@code request}, and whose client waits for each response. */
     @Test
-    void with_a_buffer_of_one_each_element_is_passed_on_before_a_blocking_publisher_produces_the_next() {
+    void buffer_of_one_forwards_each_element_before_a_blocking_publisher_produces_the_next() {
         Simulation.inManySchedules(simulation -> {
             var publisher = new CountingPublisher(3) {
                 @Override
@@ -95,7 +95,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void each_run_subscribes_anew() throws InterruptedException {
+    void each_run_creates_a_new_subscription() throws InterruptedException {
         var publisher = new CountingPublisher(10);
         Pipeline<Integer> pipeline = Pipeline.from(publisher);
 
@@ -105,7 +105,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void an_early_end_cancels_the_subscription() throws InterruptedException {
+    void an_early_stop_cancels_the_subscription() throws InterruptedException {
         var publisher = new CountingPublisher(1_000_000);
 
         assertThat(Pipeline.from(publisher).take(3).toList()).containsExactly(0, 1, 2);
@@ -127,7 +127,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void a_failure_of_the_publisher_follows_the_elements_before_it() {
+    void a_publisher_failure_is_thrown_after_the_earlier_elements_are_delivered() {
         var received = new ArrayList<List<Integer>>();
         Flow.Publisher<Integer> publisher = subscriber -> subscriber.onSubscribe(new Flow.Subscription() {
 
@@ -149,7 +149,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void a_cancel_while_waiting_cancels_the_subscription_even_without_interrupts() throws InterruptedException {
+    void cancelling_a_waiting_pipeline_cancels_the_subscription_even_without_interrupts() throws InterruptedException {
         for (FanOut policy : List.of(FanOut.unlimited(), FanOut.unlimited().withoutInterrupts())) {
             var requested = new CountDownLatch(1);
             var cancels = new AtomicInteger();
@@ -183,7 +183,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void a_subscription_that_arrives_after_the_run_is_cancelled() throws InterruptedException {
+    void a_subscription_is_cancelled_if_it_arrives_after_the_run_has_finished() throws InterruptedException {
         var late = new CompletableFuture<Flow.Subscriber<? super Integer>>();
         CancellableContext context = Context.current().withCancel();
         Flow.Publisher<Integer> publisher = subscriber -> {
@@ -208,7 +208,7 @@ class FromPublisherTest {
         });
 
         assertThat(cancels).hasValue(1);
-        late.join().onNext(1); // is ignored
+        late.join().onNext(1); // a late element is ignored
     }
 
     @Test
@@ -236,7 +236,7 @@ class FromPublisherTest {
     }
 
     @Test
-    void a_publisher_with_threads_of_its_own_works() throws InterruptedException {
+    void a_publisher_can_emit_from_its_own_threads() throws InterruptedException {
         var publisher = new SubmissionPublisher<Integer>();
         Thread thread = Thread.ofVirtual().unstarted(() -> {
             try (publisher) {

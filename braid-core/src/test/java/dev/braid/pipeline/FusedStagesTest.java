@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stages that process one element after the other. */
+/** Tests the sequential stages, which are fused to run on one thread and process one element at a time. */
 class FusedStagesTest {
 
     private final AtomicInteger requested = new AtomicInteger();
 
-    /** Emits 0, 1, 2 and so on, without end. */
+    /** Emits the infinite sequence 0, 1, 2 and so on. */
     private Pipeline<Integer> endless() {
         return Pipeline.from(IntStream.generate(requested::getAndIncrement).iterator());
     }
@@ -43,7 +43,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void flatMap_runs_one_pipeline_after_the_other_and_starts_none_early() throws Exception {
+    void flatMap_runs_its_inner_pipelines_sequentially_and_lazily() throws Exception {
         List<String> events = new ArrayList<>();
 
         List<Integer> first = endless()
@@ -83,7 +83,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void takeWhile_ends_at_the_first_rejected_element() throws Exception {
+    void takeWhile_stops_at_the_first_rejected_element() throws Exception {
         assertThat(endless().takeWhile(i -> i != 3).toList()).containsExactly(0, 1, 2);
         assertThat(requested).hasValue(4);
         assertThat(upTo(3).takeWhile(_ -> true).count()).isEqualTo(3);
@@ -106,7 +106,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void dropWhile_starts_with_the_first_rejected_element_and_tests_no_further() throws Exception {
+    void dropWhile_stops_dropping_and_testing_at_the_first_rejected_element() throws Exception {
         var requested = new AtomicInteger();
 
         List<Integer> rest = Pipeline.of(1, 2, 9, 1, 2)
@@ -166,7 +166,7 @@ class FusedStagesTest {
 
     @ParameterizedTest
     @MethodSource("recent")
-    void distinctWithin_drops_an_element_that_equals_one_of_the_last_elements(int last, List<Integer> elements, List<Integer> passed)
+    void distinctWithin_drops_duplicates_of_the_last_n_elements(int last, List<Integer> elements, List<Integer> passed)
             throws Exception {
         Pipeline<Integer> pipeline = Pipeline.from(elements).distinctWithin(last);
 
@@ -176,7 +176,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void distinctWithin_agrees_with_a_search_in_the_last_elements() throws Exception {
+    void distinctWithin_agrees_with_a_linear_search_of_the_last_n_elements() throws Exception {
         for (int seed = 0; seed < 200; seed++) {
             var random = new Random(seed);
             List<Integer> elements = random.ints(60, 0, 2 + random.nextInt(12)).boxed().toList();
@@ -194,7 +194,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void P8_distinctWithin_keeps_no_more_keys_than_its_number() throws Exception {
+    void P8_distinctWithin_retains_at_most_n_keys() throws Exception {
         List<WeakReference<Object>> keys = new ArrayList<>();
         Pipeline<Object> objects = Pipeline.range(0, 1_000).map(_ -> {
             Object key = new Object();
@@ -224,7 +224,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void fused_stages_run_in_one_virtual_thread_other_than_the_callers() throws Exception {
+    void fused_stages_share_one_virtual_thread_that_is_not_the_calling_thread() throws Exception {
         List<Thread> threads = new ArrayList<>();
 
         upTo(3).map(i -> {
@@ -239,7 +239,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void a_pipeline_is_immutable_and_several_can_be_derived_from_it() throws Exception {
+    void deriving_pipelines_does_not_modify_the_original() throws Exception {
         Pipeline<Integer> common = upTo(4);
         Pipeline<Integer> even = common.filter(i -> i % 2 == 0);
 
@@ -252,7 +252,7 @@ class FusedStagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 6, 7, 8, Integer.MAX_VALUE})
-    void batch_emits_lists_of_its_size_and_a_shorter_last_one(int size) throws Exception {
+    void batch_emits_full_lists_except_possibly_for_the_last(int size) throws Exception {
         List<List<Integer>> lists = upTo(7).batch(size).toList();
 
         assertThat(lists.stream().flatMap(List::stream)).containsExactly(0, 1, 2, 3, 4, 5, 6);
@@ -287,13 +287,13 @@ class FusedStagesTest {
 
     @ParameterizedTest
     @MethodSource("weights")
-    void batchByWeight_groups_elements_up_to_its_weight(long max, List<Long> weights, List<List<Long>> lists) throws Exception {
+    void batchByWeight_groups_elements_up_to_the_maximum_weight(long max, List<Long> weights, List<List<Long>> lists) throws Exception {
         assertThat(Pipeline.from(weights).batchByWeight(max, weight -> weight).toList()).isEqualTo(lists);
         assertThat(Pipeline.from(weights).batchByWeight(max, Duration.ofDays(1), weight -> weight).toList()).isEqualTo(lists);
     }
 
     @Test
-    void batchByWeight_closes_a_list_at_its_weight_or_its_count_whichever_comes_first() throws Exception {
+    void batchByWeight_emits_a_batch_at_the_maximum_weight_or_size_whichever_comes_first() throws Exception {
         Pipeline<Long> weights = Pipeline.of(0L, 0L, 0L, 4L, 4L, 3L, 1L, 1L, 11L, 1L);
         var lists = List.of(List.of(0L, 0L, 0L), List.of(4L, 4L), List.of(3L, 1L, 1L), List.of(11L), List.of(1L));
 
@@ -302,7 +302,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void a_list_that_has_reached_its_count_is_emitted_before_the_next_element_is_read() throws Exception {
+    void batchByWeight_emits_a_batch_of_the_maximum_size_before_reading_the_next_element() throws Exception {
         assertThat(endless().batchByWeight(10, 2, _ -> 1L).first()).contains(List.of(0, 1));
         assertThat(requested).hasValue(2);
     }
@@ -326,7 +326,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void sliding_emits_the_last_elements_with_each_element() throws Exception {
+    void sliding_emits_every_full_window_of_consecutive_elements() throws Exception {
         assertThat(upTo(5).sliding(3).toList()).containsExactly(List.of(0, 1, 2), List.of(1, 2, 3), List.of(2, 3, 4));
         assertThat(upTo(2).sliding(1).toList()).containsExactly(List.of(0), List.of(1));
         assertThat(upTo(2).sliding(3).toList()).isEmpty();
@@ -345,7 +345,7 @@ class FusedStagesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("lists")
-    void a_list_cannot_be_modified_and_does_not_change(String name, Pipeline<List<Integer>> lists) throws Exception {
+    void emitted_lists_are_unmodifiable_and_are_not_reused(String name, Pipeline<List<Integer>> lists) throws Exception {
         List<List<Integer>> all = lists.toList();
 
         assertThat(all).as(name).hasSizeGreaterThan(1).doesNotHaveDuplicates();

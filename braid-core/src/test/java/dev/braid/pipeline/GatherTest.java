@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Gatherers of Java's streams as stages of a pipeline. */
+/** Tests using a JDK {@link Gatherer} as a pipeline stage. */
 class GatherTest {
 
     private static List<Integer> upTo(int end) {
@@ -37,7 +37,7 @@ class GatherTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("gatherers")
-    void a_gatherer_emits_what_it_emits_in_a_stream(String name, Gatherer<Integer, ?, ?> gatherer) throws Exception {
+    void a_gatherer_produces_the_same_output_in_a_pipeline_as_in_a_stream(String name, Gatherer<Integer, ?, ?> gatherer) throws Exception {
         for (int size = 0; size < 6; size++) {
             assertThat(Pipeline.from(upTo(size)).gather(gatherer).toList())
                     .as("%s of %d", name, size)
@@ -45,7 +45,7 @@ class GatherTest {
         }
     }
 
-    /** Emits each element twice, and at the end the number of elements. Fails for 3 after it has emitted that once. */
+    /** Emits each element twice, and finally emits the element count. Element 3 is emitted only once, and then the gatherer throws. */
     private static Gatherer<Integer, ?, Integer> twice(List<String> finished) {
         return Gatherer.<Integer, AtomicInteger, Integer>ofSequential(
                 AtomicInteger::new,
@@ -61,7 +61,7 @@ class GatherTest {
     }
 
     @Test
-    void a_failure_follows_what_the_gatherer_emitted_before_it() {
+    void a_gatherer_failure_is_thrown_after_its_earlier_output_is_delivered() {
         List<Integer> received = new ArrayList<>();
         List<String> finished = new ArrayList<>();
 
@@ -72,7 +72,7 @@ class GatherTest {
     }
 
     @Test
-    void failed_elements_pass_by_a_gatherer_or_come_from_it() throws Exception {
+    void failed_elements_bypass_a_gatherer_and_its_own_exceptions_become_failed_elements() throws Exception {
         assertThat(Pipeline.from(upTo(6))
                         .map(i -> 10 / (i - 1))
                         .map(i -> Math.abs(i))
@@ -83,7 +83,7 @@ class GatherTest {
     }
 
     @Test
-    void a_gatherer_is_finished_when_no_more_elements_are_wanted() throws Exception {
+    void the_finisher_of_a_gatherer_runs_after_an_early_stop() throws Exception {
         List<String> finished = new ArrayList<>();
 
         assertThat(Pipeline.from(upTo(6)).gather(twice(finished)).take(3).toList()).containsExactly(0, 0, 1);
@@ -92,7 +92,7 @@ class GatherTest {
     }
 
     @Test
-    void P1_tasks_of_a_gatherer_have_ended_when_the_pipeline_fails() {
+    void P1_the_tasks_of_a_gatherer_finish_before_the_pipeline_throws() {
         var started = new CountDownLatch(1);
         var running = new AtomicInteger();
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Pipelines as gatherers of Java streams. */
+/** Tests using a pipeline as a {@link Gatherer} in a JDK stream. */
 class GathererTest {
 
     private final CountDownLatch started = new CountDownLatch(1);
@@ -34,7 +34,7 @@ class GathererTest {
     private static final List<Integer> MANY = IntStream.range(0, 10_000).boxed().toList();
 
     @Test
-    void elements_go_through_in_order() {
+    void the_gatherer_preserves_element_order() {
         Gatherer<Integer, ?, Integer> gatherer =
                 Pipeline.gatherer(in -> in.parallel(FanOut.limit(4), i -> i + 1).map(i -> i - 1));
 
@@ -59,7 +59,7 @@ class GathererTest {
     }
 
     @Test
-    void two_gatherers_can_follow_each_other() {
+    void two_gatherers_can_be_composed_with_andThen() {
         assertThat(MANY.stream()
                         .gather(Pipeline.<Integer, Integer>gatherer(in -> in.map(i -> i))
                                 .andThen(Pipeline.<Integer, List<Integer>>gatherer(in -> in.batch(1000))))
@@ -68,7 +68,7 @@ class GathererTest {
     }
 
     @Test
-    void functions_run_on_threads_of_the_run() {
+    void the_functions_of_the_pipeline_run_on_virtual_threads() {
         assertThat(Stream.of(1)
                         .gather(Pipeline.<Integer, Boolean>gatherer(in -> in.map(_ -> Thread.currentThread().isVirtual())))
                         .toList())
@@ -76,7 +76,7 @@ class GathererTest {
     }
 
     @Test
-    void a_pipeline_that_ends_early_ends_an_endless_stream() {
+    void a_pipeline_that_stops_early_short_circuits_an_infinite_stream() {
         assertThat(Stream.iterate(0, i -> i + 1)
                         .gather(Pipeline.<Integer, Integer>gatherer(in -> closing(in).take(3)))
                         .toList())
@@ -84,13 +84,13 @@ class GathererTest {
         assertThat(closed).hasValue(1);
     }
 
-    /** Adds a resource whose closings are counted. */
+    /** Wraps the pipeline in a resource that counts how many times it is closed. */
     private Pipeline<Integer> closing(Pipeline<Integer> in) {
         return Pipeline.using(() -> 0, _ -> in, _ -> closed.incrementAndGet());
     }
 
     @Test
-    void P1_an_early_end_downstream_stops_and_joins_the_run() {
+    void P1_a_short_circuit_downstream_stops_and_joins_the_run() {
         assertThat(Stream.iterate(1, i -> i + 1)
                         .gather(Pipeline.<Integer, Integer>gatherer(in -> closing(in).parallel(FanOut.limit(2), i -> {
                             if (i == 2) {
@@ -116,7 +116,7 @@ class GathererTest {
                         .map(List::getFirst)));
     }
 
-    /** The JDK fuses adjacent gatherers, and hides from the first one that a stage after a greedy second one has stopped. */
+    /** The JDK fuses adjacent gatherers. If the second gatherer is greedy, the first cannot see that a later stage has stopped. */
     @ParameterizedTest
     @MethodSource("adjacentGatherers")
     void an_early_stop_reaches_the_run_through_the_gatherers_that_follow(UnaryOperator<Stream<Integer>> following) {
@@ -147,7 +147,7 @@ class GathererTest {
     }
 
     @Test
-    void a_failure_follows_the_elements_before_it_and_is_wrapped_if_checked() {
+    void a_checked_failure_is_wrapped_and_thrown_after_the_earlier_elements_are_delivered() {
         var received = new ArrayList<Integer>();
 
         assertThatThrownBy(() -> Stream.iterate(1, i -> i + 1)
@@ -165,7 +165,7 @@ class GathererTest {
     }
 
     @Test
-    void an_interrupt_of_the_streams_thread_ends_the_run() {
+    void interrupting_the_thread_that_runs_the_stream_cancels_the_run() {
         Thread caller = Thread.currentThread();
 
         assertThatThrownBy(() -> Stream.of(1)
@@ -183,7 +183,7 @@ class GathererTest {
     }
 
     @Test
-    void the_input_of_a_gatherer_can_be_used_once() {
+    void the_input_of_a_gatherer_can_be_used_only_once() {
         assertThatThrownBy(() -> Stream.of(1)
                         .gather(Pipeline.<Integer, Integer>gatherer(in -> in.concat(in)))
                         .toList())
@@ -192,7 +192,7 @@ class GathererTest {
     }
 
     @Test
-    void a_pipeline_that_does_not_use_its_input_ends_by_itself() {
+    void a_pipeline_that_ignores_its_input_completes_even_if_the_stream_is_infinite() {
         assertThat(Stream.iterate(1, i -> i + 1)
                         .gather(Pipeline.<Integer, Integer>gatherer(_ -> Pipeline.of(7, 8)))
                         .toList())
@@ -209,7 +209,7 @@ class GathererTest {
     }
 
     @Test
-    void P1_a_run_is_cancelled_when_it_is_unreachable_after_a_failure_upstream() throws InterruptedException {
+    void P1_a_run_abandoned_by_an_upstream_failure_is_cancelled_when_garbage_collected() throws InterruptedException {
         failUpstream();
 
         do {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The size limits of {@link Pipeline}, in a JVM that compiles nothing, because interpreted stack frames are the largest. */
+/** Tests the size limits of {@link Pipeline} with the JIT compiler disabled, because interpreted stack frames are the largest. */
 @Tag("slow")
 class LongChainsTest {
 
@@ -46,11 +46,11 @@ class LongChainsTest {
 
     @ParameterizedTest
     @MethodSource("chains")
-    void a_chain_as_long_as_documented_runs(String chain) throws Exception {
+    void a_chain_of_the_documented_maximum_length_runs_successfully(String chain) throws Exception {
         assertThat(SmallJvm.run(List.of("-Xint"), LongChainsTest.class, chain)).isEqualTo("[1]\n");
     }
 
-    /** Runs in the new JVM. */
+    /** Runs in the child JVM. */
     public static void main(String[] args) throws Exception {
         System.out.print(Objects.requireNonNull(CHAINS.get(args[0])).apply(Pipeline.of(1)).toList() + "\n");
     }

@@ -8,11 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many elements pass five stages, one of them parallel, in a JVM whose heap has room for six bytes per element. */
+/** Sends many elements through five stages, including a parallel stage, in a JVM with only six bytes of heap per element. */
 @Tag("slow")
 class LongPipelineTest {
 
-    /** Can be raised with {@code -Dbraid.pipeline.elements}. */
+    /** The number of elements, which can be raised with {@code -Dbraid.pipeline.elements}. */
     private static final long ELEMENTS = Long.getLong("braid.pipeline.elements", 10_000_000);
 
     @Test

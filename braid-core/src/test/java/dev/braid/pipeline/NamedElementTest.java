@@ -23,10 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a function throws in the thread that reads the pipeline says for which element that was. */
+/** When the function of a sequential stage or sink throws, a suppressed exception (the note) identifies the element that failed. */
 class NamedElementTest {
 
-    /** An element without a text that may be shown. */
+    /** An element whose string representation must not appear in messages. */
     private record Order(String creditCard) {}
 
     private static Pipeline<String> letters() {
@@ -45,7 +45,7 @@ class NamedElementTest {
     }
 
     @Test
-    void the_policy_around_a_pipeline_decides_how_elements_are_named() {
+    void the_pipeline_policy_controls_how_elements_are_named() {
         FanOut quiet = FanOut.unlimited().withTaskNames(_ -> null);
 
         assertThatThrownBy(() -> letters().map(letter -> rejectB(letter)).under(quiet).count())
@@ -93,12 +93,12 @@ class NamedElementTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("functions")
-    void a_failure_names_its_element_and_the_stage(String note, ThrowingCallable call) {
+    void a_failure_identifies_its_element_and_stage(String note, ThrowingCallable call) {
         assertThatThrownBy(call).hasMessage("no b").satisfies(thrown -> assertThat(notes(thrown)).containsExactly(note));
     }
 
     @Test
-    void a_failed_element_is_named_where_it_is_handled() throws Exception {
+    void a_handled_failure_also_identifies_its_element() throws Exception {
         List<List<String>> notes = letters().map(letter -> rejectB(letter))
                 .outcomes()
                 .filter(outcome -> outcome instanceof Outcome.Failure<?>)
@@ -109,21 +109,21 @@ class NamedElementTest {
     }
 
     @Test
-    void the_number_counts_the_elements_that_reached_the_stage() {
+    void the_reported_index_counts_only_the_elements_that_reached_the_stage() {
         Throwable thrown = catchThrowable(() -> Pipeline.range(0, 100).filter(i -> i % 10 == 0).map(i -> 1 / (i - 50)).count());
 
         assertThat(notes(thrown)).containsExactly("map: element 5 (50) failed");
     }
 
     @Test
-    void an_element_whose_text_may_hold_secrets_is_shown_by_its_number() {
+    void text_that_may_contain_secrets_is_omitted_from_the_element_description() {
         assertThat(notes(failureFor(new Order("4111 1111 1111 1111")))).containsExactly("map: element 0 failed");
         assertThat(notes(failureFor(URI.create("https://me:secret@shop.example/129?token=secret"))))
                 .containsExactly("map: element 0 (https://shop.example/129) failed");
     }
 
     @Test
-    void an_element_that_cannot_be_read_does_not_replace_the_failure() {
+    void an_exception_while_describing_the_element_does_not_mask_the_failure() {
         Map.Entry<String, String> broken = new Map.Entry<>() {
             @Override
             public String getKey() {
@@ -151,7 +151,7 @@ class NamedElementTest {
     }
 
     @Test
-    void a_failure_that_is_passed_on_gets_no_second_note() {
+    void a_rethrown_failure_is_not_annotated_twice() {
         Pipeline<Boolean> failing = letters().map(letter -> rejectB(letter));
 
         for (Pipeline<?> passingOn : List.of(
@@ -167,7 +167,7 @@ class NamedElementTest {
     }
 
     @Test
-    void an_exception_that_is_thrown_for_the_same_element_again_gets_no_second_note() {
+    void a_reused_exception_is_not_annotated_twice_for_the_same_element() {
         var shared = new IllegalStateException("disk on fire");
         Pipeline<String> failing = letters().peek(_ -> {
             throw shared;
@@ -180,7 +180,7 @@ class NamedElementTest {
     }
 
     @Test
-    void the_failure_of_an_inner_pipeline_names_the_element_of_each() {
+    void a_failure_in_an_inner_pipeline_identifies_both_the_inner_and_the_outer_element() {
         Throwable thrown = catchThrowable(
                 () -> Pipeline.of("x", "y").flatMap(_ -> letters().map(letter -> rejectB(letter))).count());
 
@@ -188,7 +188,7 @@ class NamedElementTest {
     }
 
     @Test
-    void the_failure_of_a_source_names_no_element() {
+    void a_source_failure_is_not_attributed_to_an_element() {
         Throwable thrown = catchThrowable(() -> Pipeline.generate(emitter -> {
             emitter.emit("a");
             throw new IllegalStateException("disk on fire");
@@ -198,7 +198,7 @@ class NamedElementTest {
     }
 
     @Test
-    void a_checked_exception_has_the_note_itself() {
+    void the_element_note_is_attached_to_the_original_checked_exception() {
         Throwable thrown = catchThrowable(() -> letters().peek(_ -> {
             throw new IOException("HTTP 500");
         }).count());

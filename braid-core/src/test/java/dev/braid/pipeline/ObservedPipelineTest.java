@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the observers of a pipeline and of its stages learn about elements that fail. */
+/** Tests how failed elements are reported to the observers of a pipeline and of its stages. */
 class ObservedPipelineTest {
 
     private static final FanOut STORE = FanOut.limit(2).withName("store");
@@ -145,7 +145,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void a_failure_that_stops_the_pipeline_is_left_to_its_task() {
+    void a_failure_that_stops_the_pipeline_is_not_reported_as_a_failed_element() {
         assertThatThrownBy(() -> rows().map(row -> failAt(2, row)).under(observed).count()).hasMessage("row 2");
         assertThatThrownBy(() -> rows().parallel(STORE, row -> failAt(2, row)).under(observed).count()).hasMessage("row 2");
 
@@ -180,7 +180,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void an_element_that_failed_upstream_is_not_a_task() throws Exception {
+    void an_element_that_failed_upstream_is_not_reported_as_a_task_of_a_parallel_stage() throws Exception {
         rows().map(row -> failAt(2, row)).parallel(STORE.withObserver(recorder), row -> row).dropFailed(_ -> {}).count();
 
         assertThat(recorder.tasks).containsExactlyInAnyOrder("store/0 Success", "store/1 Success", "store/3 Success");
@@ -191,7 +191,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void elements_count_as_read_at_the_innermost_source_but_not_in_the_pipelines_of_elements() throws Exception {
+    void the_read_count_includes_sources_inside_using_but_not_sources_inside_flatMap() throws Exception {
         Pipeline<Long> twice = rows().concat(using(rows().filter(row -> row > 1)));
 
         twice.flatMap(row -> using(Pipeline.of(row, row))).under(observed).count();
@@ -231,7 +231,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void stages_that_are_named_after_elements_do_not_accumulate() throws Exception {
+    void the_number_of_reported_stages_is_bounded_when_each_element_creates_a_new_stage_name() throws Exception {
         Pipeline.range(0, 1_500)
                 .flatMap(row -> Pipeline.of(row).map(inner -> failAt(inner, inner)).named("row " + row))
                 .dropFailed(_ -> {})
@@ -244,7 +244,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void a_stage_that_the_deadline_of_its_pipeline_stops_reports_that_deadline() {
+    void a_stage_stopped_by_the_pipeline_deadline_reports_DEADLINE_EXCEEDED() {
         Simulation.inManySchedules(_ -> assertThatThrownBy(() -> rows().parallel(STORE.withObserver(recorder), row -> {
                             Simulation.sleep(9);
                             return row;

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A group that fails to open must not free the place of an evicted group that is still running. */
+/** A group that fails to open must not release the slot of an evicted group that is still running. */
 class OpenGroupsTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 2", "2, 4", "3, 2"})
-    void P8_groupBy_keeps_its_limit_after_handled_failures_of_its_function(int limit, int validEvery) {
+    void P8_groupBy_still_enforces_its_limit_after_its_function_has_thrown(int limit, int validEvery) {
         inManySchedules(_ -> {
             var open = new AtomicInteger();
             var peak = new AtomicInteger();

@@ -2,7 +2,7 @@ package dev.braid.pipeline;
 
 import dev.braid.Outcome;
 
-/** Reads outcomes for tests. */
+/** Test helpers that unwrap and format outcomes. */
 final class Outcomes {
 
     private Outcomes() {}
@@ -17,7 +17,7 @@ final class Outcomes {
         };
     }
 
-    /** Returns the result or the message of the failure, and the number of attempts. */
+    /** Formats an outcome as its value or failure message, followed by the number of attempts. */
     static String text(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?>(Object value, int attempts) -> value + " at " + attempts;

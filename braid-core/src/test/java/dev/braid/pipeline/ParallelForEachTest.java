@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The sink that calls a void method concurrently. */
+/** Tests {@code forEach(policy, consumer)}, the sink that calls its consumer concurrently. */
 class ParallelForEachTest {
 
     static final List<Retry> RULES = List.of(

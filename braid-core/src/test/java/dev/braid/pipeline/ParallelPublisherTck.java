@@ -5,7 +5,7 @@ import java.util.concurrent.Flow;
 import org.reactivestreams.tck.flow.FlowPublisherVerification;
 import org.testng.annotations.Test;
 
-/** The publisher rules of Reactive Streams, for a pipeline with threads of its own upstream. */
+/** Verifies the Reactive Streams publisher rules for a pipeline whose upstream stages run on their own threads. */
 @Test
 public class ParallelPublisherTck extends FlowPublisherVerification<Long> {
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Stages that process many elements at once, under a policy. */
+/** Tests the parallel stages, which process elements concurrently under a policy. */
 class ParallelTest {
 
     /** The three parallel stages. */
@@ -55,7 +55,7 @@ class ParallelTest {
     }
 
     @Test
-    void P7_results_arrive_in_the_order_of_the_elements() {
+    void P7_results_arrive_in_input_order() {
         Simulation.inManySchedules(simulation -> {
             List<Integer> results = upTo(10)
                     .parallel(FanOut.unlimited(), i -> {
@@ -70,7 +70,7 @@ class ParallelTest {
     }
 
     @Test
-    void P7_unordered_results_arrive_as_completed() {
+    void P7_unordered_results_arrive_in_completion_order() {
         Simulation.inManySchedules(simulation -> {
             upTo(4).parallelUnordered(FanOut.unlimited(), i -> {
                 Simulation.sleep(10 - 2 * i);
@@ -82,7 +82,7 @@ class ParallelTest {
     }
 
     @Test
-    void P7_an_ordered_result_is_emitted_as_soon_as_its_turn_has_come() {
+    void P7_an_ordered_result_is_emitted_as_soon_as_all_earlier_results_are_ready() {
         Simulation.inManySchedules(simulation -> {
             upTo(4).parallel(FanOut.unlimited(), i -> {
                 Simulation.sleep(i == 1 ? 5 : 2);
@@ -95,7 +95,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void P8_exactly_the_limit_of_tasks_run_at_once(Kind kind) {
+    void P8_concurrency_reaches_the_limit_but_never_exceeds_it(Kind kind) {
         Simulation.inManySchedules(simulation -> {
             var running = new AtomicInteger();
             var max = new AtomicInteger();
@@ -130,7 +130,7 @@ class ParallelTest {
     }
 
     @Test
-    void P7_P8_behind_a_slow_first_task_only_the_window_starts() {
+    void P7_P8_the_window_limits_how_many_tasks_start_while_the_first_task_is_running() {
         Simulation.inManySchedules(simulation -> {
             var started = new AtomicInteger();
             simulation.noteAt(50, started::get);
@@ -166,7 +166,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void P8_with_a_slow_sink_only_the_window_starts(Kind kind) {
+    void P8_the_window_limits_how_far_tasks_run_ahead_of_a_slow_sink(Kind kind) {
         Simulation.inManySchedules(simulation -> {
             var started = new AtomicInteger();
 
@@ -188,7 +188,7 @@ class ParallelTest {
 
         assertThat(Pipeline.range(0, 600_000)
                         .parallel(FanOut.unlimited().withWindow(2), x -> {
-                            if (x % 20_000 > 19_997) { // of two tasks the first waits for the second
+                            if (x % 20_000 > 19_997) { // two consecutive tasks wait for each other
                                 meeting.arriveAndAwaitAdvance();
                             }
                             return x;
@@ -199,7 +199,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void one_thread_at_a_time_runs_the_stages_upstream(Kind kind) {
+    void upstream_stages_run_on_only_one_thread_at_a_time(Kind kind) {
         Simulation.inManySchedules(_ -> {
             var inside = new AtomicInteger();
             Pipeline<Integer> elements = upTo(50).map(i -> {
@@ -214,7 +214,7 @@ class ParallelTest {
     }
 
     @Test
-    void elements_with_the_same_key_run_one_after_the_other_and_different_keys_at_once() {
+    void elements_run_sequentially_within_a_key_and_concurrently_across_keys() {
         Simulation.inManySchedules(simulation -> {
             ConcurrentHashMap<Integer, AtomicInteger> running = new ConcurrentHashMap<>();
 
@@ -258,7 +258,7 @@ class ParallelTest {
     }
 
     @Test
-    void the_key_of_the_stage_replaces_the_limit_per_key_of_the_policy() {
+    void the_parallelPer_key_overrides_the_per_key_limit_of_the_policy() {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = FanOut.unlimited().withLimitPer((Integer _) -> "all", 1);
 
@@ -273,7 +273,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void each_element_is_retried_as_the_policy_says(Kind kind) {
+    void each_element_is_retried_according_to_the_policy(Kind kind) {
         Simulation.inManySchedules(simulation -> {
             var attempts = new ConcurrentHashMap<Integer, Integer>();
             FanOut policy = FanOut.limit(4).withRetry(Retry.times(2).backoff(ofSeconds(1)));
@@ -309,7 +309,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void tolerated_failures_are_left_out(Kind kind) throws Exception {
+    void tolerated_failures_are_omitted_from_the_results(Kind kind) throws Exception {
         List<Integer> results = kind.of(upTo(10), FanOut.limit(2).tolerating(3), ParallelTest::failingAtMultiplesOf4).toList();
 
         assertThat(results).containsExactlyInAnyOrder(1, 2, 3, 5, 6, 7, 9);
@@ -320,7 +320,7 @@ class ParallelTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void one_more_failure_than_is_tolerated_is_thrown(Kind kind) {
+    void the_failure_that_exceeds_the_tolerance_is_thrown(Kind kind) {
         assertThatThrownBy(() -> kind.of(upTo(10), FanOut.limit(1).tolerating(2), ParallelTest::failingAtMultiplesOf4).count())
                 .isInstanceOf(FanOutException.class)
                 .cause()
@@ -357,14 +357,14 @@ class ParallelTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     @SuppressWarnings("NullAway")
-    void a_null_result_fails_and_names_the_stage(Kind kind) {
+    void a_null_result_fails_with_a_message_that_identifies_the_stage(Kind kind) {
         assertThatThrownBy(() -> kind.<Integer>of(upTo(3), FanOut.limit(2), _ -> null).count())
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("parallel");
     }
 
     @Test
-    void P1_P2_P3_the_first_failure_cancels_the_other_tasks_and_follows_the_results_before_it() {
+    void P1_P2_P3_the_first_failure_cancels_the_other_tasks_and_is_thrown_after_the_earlier_results() {
         Simulation.inManySchedules(_ -> {
             var started = new AtomicInteger();
             var interrupted = new AtomicInteger();
@@ -410,7 +410,7 @@ class ParallelTest {
     }
 
     @Test
-    void P8_nested_pipelines_have_limits_of_their_own() {
+    void P8_nested_pipelines_have_independent_concurrency_limits() {
         Simulation.inManySchedules(simulation -> {
             long sum = upTo(4)
                     .parallel(FanOut.limit(2), i -> upTo(4).parallel(FanOut.limit(2), j -> {

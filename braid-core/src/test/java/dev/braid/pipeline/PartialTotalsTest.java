@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Branches and groups emit no totals of an input that has failed. A sink that stopped after such a total never saw the failure. */
+/**
+ * Branches and groups must not emit a partial total when their input fails. A sink that stopped after receiving such a total would never
+ * see the failure.
+ */
 class PartialTotalsTest {
 
     private static Pipeline<Long> amounts(String... lines) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The messages of a pipeline describe its stages, not the single task that runs it. */
+/** A pipeline's deadline and cancellation messages describe its stages rather than the single task that runs the pipeline. */
 class PipelineDeadlineTest {
 
     private static final FanOut TIMED = FanOut.unlimited().withName("crawl").withTimeout(ofSeconds(5));
@@ -69,14 +69,14 @@ class PipelineDeadlineTest {
     }
 
     @Test
-    void P9_the_stages_of_an_inner_pipeline_are_reported_at_an_enclosing_deadline() {
+    void P9_the_stages_of_an_inner_pipeline_are_reported_when_an_enclosing_deadline_passes() {
         Simulation.inFewSchedules(_ -> assertThatThrownBy(
                         () -> Context.current().withTimeout(ofSeconds(5)).call(() -> Pipeline.of(1).flatMap(_ -> fetched()).count()))
                 .hasMessageContaining("stage fetch had 9 tasks done, still running: fetch/7"));
     }
 
     @Test
-    void P9_the_task_is_named_by_the_function_of_its_stage() {
+    void P9_the_message_uses_the_task_names_from_the_stage_policy() {
         FanOut named = FETCH.withTaskNames((Long page) -> "page " + page);
 
         Simulation.inManySchedules(_ -> assertThatThrownBy(
@@ -93,7 +93,7 @@ class PipelineDeadlineTest {
     }
 
     @Test
-    void P9_the_deadline_of_a_stage_does_not_count_elements_that_failed_upstream() {
+    void P9_the_deadline_message_of_a_stage_does_not_count_elements_that_failed_upstream() {
         Pipeline<Long> pages = Pipeline.range(0, 10)
                 .map(page -> Long.valueOf(page < 5 ? "malformed" : page.toString()))
                 .parallel(FETCH.withTimeout(ofSeconds(5)), PipelineDeadlineTest::hangAtSeven);
@@ -111,7 +111,7 @@ class PipelineDeadlineTest {
 
     @ParameterizedTest
     @MethodSource("downstreamStages")
-    void P9_the_message_shows_where_a_sequential_stage_was_on_whichever_thread(UnaryOperator<Pipeline<Long>> rest) {
+    void P9_the_message_shows_where_a_sequential_stage_was_blocked_regardless_of_its_thread(UnaryOperator<Pipeline<Long>> rest) {
         Pipeline<Long> pages = rest.apply(Pipeline.range(0, 10).map(PipelineDeadlineTest::hangAtSeven));
 
         Simulation.inFewSchedules(_ -> assertThatThrownBy(() -> pages.under(TIMED).count())
@@ -119,7 +119,7 @@ class PipelineDeadlineTest {
     }
 
     @Test
-    void the_message_of_a_cancelled_pipeline_counts_elements() {
+    void the_cancellation_message_includes_the_element_counts() {
         Simulation.inFewSchedules(simulation -> {
             CancellableContext request = Context.current().withCancel();
             simulation.runConcurrently(() -> {

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The policy of a whole pipeline, and the context around it. */
+/** Tests how the policy set with {@code under} and the enclosing context affect a whole pipeline. */
 class PipelinePolicyTest {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
@@ -73,20 +73,20 @@ class PipelinePolicyTest {
                 .forEach(_ -> action.run());
     }
 
-    /** Returns whether the functions before the boundary run under another policy than the pipeline's. */
+    /** Returns whether the functions upstream of the boundary stage run under a different policy from the rest of the pipeline. */
     private static boolean hasOwnPolicy(Boundary boundary) {
-        return boundary == Boundary.GENERATE; // its generator runs a second pipeline
+        return boundary == Boundary.GENERATE; // the generator runs a separate pipeline
     }
 
     @ParameterizedTest
     @MethodSource("placesWithoutFullBuffer")
-    void P5_without_interrupts_the_context_alone_cancels_a_pipeline(Boundary boundary, Place waits) {
+    void P5_cancelling_the_context_stops_a_pipeline_without_interrupts(Boundary boundary, Place waits) {
         assertEndsWithoutInterrupts(boundary, waits);
     }
 
     @ParameterizedTest
     @MethodSource("placesAfterFullBuffer")
-    void P4_P5_without_interrupts_a_cancel_ends_stages_that_wait_for_room(Boundary boundary, Place waits) {
+    void P4_P5_without_interrupts_cancellation_stops_stages_that_are_blocked_on_a_full_buffer(Boundary boundary, Place waits) {
         assertEndsWithoutInterrupts(boundary, waits);
     }
 
@@ -119,7 +119,7 @@ class PipelinePolicyTest {
         });
     }
 
-    /** Ways for the stages after a boundary to need no more elements. */
+    /** The ways in which the downstream stages can stop before the input is exhausted. */
     enum EarlyEnd {
         TAKEN,
         FAILED
@@ -141,13 +141,13 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @MethodSource("earlyEndsOnDemand")
-    void P4_without_interrupts_an_early_end_stops_the_stages_upstream(Boundary boundary, EarlyEnd end) {
+    void P4_without_interrupts_an_early_stop_still_stops_the_upstream_stages(Boundary boundary, EarlyEnd end) {
         assertEarlyEndStopsAll(boundary, end);
     }
 
     @ParameterizedTest
     @MethodSource("earlyEndsReadingAhead")
-    void P4_without_interrupts_an_early_end_stops_stages_that_wait_for_room(Boundary boundary, EarlyEnd end) {
+    void P4_without_interrupts_an_early_stop_wakes_stages_that_are_blocked_on_a_full_buffer(Boundary boundary, EarlyEnd end) {
         assertEarlyEndStopsAll(boundary, end);
     }
 
@@ -170,7 +170,7 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P9_all_functions_but_the_close_see_the_deadline(Boundary boundary) {
+    void P9_the_deadline_is_visible_to_all_functions_except_the_close_action(Boundary boundary) {
         Simulation.inManySchedules(_ -> {
             Set<Optional<Duration>> observed = Collections.synchronizedSet(new HashSet<>());
 
@@ -182,7 +182,7 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P9_the_earlier_deadline_holds(Boundary boundary) {
+    void P9_the_earlier_of_two_deadlines_applies(Boundary boundary) {
         Simulation.inManySchedules(simulation -> {
             var probe = new PipelineProbe(Place.SOURCE, 3, PipelineProbe::blockUntilInterrupted);
 
@@ -197,7 +197,7 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P11_scoped_values_are_carried_to_the_functions_of_all_stages(Boundary boundary) throws Exception {
+    void P11_scoped_values_propagate_to_the_functions_of_all_stages(Boundary boundary) throws Exception {
         Set<String> observed = Collections.synchronizedSet(new HashSet<>());
 
         ScopedValue.where(USER, "ann").call(() -> {
@@ -214,7 +214,7 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @EnumSource(names = "PARALLEL.*", mode = EnumSource.Mode.MATCH_ALL)
-    void P11_thread_locals_are_carried_to_the_stages_upstream_of_a_parallel_one(Boundary boundary) throws Exception {
+    void P11_thread_locals_propagate_to_stages_upstream_of_a_parallel_stage(Boundary boundary) throws Exception {
         ThreadLocal<String> request = new ThreadLocal<>();
         Set<String> observed = Collections.synchronizedSet(new HashSet<>());
         request.set("r1");
@@ -227,7 +227,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void under_with_a_function_adds_options_whereas_a_policy_replaces_them() throws Exception {
+    void passing_a_function_to_under_adds_options_whereas_passing_a_policy_replaces_them() throws Exception {
         Pipeline<String> pipeline = Pipeline.of(1)
                 .under(FanOut.unlimited().withScopedValues(USER))
                 .map(_ -> USER.orElse("nobody") + ", deadline " + Context.current().deadline().isPresent())
@@ -240,7 +240,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void P11_a_parallel_stage_carries_only_the_values_that_its_own_policy_names() throws Exception {
+    void P11_a_parallel_stage_propagates_only_the_values_listed_in_its_own_policy() throws Exception {
         var bound = new AtomicInteger();
 
         ScopedValue.where(USER, "ann").call(() -> Pipeline.range(0, 100_000)
@@ -274,7 +274,7 @@ class PipelinePolicyTest {
 
     @ParameterizedTest
     @EnumSource(Boundary.class)
-    void P11_threads_have_the_class_loader_of_the_caller(Boundary boundary) throws Exception {
+    void P11_threads_inherit_the_context_class_loader_of_the_caller(Boundary boundary) throws Exception {
         Set<ClassLoader> observed = Collections.synchronizedSet(new HashSet<>());
         Thread caller = Thread.currentThread();
         ClassLoader before = caller.getContextClassLoader();
@@ -290,7 +290,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void settings_for_tasks_and_their_failures_are_ignored() {
+    void under_ignores_the_concurrency_limit_task_timeout_and_failure_tolerance() {
         Simulation.inManySchedules(simulation -> {
             List<Integer> results = Pipeline.of(1, 2, 3)
                     .parallel(FanOut.unlimited(), i -> {
@@ -314,7 +314,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void the_policy_covers_later_stages_and_the_last_policy_holds() {
+    void under_also_applies_to_later_stages_and_the_last_call_wins() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Integer> pipeline = Pipeline.of(1, 2)
                     .under(FanOut.unlimited().withTimeout(ofSeconds(3)))
@@ -327,7 +327,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void the_name_of_the_policy_is_in_the_exception() {
+    void the_deadline_exception_includes_the_policy_name() {
         Simulation.inManySchedules(_ -> {
             FanOut policy = FanOut.unlimited().withName("crawl").withTimeout(ofSeconds(3));
 

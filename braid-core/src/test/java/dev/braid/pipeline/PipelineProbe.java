@@ -11,12 +11,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Records the calls of a pipeline's functions and the resources it has open. One function can run an additional action at one element, such
- * as to fail or to block.
+ * Tracks the calls to a pipeline's functions and the resources that are open. A test can inject an action, such as failing or blocking,
+ * into one function for one element.
  */
 final class PipelineProbe {
 
-    /** The functions of a pipeline. */
+    /** The functions into which an action can be injected. {@code BEFORE} and {@code AFTER} surround the {@link Boundary} stage. */
     enum Place {
         OPEN,
         SOURCE,
@@ -26,7 +26,7 @@ final class PipelineProbe {
         CLOSE
     }
 
-    /** The additional action of a function. */
+    /** An action to inject into a function. */
     @FunctionalInterface
     interface Action {
         void run() throws Exception;
@@ -69,7 +69,7 @@ final class PipelineProbe {
                 }
                 return function.apply(argument);
             } finally {
-                Thread.yield(); // gives a caller that fails to join this function time to return too early
+                Thread.yield(); // widens the race, to expose a caller that returns without waiting for this function
                 Thread.yield();
                 running.decrementAndGet();
             }

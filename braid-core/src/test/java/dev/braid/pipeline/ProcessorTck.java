@@ -7,7 +7,7 @@ import org.reactivestreams.tck.flow.IdentityFlowProcessorVerification;
 import org.testng.annotations.AfterClass;
 import org.testng.annotations.Test;
 
-/** The processor rules of Reactive Streams. */
+/** Verifies the Reactive Streams processor rules. */
 @Test
 public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
 
@@ -34,7 +34,7 @@ public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
 
     @Override
     public long maxSupportedSubscribers() {
-        return 1; // the elements are gone when a second one subscribes
+        return 1; // elements are not replayed for a second subscriber
     }
 
     @Override

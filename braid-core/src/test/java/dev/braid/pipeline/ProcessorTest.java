@@ -10,11 +10,11 @@ import java.util.concurrent.SubmissionPublisher;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Pipelines as processors. */
+/** Tests using a pipeline as a {@link Flow.Processor}. */
 class ProcessorTest {
 
     @Test
-    void elements_go_through_the_stages() {
+    void a_processor_applies_its_stages_to_each_element_in_order() {
         Flow.Processor<Integer, String> processor =
                 Pipeline.processor(in -> in.parallel(FanOut.limit(4), i -> i * i).map(String::valueOf));
 

@@ -4,7 +4,7 @@ import java.util.concurrent.Flow;
 import org.reactivestreams.tck.flow.FlowPublisherVerification;
 import org.testng.annotations.Test;
 
-/** The publisher rules of Reactive Streams. */
+/** Verifies the Reactive Streams publisher rules. */
 @Test
 public class PublisherTck extends FlowPublisherVerification<Long> {
 

@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Pipelines as publishers: demand, the end, failures and cancels. {@link PublisherTck} checks the rules of Reactive Streams. */
+/**
+ * Tests demand, completion, failure and cancellation when a pipeline is used as a publisher. {@link PublisherTck} verifies the Reactive
+ * Streams rules.
+ */
 class PublisherTest {
 
     private final CountDownLatch started = new CountDownLatch(1);
@@ -42,7 +45,7 @@ class PublisherTest {
     }
 
     @Test
-    void elements_are_sent_as_requested_and_one_more_is_prepared() throws InterruptedException {
+    void elements_are_sent_on_demand_and_one_extra_element_is_prefetched() throws InterruptedException {
         var made = new AtomicInteger();
         var third = new CountDownLatch(3);
         RecordingSubscriber<Long> subscriber = RecordingSubscriber.subscribeTo(
@@ -76,7 +79,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_failure_is_signaled_as_it_is_after_the_elements_before_it() {
+    void a_failure_is_signaled_unwrapped_after_the_earlier_elements() {
         var failure = new IOException("disk on fire");
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.of(1, 2, 3)
@@ -94,7 +97,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_source_that_can_be_read_once_fails_for_the_second_subscriber() {
+    void a_single_use_source_fails_for_the_second_subscriber() {
         Flow.Publisher<Integer> publisher = Pipeline.from(List.of(1, 2).iterator()).publisher();
 
         assertThat(RecordingSubscriber.subscribeTo(publisher, 10).end.join()).isEqualTo("complete");
@@ -120,7 +123,7 @@ class PublisherTest {
     }
 
     @Test
-    void P1_a_cancel_stops_and_closes_the_run_without_a_signal() throws InterruptedException {
+    void P1_cancelling_the_subscription_stops_and_closes_the_run_without_a_terminal_signal() throws InterruptedException {
         var closed = new CountDownLatch(1);
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.from(Stream.of(1).onClose(closed::countDown))
@@ -140,7 +143,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_cancel_does_not_wait_for_the_run_to_end() throws InterruptedException {
+    void cancelling_the_subscription_does_not_wait_for_the_run_to_finish() throws InterruptedException {
         var cancelled = new CountDownLatch(1);
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.of(1)
@@ -154,7 +157,7 @@ class PublisherTest {
                 1);
         started.await();
 
-        subscriber.subscription().cancel(); // must return before the function can
+        subscriber.subscription().cancel(); // must return while the function is still blocked
         cancelled.countDown();
 
         ended.await();
@@ -162,7 +165,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_cancel_within_onNext_does_not_interrupt_the_subscriber_but_stops_work_upstream() {
+    void cancelling_inside_onNext_stops_upstream_work_without_interrupting_the_subscriber() {
         var interrupted = new CompletableFuture<Boolean>();
         Flow.Publisher<Integer> publisher = Pipeline.of(1, 2)
                 .parallel(FanOut.limit(2).withWindow(2), i -> {
@@ -190,7 +193,7 @@ class PublisherTest {
         assertThat(interrupted.join()).isFalse();
     }
 
-    /** As in Reactor's {@code rows.take(1).concatMap(…)}, which cancels the subscription and then goes on with the element. */
+    /** Mimics Reactor's {@code rows.take(1).concatMap(…)}, which cancels the subscription and then processes the element. */
     @Test
     void cancelling_a_subscription_does_not_cancel_the_calls_that_the_subscriber_makes() {
         var lengths = new CompletableFuture<List<Integer>>();
@@ -231,7 +234,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_cancel_by_another_thread_does_not_interrupt_the_subscriber() throws InterruptedException {
+    void cancelling_from_another_thread_does_not_interrupt_the_subscriber() throws InterruptedException {
         var inSubscriber = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);
         var interrupted = new CompletableFuture<Boolean>();
@@ -259,7 +262,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_run_is_cancelled_with_the_context_of_the_subscribe_call() throws InterruptedException {
+    void cancelling_the_context_of_the_subscribe_call_cancels_the_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         var subscriber = new AtomicReference<RecordingSubscriber<Integer>>();
         context.run(() -> subscriber.set(RecordingSubscriber.subscribeTo(
@@ -297,7 +300,7 @@ class PublisherTest {
     }
 
     @Test
-    void P3_in_a_cancelled_context_nothing_runs_and_the_cancel_is_signaled() throws InterruptedException {
+    void P3_subscribing_in_a_cancelled_context_runs_nothing_and_signals_the_cancellation() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         context.cancel();
         var made = new AtomicInteger();
@@ -314,7 +317,7 @@ class PublisherTest {
     }
 
     @Test
-    void P9_the_deadline_ends_the_run() {
+    void P9_an_expired_deadline_is_signaled_to_the_subscriber() {
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.of(1)
                         .map(i -> {
@@ -329,7 +332,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_failure_to_close_is_signaled_instead_of_the_end() {
+    void a_failure_to_close_is_signaled_instead_of_completion() {
         RecordingSubscriber<Integer> subscriber = RecordingSubscriber.subscribeTo(
                 Pipeline.<Integer, Integer>using(() -> 1, i -> Pipeline.of(i), _ -> {
                             throw new IOException("cannot close");
@@ -360,7 +363,7 @@ class PublisherTest {
     }
 
     @Test
-    void the_run_ends_by_itself_and_observers_see_its_failure() {
+    void a_failed_run_finishes_on_its_own_and_reports_the_failure_to_observers() {
         var over = new CompletableFuture<Observer.Summary>();
         Observer observer = new Observer() {
 

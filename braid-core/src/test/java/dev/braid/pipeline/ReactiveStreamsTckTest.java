@@ -15,8 +15,8 @@ import org.testng.TestListenerAdapter;
 import org.testng.TestNG;
 
 /**
- * Runs the Reactive Streams TCK, which is written for TestNG, and reports each rule as a test. JUnit's TestNG engine would not do: it cannot
- * tag the inherited rules, so that neither tier would run them.
+ * Runs the Reactive Streams TCK, which is written for TestNG, and reports each rule as a test. JUnit's TestNG engine is unsuitable because
+ * it cannot tag inherited test methods, so neither the fast nor the slow tier would run them.
  */
 @Tag("slow")
 class ReactiveStreamsTckTest {

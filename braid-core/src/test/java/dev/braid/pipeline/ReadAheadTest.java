@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How many elements have been taken from the source but passed to no function when a pipeline ends early. The bounds are those in
- * the Javadoc of {@link Pipeline}.
+ * Checks how many elements have been read from the source but not processed when a pipeline stops early. The expected bounds come from the
+ * Javadoc of {@link Pipeline}.
  */
 class ReadAheadTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    /** Applies a function to the elements of a source, behind the boundary. */
+    /** Builds a pipeline that passes the source's elements through the stage under test to a function. */
     @FunctionalInterface
     interface Boundary {
 
@@ -55,7 +55,7 @@ class ReadAheadTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("boundaries")
-    void P8_the_source_is_read_ahead_by_the_documented_bound_at_most(String how, int bound, Boundary boundary) {
+    void P8_read_ahead_stays_within_the_documented_bound(String how, int bound, Boundary boundary) {
         Simulation.inManySchedules(_ -> {
             var taken = new AtomicInteger();
             var given = new AtomicInteger();
@@ -74,7 +74,7 @@ class ReadAheadTest {
         });
     }
 
-    /** The form that P8 recommends in place of {@code Stream.flatMap}, whose iterator would read all 100,000 rows first. */
+    /** P8 recommends this pattern instead of {@code Stream.flatMap}, whose iterator would read all 100,000 rows first. */
     @Test
     void P8_flatMap_reads_an_inner_stream_on_demand() {
         Simulation.inManySchedules(_ -> {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Branches and groups that a function reads during the run: a resource for each of them, opened when it is needed. */
+/** Tests branches and groups that are attached lazily by a function during the run, for example to open a resource for each group. */
 class ReadLaterTest {
 
     private static Pipeline<Integer> upTo(int end) {
@@ -34,7 +34,7 @@ class ReadLaterTest {
 
     // A writer for each key
 
-    /** Ways in which a pipeline with a writer for each key ends. */
+    /** The ways in which a pipeline with one writer per key can terminate. */
     enum End {
         ALL_WRITTEN(null),
         ENOUGH(null),
@@ -54,7 +54,7 @@ class ReadLaterTest {
         }
     }
 
-    /** The writers of one run, each for the numbers with the same remainder. */
+    /** The writers opened during one run. Each writer receives the numbers that have the same remainder. */
     private static final class Writers {
 
         private final End end;
@@ -105,7 +105,7 @@ class ReadLaterTest {
 
     @ParameterizedTest
     @EnumSource(End.class)
-    void P1_a_writer_for_each_key_is_closed_however_the_pipeline_ends(End end) {
+    void P1_every_per_key_writer_is_closed_regardless_of_how_the_pipeline_terminates(End end) {
         Simulation.inManySchedules(simulation -> {
             var writers = new Writers(end);
             CancellableContext context = Context.current().withCancel();
@@ -219,7 +219,7 @@ class ReadLaterTest {
     }
 
     @Test
-    void P4_branches_that_wait_for_each_other_are_found_even_if_a_function_is_to_read_one() {
+    void P4_a_deadlock_is_detected_even_if_one_branch_is_attached_lazily() {
         Simulation.inManySchedules(_ -> assertThatThrownBy(
                         () -> upTo(700).broadcast(2, b -> b.get(0).concat(withResource(b.get(1)))).count())
                 .isInstanceOf(IllegalStateException.class)

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
 
-/** Records its signals, and requests elements as the test says. */
+/** A subscriber that records the signals it receives and lets the test control demand. */
 class RecordingSubscriber<T> implements Flow.Subscriber<T> {
 
     final CompletableFuture<Flow.Subscription> subscribed = new CompletableFuture<>();
@@ -14,7 +14,7 @@ class RecordingSubscriber<T> implements Flow.Subscriber<T> {
     private final long initialRequest;
     private final List<T> elements = new ArrayList<>();
 
-    /** Creates a subscriber that requests {@code initialRequest} elements on subscription; 0 for none. */
+    /** Creates a subscriber that requests {@code initialRequest} elements on subscription, or makes no request if that is 0. */
     RecordingSubscriber(long initialRequest) {
         this.initialRequest = initialRequest;
     }
@@ -76,7 +76,7 @@ class RecordingSubscriber<T> implements Flow.Subscriber<T> {
         return end.handle((_, thrown) -> thrown).join();
     }
 
-    /** Blocks until the thread is interrupted, and counts both latches down: one at the start, one at the end. */
+    /** Counts down {@code started}, blocks until the thread is interrupted, and then counts down {@code ended}. */
     static void blockUntilInterrupted(CountDownLatch started, CountDownLatch ended) throws InterruptedException {
         started.countDown();
         try {

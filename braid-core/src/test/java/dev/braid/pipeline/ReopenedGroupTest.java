@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A log was split into a file for each host; lines of a host whose file had been closed and opened again changed places. */
+/**
+ * A group that is reopened after eviction must not overlap the previous group with the same key. Otherwise, splitting a log into one file
+ * per host could reorder the lines of a host whose file is closed and reopened.
+ */
 class ReopenedGroupTest {
 
     @Test
-    void P7_a_group_begins_when_the_last_one_of_its_key_has_ended() {
+    void P7_a_reopened_group_starts_only_after_the_previous_group_with_its_key_has_finished() {
         List<Integer> keys = List.of(1, 2, 3, 1, 2, 3, 1, 4, 2, 1, 3, 1);
         for (int seed = 1; seed <= 300; seed++) {
             Simulation.inOrder(seed, _ -> {

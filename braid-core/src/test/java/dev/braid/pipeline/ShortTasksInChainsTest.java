@@ -30,7 +30,7 @@ class ShortTasksInChainsTest {
     private static final int ELEMENTS = 10_000;
     private static final int CHAINS = 40;
 
-    /** A stage, and the same operation on a list. */
+    /** A pipeline stage paired with the equivalent operation on a list. */
     record Step(String label, Function<Pipeline<Long>, Pipeline<Long>> stage, Function<List<Long>, List<Long>> reference) {}
 
     /** Collects the elements of a pipeline with one kind of sink. */

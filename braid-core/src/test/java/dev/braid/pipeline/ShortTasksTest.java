@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A parallel stage with short tasks, of which one unexpectedly blocks, keeps its promises. */
+/** A parallel stage with short tasks keeps its guarantees even if one task unexpectedly blocks. */
 @Tag("slow")
 class ShortTasksTest {
 
@@ -53,7 +53,7 @@ class ShortTasksTest {
         for (int tries = 0; tries < 5; tries++) {
             Phaser meeting = new Phaser(2);
             List<Long> results = form.of(Pipeline.range(0, MANY), FanOut.limit(limit), x -> {
-                        if (x % 3_000 > 2_997) { // of two tasks the first waits for the second
+                        if (x % 3_000 > 2_997) { // two consecutive tasks wait for each other
                             meeting.arriveAndAwaitAdvance();
                         }
                         return x;
@@ -70,7 +70,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P4_tasks_within_the_limit_can_wait_for_later_ones(String name, Form form, int limit) throws Exception {
+    void P4_a_task_can_wait_for_later_tasks_within_the_concurrency_limit(String name, Form form, int limit) throws Exception {
         var met = new AtomicInteger();
         Phaser meeting = new Phaser(limit);
 
@@ -88,7 +88,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P2_P5_a_failure_stops_a_task_that_blocks_after_short_ones(String name, Form form, int limit) {
+    void P2_P5_a_failure_interrupts_a_task_that_blocks_after_many_short_tasks(String name, Form form, int limit) {
         var interrupted = new CountDownLatch(1);
         var blocked = new CountDownLatch(1);
 
@@ -119,7 +119,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void results_before_a_failure_arrive_and_their_thread_is_not_interrupted(String name, Form form, int limit) {
+    void results_before_a_failure_are_delivered_without_interrupting_the_sink(String name, Form form, int limit) {
         List<List<Long>> batches = new ArrayList<>();
         var blocked = new CountDownLatch(1);
 
@@ -141,13 +141,13 @@ class ShortTasksTest {
                         }))
                 .hasCauseInstanceOf(IOException.class);
 
-        // all but the tasks that were cancelled because they ran at the same time as the one that failed
+        // The only missing results belong to tasks that were cancelled because they ran concurrently with the failed task.
         assertThat(batches.stream().flatMap(List::stream)).hasSizeGreaterThanOrEqualTo(MANY - limit).contains((long) MANY - limit - 1);
     }
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P8_the_limit_is_kept(String name, Form form, int limit) throws Exception {
+    void P8_concurrency_reaches_the_limit_but_never_exceeds_it(String name, Form form, int limit) throws Exception {
         var running = new AtomicInteger();
         var max = new AtomicInteger();
         Phaser meeting = new Phaser(limit);
@@ -157,7 +157,7 @@ class ShortTasksTest {
                     if (now > max.get()) {
                         max.accumulateAndGet(now, Math::max);
                     }
-                    if (x % 4_000 >= 4_000 - limit) { // fills the limit
+                    if (x % 4_000 >= 4_000 - limit) { // these tasks wait for each other, and so occupy every slot
                         meeting.arriveAndAwaitAdvance();
                     }
                     running.decrementAndGet();
@@ -190,9 +190,9 @@ class ShortTasksTest {
         assertThat(started).hasValue(2 * MANY - 1);
     }
 
-    /** The sink waits for many results of such tasks at once, but not forever. */
+    /** The sink is woken only once per batch of short tasks, but it must not wait forever for a batch to fill. */
     @Test
-    void P7_results_of_short_tasks_arrive_while_the_source_waits_for_them() throws Exception {
+    void P7_results_of_short_tasks_are_delivered_while_the_source_is_blocked() throws Exception {
         int every = 1_000;
         List<CountDownLatch> received = Stream.generate(() -> new CountDownLatch(1)).limit(MANY / every).toList();
 
@@ -214,7 +214,7 @@ class ShortTasksTest {
     }
 
     @Test
-    void P8_behind_a_task_that_blocks_only_the_window_starts() {
+    void P8_the_window_limits_how_many_tasks_start_after_a_blocked_task() {
         long few = 2_000;
         Simulation.inManySchedules(_ -> {
             var started = new AtomicLong();
@@ -223,7 +223,7 @@ class ShortTasksTest {
             Pipeline.range(0, 2 * few)
                     .parallel(FanOut.limit(2).withWindow(5), x -> {
                         if (x == few) {
-                            Simulation.sleep(1); // meanwhile all tasks start that can
+                            Simulation.sleep(1); // gives every task in the window time to start
                             max.set(started.get());
                         }
                         started.accumulateAndGet(x, Math::max);
@@ -236,7 +236,7 @@ class ShortTasksTest {
     }
 
     @Test
-    void P1_P4_an_interrupt_of_the_caller_ends_a_task_that_blocks_after_short_ones() throws Exception {
+    void P1_P4_interrupting_the_caller_cancels_a_task_that_blocks_after_many_short_tasks() throws Exception {
         var blocked = new CountDownLatch(1);
         var ended = new CountDownLatch(1);
         var thrown = new ArrayList<Throwable>();
@@ -270,7 +270,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void an_early_end_after_short_tasks_ends_an_endless_source(String name, Form form, int limit) throws Exception {
+    void take_stops_an_infinite_source_after_many_short_tasks(String name, Form form, int limit) throws Exception {
         for (int tries = 0; tries < 20; tries++) {
             assertThat(form.of(Pipeline.range(0, Long.MAX_VALUE), FanOut.limit(limit), x -> x).take(MANY).count())
                     .as(name)
@@ -280,7 +280,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P6_elements_that_fail_among_short_tasks_are_recovered_in_their_place(String name, Form form, int limit) throws Exception {
+    void P6_recover_replaces_each_element_that_fails_among_short_tasks(String name, Form form, int limit) throws Exception {
         List<Long> recovered = form.of(Pipeline.range(0, MANY), FanOut.limit(limit), x -> {
                     if (x % 1_000 == 999) {
                         throw x % 2_000 == 999 ? new IOException("disk on fire") : new InterruptedException("not Braid's");
@@ -301,7 +301,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P6_no_outcome_of_an_element_that_fails_among_short_tasks_is_lost(String name, Form form, int limit) throws Exception {
+    void P6_outcomes_reports_every_failure_among_short_tasks(String name, Form form, int limit) throws Exception {
         List<Outcome<Long>> outcomes = form.of(Pipeline.range(0, MANY), FanOut.limit(limit), x -> {
                     if (x % 1_000 == 999) {
                         throw new IOException("disk on fire");
@@ -317,13 +317,13 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P2_the_first_failure_among_short_tasks_follows_the_results_before_it(String name, Form form, int limit) {
+    void P2_the_first_failure_among_short_tasks_is_thrown_after_the_earlier_results(String name, Form form, int limit) {
         List<Long> received = new ArrayList<>();
         var earlier = new CountDownLatch(MANY);
 
         assertThatThrownBy(() -> form.of(Pipeline.range(0, 2 * MANY), FanOut.limit(limit), x -> {
                             if (x == MANY) {
-                                earlier.await(); // a task that had not begun would be cancelled, and have no result
+                                earlier.await(); // otherwise an earlier task could be cancelled before it starts
                                 throw new IOException("disk on fire");
                             }
                             earlier.countDown();
@@ -340,10 +340,10 @@ class ShortTasksTest {
         }
     }
 
-    /** The task that fails is the one whose result is missing, or a later one. */
+    /** A result is missing either because its own task fails, or because a later task fails and cancels it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void P7_no_result_overtakes_a_missing_one(int failing) {
+    void P7_no_result_is_emitted_after_a_missing_result(int failing) {
         for (int tries = 0; tries < 5; tries++) {
             List<Long> received = new ArrayList<>();
             var behind = new CountDownLatch(2);
@@ -357,7 +357,7 @@ class ShortTasksTest {
                                     behind.await();
                                 }
                                 if (x == MANY && failing > 0) {
-                                    new CountDownLatch(1).await(); // until it is interrupted
+                                    new CountDownLatch(1).await(); // blocks until interrupted
                                 }
                                 if (x == MANY + failing) {
                                     throw new IOException("disk on fire");
@@ -388,7 +388,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P2_the_context_of_a_task_among_short_ones_is_cancelled_by_a_failure(String name, Form form, int limit) {
+    void P2_a_failure_cancels_the_context_of_a_task_that_blocks_after_many_short_tasks(String name, Form form, int limit) {
         var notified = new AtomicInteger();
         var started = new CountDownLatch(1);
 

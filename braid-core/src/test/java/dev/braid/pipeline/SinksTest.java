@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The results of sinks. */
+/** Tests the sinks, which are the terminal operations of a pipeline. */
 class SinksTest {
 
     private static Pipeline<Integer> upTo(int end) {
@@ -49,7 +49,7 @@ class SinksTest {
     }
 
     @Test
-    void forEach_passes_one_element_after_the_other() throws Exception {
+    void forEach_calls_its_consumer_sequentially_and_in_order() throws Exception {
         List<Integer> each = new ArrayList<>();
         var inside = new AtomicInteger();
 
@@ -80,7 +80,7 @@ class SinksTest {
     }
 
     @Test
-    void collect_calls_the_finisher_also_without_elements() throws Exception {
+    void collect_calls_the_finisher_even_for_an_empty_pipeline() throws Exception {
         assertThat(Pipeline.<Integer>empty().collect(Collectors.summingInt(i -> i))).isZero();
         assertThat(upTo(5).collect(Collectors.partitioningBy(i -> i % 2 == 0, Collectors.counting())))
                 .containsEntry(true, 3L)
@@ -119,7 +119,7 @@ class SinksTest {
     }
 
     @Test
-    void fold_combines_from_left_to_right_starting_with_the_first_value() throws Exception {
+    void fold_combines_from_left_to_right_starting_with_the_initial_value() throws Exception {
         assertThat(upTo(4).fold("x", (before, i) -> "(" + before + i + ")")).isEqualTo("((((x0)1)2)3)");
         assertThat(Pipeline.<Integer>empty().fold("x", (_, _) -> "none")).isEqualTo("x");
     }
@@ -141,7 +141,7 @@ class SinksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 255, 256, 257, 1_000})
-    void a_parallel_reduction_is_correct_in_every_order_of_threads(int size) {
+    void a_parallel_reduction_is_correct_under_many_thread_schedules(int size) {
         Simulation.inManySchedules(_ -> {
             Optional<String> expected = IntStream.range(0, size).mapToObj(i -> i + ",").reduce(String::concat);
 
@@ -173,7 +173,7 @@ class SinksTest {
     }
 
     @Test
-    void P8_a_parallel_reduction_keeps_the_limit() {
+    void P8_a_parallel_reduction_respects_the_concurrency_limit() {
         Simulation.inManySchedules(_ -> {
             var running = new AtomicInteger();
             var max = new AtomicInteger();
@@ -191,7 +191,7 @@ class SinksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 256, 1_000})
-    void a_parallel_reduction_with_a_slow_function_uses_the_whole_limit(int size) {
+    void a_parallel_reduction_with_a_slow_function_reaches_the_concurrency_limit(int size) {
         Simulation.inManySchedules(simulation -> {
             var running = new AtomicInteger();
             var max = new AtomicInteger();
@@ -205,18 +205,18 @@ class SinksTest {
 
             assertThat(sum).contains(size * (size - 1) / 2);
             assertThat(max).hasValue(4);
-            assertThat(simulation.seconds()).isLessThanOrEqualTo(size / 4 + 3); // the last tasks wait for one another
+            assertThat(simulation.seconds()).isLessThanOrEqualTo(size / 4 + 3); // the final steps depend on one another
         });
     }
 
-    /** Concatenates digits slowly, so that a task combines only two of them. */
+    /** Concatenates two strings slowly enough that each task of a reduction combines only two elements. */
     private static String slowly(String a, String b) throws InterruptedException {
         Simulation.sleep(1);
         return a + b;
     }
 
     @Test
-    void a_parallel_reduction_leaves_out_the_elements_of_a_task_whose_failure_is_tolerated() {
+    void a_parallel_reduction_omits_the_elements_of_a_task_whose_failure_is_tolerated() {
         Simulation.inManySchedules(_ -> {
             Optional<String> without45 = upTo(10).map(String::valueOf).reduce(FanOut.limit(3).tolerating(1), (a, b) -> {
                 if (a.equals("4") && b.equals("5")) {
@@ -233,7 +233,7 @@ class SinksTest {
     }
 
     @Test
-    void a_parallel_reduction_throws_a_failure_to_combine_results_even_if_failures_are_tolerated() {
+    void a_parallel_reduction_never_tolerates_a_failure_to_combine_partial_results() {
         Simulation.inManySchedules(_ -> assertThatThrownBy(() -> upTo(10).map(String::valueOf).reduce(FanOut.limit(3).toleratingAll(), (a, b) -> {
                     if (b.length() > 1) {
                         throw new IOException("disk on fire");
@@ -246,13 +246,13 @@ class SinksTest {
     }
 
     @Test
-    void count_counts() throws Exception {
+    void count_returns_the_number_of_elements() throws Exception {
         assertThat(upTo(1_000).count()).isEqualTo(1_000);
         assertThat(Pipeline.empty().count()).isZero();
     }
 
     @Test
-    void first_any_and_all_have_a_result_without_elements() throws Exception {
+    void first_any_and_all_work_on_empty_and_nonempty_pipelines() throws Exception {
         assertThat(upTo(3).first()).contains(0);
         assertThat(Pipeline.empty().first()).isEmpty();
         assertThat(upTo(3).any(i -> i == 2)).isTrue();
@@ -264,7 +264,7 @@ class SinksTest {
     }
 
     @Test
-    void any_and_all_without_a_deciding_element_throw_the_failure() {
+    void first_any_and_all_throw_if_the_source_fails_before_the_result_is_known() {
         assertThatThrownBy(() -> failingAfter(3).any(_ -> false)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> failingAfter(3).all(_ -> true)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> failingAfter(0).first()).isInstanceOf(IllegalStateException.class);
@@ -327,7 +327,7 @@ class SinksTest {
     }
 
     @Test
-    void into_a_closed_channel_throws_and_ends_the_stages_upstream() {
+    void into_throws_and_stops_the_upstream_stages_if_the_channel_is_closed() {
         Simulation.inManySchedules(simulation -> {
             Channel<Integer> channel = Channel.rendezvous();
             var probe = PipelineProbe.withoutAction();
@@ -344,7 +344,7 @@ class SinksTest {
     }
 
     @Test
-    void into_one_sender_of_several_leaves_the_channel_open_for_the_others() throws Exception {
+    void into_closes_only_its_own_sender_and_leaves_the_channel_open_for_other_senders() throws Exception {
         Channel<Integer> channel = Channel.buffered(10);
         var first = channel.sender();
         var second = channel.sender();
@@ -358,7 +358,7 @@ class SinksTest {
     }
 
     @Test
-    void a_pipeline_can_read_what_another_sends_into_a_channel() throws Exception {
+    void two_pipelines_can_be_connected_by_a_channel() throws Exception {
         Channel<Integer> channel = Channel.buffered(4);
 
         int sum = FanOut.unlimited().scope(scope -> {
@@ -405,7 +405,7 @@ class SinksTest {
     }
 
     @Test
-    void writeTo_writes_the_bytes_of_its_encoder() throws Exception {
+    void writeTo_writes_the_bytes_returned_by_the_encoder() throws Exception {
         var out = new RecordingOutput();
 
         upTo(4).writeTo(out, i -> new byte[] {i.byteValue(), (byte) -i.intValue()});
@@ -467,7 +467,7 @@ class SinksTest {
     }
 
     @Test
-    void P12_writes_of_functions_are_visible_after_the_call() throws Exception {
+    void P12_writes_by_stage_functions_are_visible_after_the_call() throws Exception {
         int[] plain = new int[1_000];
 
         upTo(1_000).parallel(FanOut.limit(4), i -> plain[i] = i).buffer(10).count();
@@ -476,7 +476,7 @@ class SinksTest {
     }
 
     @Test
-    void a_failure_to_flush_is_not_handled_as_the_failure_of_an_element() {
+    void a_failure_to_flush_is_not_treated_as_a_failed_element() {
         Simulation.inFewSchedules(_ -> {
             var full = new IOException("No space left on device");
             var out = new ByteArrayOutputStream() {

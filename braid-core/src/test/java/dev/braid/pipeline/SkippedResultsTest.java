@@ -10,12 +10,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Results that these stages skipped stayed open until the pipeline finished, so a long run exhausted its connections. */
+/**
+ * Results that a stage skips must be closed promptly. If they stayed open until the pipeline finished, a long run would exhaust its
+ * connections.
+ */
 class SkippedResultsTest {
 
     private static final int ELEMENTS = 4_000;
 
-    /** More than the windows and buffers of any of these pipelines hold. */
+    /** An upper bound on the number of elements in the windows and buffers of any pipeline in this test. */
     private static final int MAX_OPEN = 1_100;
 
     private static final FanOut CONNECTING = FanOut.limit(4).closingDiscarded();

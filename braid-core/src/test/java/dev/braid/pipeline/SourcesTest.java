@@ -60,7 +60,7 @@ class SourcesTest {
     }
 
     @Test
-    void elements_can_be_listed_one_by_one() throws Exception {
+    void Pipeline_of_emits_its_arguments_in_order() throws Exception {
         assertThat(Pipeline.of(3, 1, 2).toList()).containsExactly(3, 1, 2);
         assertThat(Pipeline.of().toList()).isEmpty();
         assertThat(Pipeline.empty().toList()).isEmpty();
@@ -82,7 +82,7 @@ class SourcesTest {
         assertThat(Pipeline.from(elements.parallelStream().map(element -> element)).toList()).isEqualTo(elements);
     }
 
-    /** Ways for a pipeline that reads a stream to end. */
+    /** The ways in which a pipeline that reads a stream can terminate. */
     enum End {
         SUCCESS,
         EARLY,
@@ -95,7 +95,7 @@ class SourcesTest {
 
     @ParameterizedTest
     @EnumSource(End.class)
-    void a_stream_is_closed_once_however_the_run_ends(End end) throws Exception {
+    void a_stream_is_closed_exactly_once_regardless_of_how_the_run_terminates(End end) throws Exception {
         var closed = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
         Stream<Integer> stream = Stream.of(1, 2, 3)
@@ -130,7 +130,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_stream_is_closed_when_a_used_source_after_it_rejects_the_run() throws Exception {
+    void a_stream_is_closed_if_the_run_is_rejected_because_a_later_source_was_already_consumed() throws Exception {
         var closed = new AtomicInteger();
         Pipeline<Integer> used = Pipeline.from(List.of(1).iterator());
         assertThat(used.count()).isEqualTo(1);
@@ -141,7 +141,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_stream_is_closed_when_a_used_source_before_it_rejects_the_run() throws Exception {
+    void a_stream_is_closed_if_the_run_is_rejected_because_an_earlier_source_was_already_consumed() throws Exception {
         var closed = new AtomicInteger();
         Pipeline<Integer> used = Pipeline.from(List.of(1).iterator());
         assertThat(used.count()).isEqualTo(1);
@@ -215,12 +215,12 @@ class SourcesTest {
     }
 
     @Test
-    void the_length_of_a_range_may_exceed_a_long() throws Exception {
+    void a_range_may_have_more_than_Long_MAX_VALUE_elements() throws Exception {
         assertThat(Pipeline.range(Long.MIN_VALUE, Long.MAX_VALUE).drop(1).first()).contains(Long.MIN_VALUE + 1);
     }
 
     @Test
-    void the_lines_of_a_file_are_read_in_each_run() throws Exception {
+    void each_run_reads_the_file_again() throws Exception {
         Path file = directory.resolve("lines");
         Pipeline<String> lines = Pipeline.lines(file);
 
@@ -232,7 +232,7 @@ class SourcesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ff0a", "41e40a42", "c3", "eda0800a", "f0908080ff"})
-    void the_lines_before_invalid_bytes_are_emitted_and_the_failure_names_their_line(String hex) throws Exception {
+    void invalid_UTF_8_is_reported_with_its_line_number_after_the_earlier_lines_are_emitted(String hex) throws Exception {
         String valid = "a line with \uD800\uDC00 and \uFFFD\n";
         Path file = Files.writeString(directory.resolve("bytes"), valid.repeat(1_999));
         Files.write(file, HexFormat.of().parseHex(hex), StandardOpenOption.APPEND);
@@ -246,7 +246,7 @@ class SourcesTest {
     }
 
     @Test
-    void an_input_stream_is_read_by_lines_and_not_closed() throws Exception {
+    void an_input_stream_is_read_line_by_line_and_is_not_closed() throws Exception {
         var closed = new AtomicBoolean();
         var in = new ByteArrayInputStream("grün\nblau".getBytes(UTF_8)) {
             @Override
@@ -358,7 +358,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_pipeline_that_ends_early_leaves_the_rest_in_the_channel() throws Exception {
+    void a_pipeline_that_stops_early_leaves_the_remaining_elements_in_the_channel() throws Exception {
         Channel<Integer> channel = Channel.buffered(5);
         for (int i = 0; i < 5; i++) {
             channel.send(i);
@@ -413,7 +413,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_generator_that_swallows_interrupts_cannot_emit_after_an_early_end() {
+    void a_generator_that_swallows_interrupts_cannot_emit_after_an_early_stop() {
         Simulation.inManySchedules(_ -> {
             var refused = new AtomicInteger();
 
@@ -436,7 +436,7 @@ class SourcesTest {
     }
 
     @Test
-    void unfold_goes_from_state_to_state_until_there_is_none() throws Exception {
+    void unfold_emits_elements_until_its_function_returns_empty() throws Exception {
         Pipeline<Integer> powers = Pipeline.unfold(
                 1, state -> state > 100 ? Optional.empty() : Optional.of(new Unfolded<>(state, 2 * state)));
 
@@ -510,7 +510,7 @@ class SourcesTest {
     }
 
     @Test
-    void P4_an_early_stop_releases_another_thread_that_waits_in_emit_without_telling_it_to_stop() {
+    void P4_after_an_early_stop_a_blocked_emit_call_on_an_external_thread_returns_normally() {
         Simulation.inManySchedules(simulation -> {
             var worker = new CompletableFuture<Throwable>();
             Pipeline<String> lines = Pipeline.generate(out -> {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A branch that ends early or fails does not hold up the others, even if a task of its own reads it. This also holds while the sink waits
- * for another branch, and has not yet seen the end or the failure of this one.
+ * A branch that stops early or fails does not block the other branches, even if a dedicated task reads it. This holds even while the sink
+ * is waiting for another branch and has not yet noticed that the first branch has stopped.
  */
 class StoppedBranchTest {
 
@@ -61,7 +61,7 @@ class StoppedBranchTest {
                 stopped("key of groupBy", b -> b.groupBy(StoppedBranchTest::failing, 9, (_, group) -> group)));
     }
 
-    /** Zips a branch with another one, whose first element comes only after the first branch's buffer would be full. */
+    /** Zips {@code branch} with a second branch that lags behind it by more elements than a branch can buffer. */
     private static List<Long> paired(UnaryOperator<Pipeline<Long>> branch, List<Long> into) throws InterruptedException {
         Pipeline.range(0, 2_000)
                 .broadcast(2, all -> branch.apply(all.get(0)).zip(all.get(1).filter(x -> x >= 1_500), (x, _) -> x))
@@ -71,13 +71,13 @@ class StoppedBranchTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("endingEarly")
-    void P4_a_branch_that_ends_early_does_not_hold_up_the_others(String how, UnaryOperator<Pipeline<Long>> branch) {
+    void P4_a_branch_that_stops_early_does_not_block_the_others(String how, UnaryOperator<Pipeline<Long>> branch) {
         Simulation.inManySchedules(_ -> assertThat(paired(branch, new ArrayList<>())).as(how).containsExactlyInAnyOrder(0L, 1L, 2L));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("failing")
-    void P4_a_failed_branch_does_not_hold_up_the_others(String how, UnaryOperator<Pipeline<Long>> branch) {
+    void P4_a_failed_branch_does_not_block_the_others(String how, UnaryOperator<Pipeline<Long>> branch) {
         Simulation.inManySchedules(_ -> {
             Throwable thrown = catchThrowable(() -> paired(branch, new ArrayList<>()));
 

@@ -28,7 +28,7 @@ class StreamTest {
     private final CountDownLatch ended = new CountDownLatch(1);
 
     @Test
-    void elements_come_in_order() {
+    void elements_arrive_in_order() {
         try (Stream<Long> stream = Pipeline.range(0, 10_000).map(i -> i).stream()) {
             assertThat(stream.toList()).isEqualTo(LongStream.range(0, 10_000).boxed().toList());
         }
@@ -47,7 +47,7 @@ class StreamTest {
     }
 
     @Test
-    void nothing_runs_before_the_first_read_and_an_unread_stream_closes_its_source() {
+    void nothing_runs_before_the_first_read_and_closing_an_unread_stream_closes_its_source() {
         var made = new AtomicInteger();
         var closed = new AtomicInteger();
         try (Stream<Integer> stream = Pipeline.from(Stream.of(1, 2).onClose(closed::incrementAndGet))
@@ -62,7 +62,7 @@ class StreamTest {
     }
 
     @Test
-    void the_pipeline_reads_ahead_by_a_bound() {
+    void read_ahead_is_bounded() {
         var made = new AtomicInteger();
         try (Stream<Long> stream =
                 Pipeline.range(0, Long.MAX_VALUE).peek(_ -> made.incrementAndGet()).stream()) {
@@ -91,7 +91,7 @@ class StreamTest {
     }
 
     @Test
-    void P1_closing_the_stream_joins_a_task_that_waits_for_room_even_without_interrupts() {
+    void P1_closing_the_stream_stops_a_task_blocked_on_a_full_buffer_even_without_interrupts() {
         var closed = new AtomicInteger();
         var full = new CountDownLatch(257);
         Stream<Long> stream = Pipeline.from(LongStream.range(0, 1_000_000).boxed().onClose(closed::incrementAndGet))
@@ -116,7 +116,7 @@ class StreamTest {
     }
 
     @Test
-    void a_failure_follows_the_elements_before_it_and_is_wrapped_if_checked() {
+    void a_checked_failure_is_wrapped_and_thrown_after_the_earlier_elements_are_delivered() {
         var received = new ArrayList<Integer>();
         Pipeline<Integer> failing = Pipeline.of(1, 2, 3).map(i -> {
             if (i == 3) {
@@ -151,7 +151,7 @@ class StreamTest {
         assertThatThrownBy(left::close).isInstanceOf(FanOutException.class).hasMessage("java.io.IOException: cannot close");
     }
 
-    /** A prefetched element had failed, and its source was being closed, when the stream was closed: that threw the failure. */
+    /** The stream is closed after a prefetched element has failed, while the source's resource is still being closed. */
     @Test
     void closing_a_stream_does_not_throw_the_failure_of_a_prefetched_element() {
         Simulation.inManySchedules(simulation -> {
@@ -176,7 +176,7 @@ class StreamTest {
     }
 
     @Test
-    void the_run_is_cancelled_with_the_context_of_the_stream_call() throws InterruptedException {
+    void cancelling_the_context_of_the_stream_call_cancels_the_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         Stream<Long> stream = context.call(() -> Pipeline.range(0, Long.MAX_VALUE).stream());
         var iterator = stream.iterator();
@@ -189,7 +189,7 @@ class StreamTest {
     }
 
     @Test
-    void an_interrupt_of_the_reader_cancels_and_joins_the_run() {
+    void interrupting_the_reader_cancels_and_joins_the_run() {
         Stream<Integer> stream = Pipeline.of(1)
                 .map(i -> {
                     RecordingSubscriber.blockUntilInterrupted(started, ended);

@@ -4,7 +4,7 @@ import java.util.concurrent.Flow;
 import org.reactivestreams.tck.flow.FlowSubscriberBlackboxVerification;
 import org.testng.annotations.Test;
 
-/** The subscriber rules of Reactive Streams that can be checked from outside. */
+/** Runs the black-box verification of the Reactive Streams subscriber rules. */
 @Test
 public class SubscriberBlackboxTck extends FlowSubscriberBlackboxVerification<Integer> {
 

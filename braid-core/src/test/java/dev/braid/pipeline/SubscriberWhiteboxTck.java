@@ -6,7 +6,7 @@ import org.reactivestreams.tck.SubscriberWhiteboxVerification.WhiteboxSubscriber
 import org.reactivestreams.tck.flow.FlowSubscriberWhiteboxVerification;
 import org.testng.annotations.Test;
 
-/** The subscriber rules of Reactive Streams that need a look inside. */
+/** Runs the white-box verification of the Reactive Streams subscriber rules. */
 @Test
 public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<Integer> {
 

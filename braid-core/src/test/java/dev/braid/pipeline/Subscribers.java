@@ -11,8 +11,8 @@ final class Subscribers {
     private Subscribers() {}
 
     /**
-     * Starts a pipeline in a thread of its own, which runs until the publisher ends it or the thread is interrupted, and returns its
-     * subscriber.
+     * Starts a pipeline on a new thread and returns the subscriber through which it reads. The pipeline runs until the publisher sends a
+     * terminal signal or the thread is interrupted.
      */
     static <T> SubscribedPipeline<T> subscribePipeline() {
         var subscriber = new CompletableFuture<Flow.Subscriber<? super T>>();
@@ -21,7 +21,7 @@ final class Subscribers {
             try {
                 Pipeline.from(publisher).forEach(_ -> {});
             } catch (Exception e) {
-                subscriber.completeExceptionally(e); // most of these tests end like this
+                subscriber.completeExceptionally(e); // expected, because most TCK tests make the pipeline throw
             }
         });
         @SuppressWarnings("unchecked")
@@ -41,9 +41,9 @@ final class Subscribers {
     }
 
     /**
-     * Runs the kit's check that a publisher drops its reference to a subscriber, up to five times until it passes. The kit gives the JVM
-     * 100 ms to report that the reference is gone, and on a busy machine it may need longer. A publisher that keeps the reference fails
-     * each time.
+     * Runs the TCK's check that a publisher drops its reference to a subscriber, with up to five attempts. The TCK allows only 100 ms for
+     * the reference to be cleared, which may not be enough on a busy machine. A publisher that really retains the reference fails every
+     * attempt.
      */
     static void checkDroppedReference(ThrowingRunnable check) throws Throwable {
         for (int attempt = 1; ; attempt++) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
-/** When the source has failed, and something else fails because of that or later, the exception contains both failures. */
+/** If a second failure occurs after the source has failed, the thrown exception contains both failures. */
 class SuppressedFailuresTest {
 
     /** The stages between the source and the sink. */
@@ -92,10 +92,10 @@ class SuppressedFailuresTest {
         assertThat(all(thrown)).contains(broken);
     }
 
-    /** A stage emits the elements it holds before it passes on the failure behind them. */
+    /** A stage emits its buffered elements before it forwards an upstream failure, and those elements can fail downstream. */
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = {"NOTHING", "BUFFER", "PARALLEL", "IDLE_TIMEOUT", "MERGE_SORTED"})
-    void P2_a_later_failure_on_earlier_elements_does_not_hide_the_first_one(Shape shape) {
+    void P2_a_failure_while_flushing_earlier_elements_does_not_hide_the_first_failure(Shape shape) {
         var full = new IllegalStateException("disk full");
         Pipeline<?> stored = shape.of(failing(numbers())).map(_ -> {
             throw full;

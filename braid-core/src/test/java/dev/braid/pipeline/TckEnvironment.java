@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.tck.TestEnvironment;
 
-/** The timeouts of the Reactive Streams TCK: an expected signal may take minutes, and a forbidden one is awaited for 100 ms. */
+/** Configures the Reactive Streams TCK to wait up to two minutes for an expected signal, and 100 ms for a forbidden signal. */
 final class TckEnvironment extends TestEnvironment {
 
     TckEnvironment() {

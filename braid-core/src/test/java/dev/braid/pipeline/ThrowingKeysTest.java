@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whichever method of a key throws, and at whichever call, the pipeline ends and throws that exception. */
+/** If any call to a key's methods throws, the pipeline terminates and throws that exception. */
 class ThrowingKeysTest {
 
     private static final FanOut POLICY = FanOut.limit(3);
@@ -51,7 +51,7 @@ class ThrowingKeysTest {
         }
     }
 
-    /** Counts the calls of all keys in a run and throws in one of them; the first call is number 0. */
+    /** Counts the method calls on all keys in a run, and makes one chosen call throw. Calls are numbered from 0. */
     static final class Calls {
 
         private final AtomicInteger remaining;
@@ -125,13 +125,13 @@ class ThrowingKeysTest {
     @FunctionalInterface
     private interface Round {
 
-        /** Returns whether the run has shown that a key threw. */
+        /** Runs the pipeline and returns whether it reported the key's exception. */
         boolean run(Calls calls) throws Exception;
     }
 
     /**
-     * Lets the first call throw, then the second, and so on, until a run has fewer calls. Returns how many calls have shown that a key
-     * threw.
+     * Makes the first call throw, then the second, and so on, until a run finishes without reaching the chosen call. Returns the position,
+     * counting from 1, of the last call whose exception was reported.
      */
     private static int throwingInEach(Round round) {
         var observed = new AtomicInteger();

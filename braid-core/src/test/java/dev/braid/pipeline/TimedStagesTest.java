@@ -28,7 +28,7 @@ class TimedStagesTest {
 
     private static final Duration HUGE = ofSeconds(Long.MAX_VALUE);
 
-    /** Emits 0, 1, 2 and so on, each at its second; ends at the last second given. */
+    /** Emits 0, 1, 2 and so on at the given times, in seconds. At the last of these times, the source completes instead of emitting. */
     private static Pipeline<Integer> at(Simulation simulation, int... seconds) {
         return Pipeline.generate(emitter -> {
             for (int i = 0; i < seconds.length; i++) {
@@ -43,7 +43,7 @@ class TimedStagesTest {
     // Ticks
 
     @Test
-    void ticks_come_every_period() {
+    void ticks_emits_once_per_period() {
         Simulation.inManySchedules(simulation -> {
             List<Instant> ticks = Pipeline.ticks(ofSeconds(3)).peek(_ -> simulation.note("tick")).take(4).toList();
 
@@ -55,7 +55,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void late_ticks_are_skipped_and_the_rest_keep_their_time() {
+    void missed_ticks_are_skipped_and_later_ticks_stay_on_schedule() {
         Simulation.inManySchedules(simulation -> {
             Pipeline.ticks(ofSeconds(2)).take(4).forEach(tick -> {
                 simulation.note("tick");
@@ -64,14 +64,14 @@ class TimedStagesTest {
                 }
             });
 
-            // the consumer is busy from 4 to 9: the tick of 6 comes late, that of 8 is skipped
+            // The consumer is busy from 4 s to 9 s, so the tick due at 6 s is late and the tick due at 8 s is skipped.
             assertThat(simulation.notes()).startsWith("tick at 2", "tick at 4");
             assertThat(simulation.notes()).hasSize(4).last().matches(note -> note.endsWith("at 10") || note.endsWith("at 12"));
         });
     }
 
     @Test
-    void an_interrupt_ends_the_wait_for_a_distant_tick() {
+    void an_interrupt_aborts_the_wait_for_a_tick_in_the_distant_future() {
         Simulation.inManySchedules(simulation -> {
             Thread caller = Thread.currentThread();
             simulation.runConcurrently(() -> {
@@ -86,7 +86,7 @@ class TimedStagesTest {
     // Batches
 
     @Test
-    void a_timed_batch_is_emitted_when_it_is_full_or_its_time_is_over() {
+    void a_timed_batch_is_emitted_when_it_is_full_or_times_out() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 0, 1, 4, 4, 4, 10, 11).batch(3, ofSeconds(2)).forEach(simulation::note);
 
@@ -95,9 +95,10 @@ class TimedStagesTest {
     }
 
     @Test
-    void a_batch_by_weight_with_a_time_is_emitted_when_it_is_full_or_its_time_is_over() {
+    void a_timed_batchByWeight_emits_a_batch_when_it_is_full_or_times_out() {
         Simulation.inManySchedules(simulation -> {
-            // the elements weigh 0, 1, 2 and so on; 3 is too heavy for the second list, and its time begins when that is emitted
+            // Element i weighs i. Element 3 does not fit into the second batch, so it starts a third batch, whose timer starts when the
+            // second batch is emitted.
             at(simulation, 0, 1, 4, 5, 9, 10, 30).batchByWeight(4, ofSeconds(2), i -> (long) i).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1] at 2", "[2] at 5", "[3] at 7", "[4] at 9", "[5] at 10");
@@ -105,7 +106,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void a_batch_by_weight_that_has_reached_its_count_does_not_wait_for_its_time() {
+    void batchByWeight_emits_a_batch_of_the_maximum_size_without_waiting_for_the_timeout() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 0, 1, 2, 30).batchByWeight(100, 2, ofSeconds(5), _ -> 1L).forEach(simulation::note);
 
@@ -114,7 +115,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void the_time_of_a_batch_starts_with_its_first_element() {
+    void the_batch_timer_starts_when_the_first_element_arrives() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 5, 6, 7, 20).batch(100, ofSeconds(3)).forEach(simulation::note);
 
@@ -123,7 +124,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void a_batch_fills_while_the_consumer_is_slow() {
+    void the_next_batch_fills_while_the_consumer_is_busy() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 0, 1, 2, 3, 30).batch(2, ofSeconds(5)).forEach(list -> {
                 simulation.note(list);
@@ -152,7 +153,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void any_long_duration_is_accepted() throws Exception {
+    void extremely_long_durations_are_accepted() throws Exception {
         assertThat(Pipeline.of(1, 2, 3).batch(2, HUGE).toList()).containsExactly(List.of(1, 2), List.of(3));
         assertThat(Pipeline.of(1, 2, 3).debounce(HUGE).toList()).containsExactly(3);
         assertThat(Pipeline.of(1, 2, 3).batchByWeight(2, HUGE, _ -> 1L).toList()).containsExactly(List.of(1, 2), List.of(3));
@@ -164,7 +165,7 @@ class TimedStagesTest {
     // Throttle
 
     @Test
-    void throttle_keeps_its_rate_in_any_period_and_delays_no_element_longer() {
+    void throttle_enforces_its_rate_in_every_period_without_unnecessary_delay() {
         Simulation.inManySchedules(simulation -> {
             List<Long> times = Collections.synchronizedList(new ArrayList<>());
 
@@ -181,7 +182,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void throttle_keeps_its_rate_after_a_pause() {
+    void throttle_still_enforces_its_rate_after_a_pause() {
         Simulation.inManySchedules(simulation -> {
             List<Long> times = Collections.synchronizedList(new ArrayList<>());
 
@@ -208,14 +209,14 @@ class TimedStagesTest {
         assertThat(Pipeline.of(1, 2).throttle(Integer.MAX_VALUE, ofSeconds(1)).count()).isEqualTo(2);
     }
 
-    // Silence
+    // Idle timeouts
 
     private static Throwable failureOf(Pipeline<Integer> pipeline, Simulation simulation) {
         return catchThrowable(() -> pipeline.forEach(simulation::note));
     }
 
     @Test
-    void idleTimeout_fails_when_no_element_has_come_for_its_time() {
+    void idleTimeout_fails_if_no_element_arrives_within_the_timeout() {
         Simulation.inManySchedules(simulation -> {
             Throwable thrown = failureOf(at(simulation, 2, 5, 9, 99).idleTimeout(ofSeconds(5)), simulation);
 
@@ -229,7 +230,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void idleTimeout_also_holds_before_the_first_element_and_before_the_end() {
+    void idleTimeout_also_applies_while_waiting_for_the_first_element_or_for_completion() {
         Simulation.inManySchedules(simulation -> {
             assertThat(failureOf(at(simulation, 6, 7).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 0 elements");
             assertThat(simulation.seconds()).isEqualTo(5);
@@ -240,7 +241,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void idleTimeout_does_not_count_the_time_in_which_no_element_is_wanted() {
+    void idleTimeout_does_not_count_time_without_downstream_demand() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 0, 20, 21).idleTimeout(ofSeconds(5)).forEach(element -> {
                 simulation.note(element);
@@ -251,7 +252,7 @@ class TimedStagesTest {
         });
     }
 
-    /** Ways to give a slow sibling most of the elements. */
+    /** The ways to split a source into a watched branch and a sibling branch that receives most or all of the elements. */
     enum Split {
         BROADCAST,
         PARTITION,
@@ -273,7 +274,7 @@ class TimedStagesTest {
 
     @ParameterizedTest
     @EnumSource
-    void idleTimeout_does_not_count_the_time_in_which_a_slow_sibling_holds_back_the_source(Split split) {
+    void idleTimeout_does_not_count_time_during_which_a_slow_sibling_branch_blocks_the_source(Split split) {
         Simulation.inFewSchedules(_ -> {
             Pipeline<Long> all = split.apply(Pipeline.range(0, 12), branch -> branch.idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
 
@@ -289,7 +290,7 @@ class TimedStagesTest {
 
     @ParameterizedTest
     @MethodSource("stagesThatWaitInTheirOwnWay")
-    void idleTimeout_sees_a_slow_sibling_through_other_stages(UnaryOperator<Pipeline<Long>> between) {
+    void a_slow_sibling_branch_does_not_trigger_idleTimeout_even_with_other_stages_in_between(UnaryOperator<Pipeline<Long>> between) {
         Simulation.inManySchedules(_ -> {
             Pipeline<Long> all = Split.BROADCAST.apply(
                     Pipeline.range(0, 12), branch -> between.apply(branch).idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
@@ -300,7 +301,7 @@ class TimedStagesTest {
 
     @ParameterizedTest
     @MethodSource("stagesThatWaitInTheirOwnWay")
-    void idleTimeout_sees_a_silent_source_through_other_stages(UnaryOperator<Pipeline<Long>> between) {
+    void a_silent_source_triggers_idleTimeout_even_with_other_stages_in_between(UnaryOperator<Pipeline<Long>> between) {
         Simulation.inFewSchedules(simulation -> {
             Pipeline<Long> source = Pipeline.range(0, 2).peek(n -> Simulation.sleep(n == 0 ? 0 : 1_000));
             Pipeline<Long> all = Split.BROADCAST.apply(source, branch -> between.apply(branch).idleTimeout(ofSeconds(5)), same -> same);
@@ -336,10 +337,11 @@ class TimedStagesTest {
     }
 
     @Test
-    void idleTimeout_notices_that_a_busy_stage_after_a_buffer_drops_everything() {
+    void idleTimeout_fires_if_a_filter_after_a_buffer_drops_every_element() {
         Simulation.inFewSchedules(simulation -> {
             Pipeline<Long> none = Pipeline.range(0, 1_000)
-                    .peek(n -> Simulation.sleep(n % 4 == 0 ? 1 : 0)) // bursts, so that both sides of the buffer wait
+                    // Emits in bursts, so that the buffer's writer and reader both have to wait.
+                    .peek(n -> Simulation.sleep(n % 4 == 0 ? 1 : 0))
                     .buffer(1)
                     .filter(_ -> false);
 
@@ -349,7 +351,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void P4_idleTimeout_does_not_wait_forever_for_a_sibling_that_is_read_only_after_it() {
+    void P4_a_deadlock_is_detected_when_an_unread_sibling_blocks_a_branch_with_an_idleTimeout() {
         Simulation.inFewSchedules(_ -> {
             Pipeline<Long> all = Pipeline.range(0, 1_000).broadcast(2, both -> both.get(0).idleTimeout(ofSeconds(5)).concat(both.get(1)));
 
@@ -358,7 +360,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void idleTimeout_ends_any_source_that_can_be_interrupted() {
+    void idleTimeout_stops_any_interruptible_source() {
         Simulation.inManySchedules(simulation -> {
             Channel<Integer> channel = Channel.buffered(1);
             channel.send(1);
@@ -372,7 +374,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void the_elements_before_a_silence_are_processed_even_in_an_incomplete_batch() {
+    void a_partial_batch_is_emitted_before_an_idle_timeout_is_thrown() {
         Simulation.inManySchedules(simulation -> {
             Throwable thrown = catchThrowable(
                     () -> at(simulation, 0, 1, 99).idleTimeout(ofSeconds(5)).batch(10).forEach(simulation::note));
@@ -385,7 +387,7 @@ class TimedStagesTest {
     // Debounce
 
     @Test
-    void debounce_emits_elements_followed_by_quiet_and_the_last_one() {
+    void debounce_emits_an_element_after_a_quiet_period_or_when_the_source_completes() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 0, 1, 2, 7, 20, 21, 22).debounce(ofSeconds(3)).forEach(simulation::note);
 
@@ -415,7 +417,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void an_early_end_does_not_wait_for_timers() {
+    void an_early_stop_does_not_wait_for_timers() {
         Simulation.inManySchedules(simulation -> {
             assertThat(at(simulation, 0, 1, 100).batch(1, ofSeconds(50)).first()).contains(List.of(0));
             assertThat(at(simulation, 0, 1, 100).throttle(1, ofSeconds(50)).first()).contains(0);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The promises for one boundary also hold for two in a row, in each combination (P1, P4). */
+/** The guarantees for a single {@link Boundary} stage also hold for every pair of consecutive stages (P1, P4). */
 class TwoBoundariesTest {
 
     private static final int AT = 20;
@@ -53,7 +53,7 @@ class TwoBoundariesTest {
 
     @ParameterizedTest
     @MethodSource("pairs")
-    void P1_P2_a_failure_of_the_source_follows_the_elements_before_it(Boundary first, Boundary second) {
+    void P1_P2_a_source_failure_is_thrown_after_the_earlier_elements_are_delivered(Boundary first, Boundary second) {
         Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, AT, () -> {
                 throw new IllegalStateException("disk on fire");
@@ -77,13 +77,13 @@ class TwoBoundariesTest {
 
     @ParameterizedTest
     @MethodSource("othersBehind")
-    void P1_P4_an_early_end_stops_an_endless_source(Boundary first, Boundary second) {
+    void P1_P4_take_stops_an_infinite_source(Boundary first, Boundary second) {
         assertEndsEarly(first, second);
     }
 
     @ParameterizedTest
     @MethodSource("parallelBehind")
-    void P1_P4_P6_an_early_end_stops_an_endless_source_before_a_parallel_stage(Boundary first, Boundary second) {
+    void P1_P4_P6_take_stops_an_infinite_source_upstream_of_a_parallel_stage(Boundary first, Boundary second) {
         assertEndsEarly(first, second);
     }
 
@@ -101,7 +101,7 @@ class TwoBoundariesTest {
 
     @ParameterizedTest
     @MethodSource("pairs")
-    void P1_P4_a_cancel_ends_a_function_that_waits_between_the_boundaries(Boundary first, Boundary second) {
+    void P1_P4_cancellation_interrupts_a_blocked_function_between_the_two_stages(Boundary first, Boundary second) {
         Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.AFTER, AT, PipelineProbe::blockUntilInterrupted);
             var parent = Context.current().withCancel();

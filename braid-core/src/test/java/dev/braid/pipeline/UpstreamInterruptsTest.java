@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The stages before a parallel one run on its threads, but under the pipeline's policy. */
+/** Stages upstream of a parallel stage run on that stage's threads, but the pipeline's policy controls how they are interrupted. */
 class UpstreamInterruptsTest {
 
     private static final FanOut SPARING = FanOut.unlimited().withoutInterrupts();
@@ -69,14 +69,14 @@ class UpstreamInterruptsTest {
     }
 
     @Test
-    void P5_upstream_gets_the_cleanup_time_of_the_pipeline() {
+    void P5_upstream_stages_use_the_cleanup_time_of_the_pipeline_policy() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Long> rows = Pipeline.range(0, 100)
                     .peek(row -> {
                         try {
                             new CountDownLatch(row == 1 ? 1 : 0).await();
                         } catch (InterruptedException _) {
-                            new CountDownLatch(1).await(); // a cleanup that only the next interrupt ends
+                            new CountDownLatch(1).await(); // simulates cleanup that blocks until the next interrupt
                         }
                     })
                     .parallel(FanOut.limit(2), _ -> {
@@ -91,11 +91,11 @@ class UpstreamInterruptsTest {
     }
 
     @Test
-    void P5_the_tasks_of_the_stage_follow_its_own_policy() {
+    void P5_the_tasks_of_a_parallel_stage_are_interrupted_according_to_the_stage_policy() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Long> rows = Pipeline.range(0, 2).parallel(FanOut.limit(2), row -> {
                 Simulation.sleep(1);
-                new CountDownLatch(row == 1 ? 1 : 0).await(); // only an interrupt ends this
+                new CountDownLatch(row == 1 ? 1 : 0).await(); // task 1 blocks until it is interrupted
                 throw new IllegalStateException("bad row");
             });
 
@@ -106,7 +106,7 @@ class UpstreamInterruptsTest {
     }
 
     @Test
-    void P5_a_file_that_upstream_reads_stays_open(@TempDir Path directory) throws Exception {
+    void P5_without_interrupts_cancellation_does_not_close_a_FileChannel_used_upstream(@TempDir Path directory) throws Exception {
         try (FileChannel database = FileChannel.open(Files.writeString(directory.resolve("db"), "rows"))) {
             var reading = new CountDownLatch(1);
             Pipeline<Long> rows = Pipeline.range(0, 100)

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Sources that are opened when the pipeline runs and always closed at its end. {@link EndingSpecTest} has more ways to end. */
+/**
+ * Tests {@code Pipeline.using}, which opens a resource for each run and always closes it. {@link EndingSpecTest} covers more ways in which
+ * a run can terminate.
+ */
 class UsingTest {
 
     private final List<String> events = Collections.synchronizedList(new ArrayList<>());
@@ -31,7 +34,7 @@ class UsingTest {
     }
 
     @Test
-    void describing_a_pipeline_opens_nothing() {
+    void building_a_pipeline_opens_nothing() {
         assertThat(named("a", Pipeline.of(1)).map(element -> element)).isNotNull();
 
         assertThat(events).isEmpty();
@@ -81,7 +84,7 @@ class UsingTest {
     }
 
     @Test
-    void a_resource_is_closed_if_no_pipeline_could_be_made_of_it() {
+    void a_resource_is_closed_if_the_function_that_creates_its_pipeline_throws() {
         Pipeline<Integer> pipeline = Pipeline.using(
                 () -> "opened",
                 _ -> {
@@ -107,7 +110,7 @@ class UsingTest {
     }
 
     @Test
-    void a_failure_to_close_is_suppressed_in_the_failure_before_it() {
+    void a_failure_to_close_is_suppressed_in_an_earlier_failure() {
         var failure = new IllegalStateException("disk on fire");
         var stuck = new IllegalArgumentException("door stuck");
         Pipeline<Integer> pipeline = Pipeline.using(() -> "it", _ -> Pipeline.of(1), _ -> {
@@ -122,7 +125,7 @@ class UsingTest {
     }
 
     @Test
-    void P5_a_cancel_does_not_interrupt_a_close() {
+    void P5_cancellation_does_not_interrupt_the_close_action() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Integer> pipeline = Pipeline.<String, Integer>using(
                     () -> "it",

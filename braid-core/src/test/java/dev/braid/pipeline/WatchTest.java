@@ -7,7 +7,7 @@ import dev.braid.FanOut;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Printed pipelines, and the counts of running ones. */
+/** Tests how pipelines are printed, and the per-stage counts that a {@link Watch} reports. */
 class WatchTest {
 
     private static final FanOut CRAWL = FanOut.limit(4).withName("crawl");

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import org.junit.jupiter.api.Test;
 
-/** In pipelines without interrupts, tasks that wait for each other are cancelled too. */
+/** Even with interrupts disabled, cancellation stops pipeline tasks that are waiting for each other. */
 class WithoutInterruptsTest {
 
     @Test
-    void P4_an_early_end_joins_a_buffer_that_waits_for_room() throws InterruptedException {
+    void P4_an_early_stop_does_not_hang_when_a_buffer_is_full() throws InterruptedException {
         assertThat(Pipeline.range(0, Long.MAX_VALUE)
                         .buffer(4)
                         .take(1)
@@ -19,7 +19,7 @@ class WithoutInterruptsTest {
     }
 
     @Test
-    void P4_an_early_end_joins_a_merge_that_waits_for_room() throws InterruptedException {
+    void P4_an_early_stop_does_not_hang_when_a_merge_is_blocked_on_a_full_buffer() throws InterruptedException {
         assertThat(Pipeline.range(0, Long.MAX_VALUE)
                         .merge(Pipeline.range(0, Long.MAX_VALUE))
                         .take(1)

@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The results of a scope's forks as completed, in a loop that may fork more. */
+/** Tests consuming the results of a scope's forks in completion order, in a loop that may fork more tasks. */
 class CompletionQueueTest {
 
     private static final FanOut CRAWL = FanOut.limit(4).withName("crawl");
 
     @Test
-    void P7_results_arrive_as_completed() throws Exception {
+    void P7_results_arrive_in_completion_order() throws Exception {
         var mayEnd = new CountDownLatch(1);
         List<String> results = new ArrayList<>();
 
@@ -50,7 +50,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void the_loop_may_fork_more_and_ends_when_all_forks_have_ended() throws Exception {
+    void the_loop_can_fork_more_tasks_and_exits_when_all_forks_have_finished() throws Exception {
         List<Integer> visited = CRAWL.scope((Scope<RuntimeException> scope) -> {
             CompletionQueue<Integer, RuntimeException> queue = scope.completionQueue();
             List<Integer> numbers = new ArrayList<>();
@@ -71,7 +71,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void P2_the_first_failure_ends_the_loop_with_that_exception() {
+    void P2_the_loop_throws_the_first_failure() {
         List<String> results = new ArrayList<>();
 
         assertThatThrownBy(() -> CRAWL.scopeRun((Scope<IOException> scope) -> {
@@ -94,7 +94,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void tolerated_failures_are_left_out() throws Exception {
+    void tolerated_failures_are_omitted_from_the_results() throws Exception {
         List<Integer> results = new ArrayList<>();
 
         CRAWL.toleratingAll().scopeRun((Scope<IOException> scope) -> {
@@ -186,7 +186,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void only_the_block_takes_results() {
+    void a_task_may_not_read_from_the_queue() {
         assertThatThrownBy(() -> CRAWL.scopeRun(scope -> {
                     CompletionQueue<String, RuntimeException> queue = scope.completionQueue();
                     scope.forkRun(queue::hasNext);
@@ -196,7 +196,7 @@ class CompletionQueueTest {
                 .hasMessageContaining("called by a task of the scope");
     }
 
-    /** Forks 300 tasks that return at once, then takes one result per second. Expects the loop to end after the third. */
+    /** Forks 300 tasks that return immediately, then takes one result per second. Fails if the loop yields more than three results. */
     private static void takeSlowly(Scope<RuntimeException> scope, Runnable afterThird) throws InterruptedException {
         CompletionQueue<Integer, RuntimeException> queue = scope.completionQueue();
         IntStream.range(0, 300).forEach(i -> queue.fork(() -> i));
@@ -212,7 +212,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void P9_the_deadline_ends_the_loop_while_results_are_queued() {
+    void P9_the_deadline_aborts_the_loop_even_if_results_are_queued() {
         Simulation.inFewSchedules(simulation -> assertThatThrownBy(() -> FanOut.limit(8)
                         .withTimeout(ofSeconds(5))
                         .scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> simulation.sleepUninterruptibly(9))))
@@ -220,7 +220,7 @@ class CompletionQueueTest {
     }
 
     @Test
-    void a_cancellation_ends_the_loop_while_results_are_queued() {
+    void cancellation_aborts_the_loop_even_if_results_are_queued() {
         Simulation.inFewSchedules(_ -> {
             CancellableContext request = Context.current().withCancel();
 
@@ -231,14 +231,14 @@ class CompletionQueueTest {
     }
 
     @Test
-    void an_interrupt_ends_the_loop_while_results_are_queued() {
+    void an_interrupt_aborts_the_loop_even_if_results_are_queued() {
         Simulation.inFewSchedules(_ -> assertThatThrownBy(() -> FanOut.limit(8)
                         .scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> Thread.currentThread().interrupt())))
                 .isInstanceOf(InterruptedException.class));
     }
 
     @Test
-    void P2_a_failure_ends_the_loop_while_results_are_queued() {
+    void P2_a_failure_aborts_the_loop_even_if_results_are_queued() {
         Simulation.inFewSchedules(simulation -> {
             assertThatThrownBy(() -> FanOut.limit(8).scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> {
                         scope.forkRun(() -> {

@@ -18,12 +18,15 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** A scope's block is interrupted at most once, only for a cancel that it does not know of yet, and no interrupt outlasts the call. */
+/**
+ * With {@code interruptingBlock()}, a scope's block is interrupted at most once, and only for a cancellation that it has not yet observed.
+ * No interrupt is left pending after the call.
+ */
 class InterruptingBlockTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("calls").interruptingBlock();
 
-    /** Stands for a wait outside of Braid, such as a request. */
+    /** Simulates a blocking call outside Braid, such as a network request. */
     private static void waitForever() throws InterruptedException {
         new CountDownLatch(1).await();
     }
@@ -35,7 +38,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void P9_the_deadline_interrupts_any_wait_of_the_block() {
+    void P9_the_deadline_interrupts_a_block_that_is_waiting_outside_Braid() {
         Simulation.inManySchedules(simulation -> {
             assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).scopeRun(scope -> waitForever()))
                     .isInstanceOf(DeadlineExceededException.class)
@@ -47,7 +50,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void P2_the_first_failure_ends_the_block_and_is_thrown_whatever_the_block_throws_when_interrupted() {
+    void P2_the_first_failure_interrupts_the_block_and_is_thrown_instead_of_the_exception_from_the_block() {
         Simulation.inManySchedules(simulation -> {
             for (Throwable thrownByBlock : List.of(new IllegalStateException("no reply"), new InterruptedException())) {
                 var failure = new IOException("disk on fire");
@@ -113,7 +116,7 @@ class InterruptingBlockTest {
         }));
     }
 
-    /** Otherwise the join would take the interrupt for one of the caller. */
+    /** {@code join} must not mistake Braid's own interrupt of the block for an external interrupt of the caller. */
     @Test
     void P2_a_join_throws_the_failure_even_if_the_block_was_interrupted_just_before() {
         Simulation.inManySchedules(simulation -> CALLS.scopeRun((Scope<IOException> scope) -> {
@@ -166,7 +169,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void an_interrupt_ends_a_nested_run_and_all_surrounding_blocks() {
+    void a_failure_stops_the_scopes_and_runs_nested_in_the_block() {
         Simulation.inManySchedules(simulation -> {
             var failure = new IOException("disk on fire");
 
@@ -184,9 +187,9 @@ class InterruptingBlockTest {
         });
     }
 
-    /** Not twice: once for the surrounding scope or task, and once for the block's own scope. */
+    /** The enclosing scope or task and the block's own scope are both cancelled, but they must not both interrupt the block. */
     @Test
-    void P5_a_surrounding_cancel_interrupts_a_block_once_so_it_can_clean_up() {
+    void P5_an_enclosing_cancellation_interrupts_a_block_only_once_so_that_it_can_clean_up() {
         Simulation.inManySchedules(simulation -> {
             List<Boolean> cleanUps = new ArrayList<>();
             ScopeConsumer<Exception> waitingBlock = scope -> {
@@ -217,7 +220,7 @@ class InterruptingBlockTest {
         });
     }
 
-    // The caller's own interrupts
+    // Interrupts of the calling thread that Braid did not cause
 
     @Test
     void P2_an_interrupt_of_the_caller_is_thrown_with_the_failure_suppressed() {
@@ -232,7 +235,7 @@ class InterruptingBlockTest {
             try {
                 waitForever();
             } finally {
-                caller.interrupt(); // during its cleanup
+                caller.interrupt(); // an external interrupt arrives during the block's cleanup
             }
         }));
 
@@ -242,7 +245,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void an_interrupt_of_the_caller_before_the_failure_is_thrown() {
+    void an_InterruptedException_is_thrown_if_the_caller_is_interrupted_before_a_fork_fails() {
         Thread caller = Thread.currentThread();
 
         Throwable thrown = catchThrowable(() -> CALLS.scopeRun((Scope<Exception> scope) -> {
@@ -260,9 +263,9 @@ class InterruptingBlockTest {
         assertThat(thrown).isInstanceOf(InterruptedException.class);
     }
 
-    /** The failure arrives while the block joins, waits or ends. */
+    /** The failure races with the block as it joins, waits or returns. */
     @Test
-    void P5_no_interrupt_outlasts_the_call() throws InterruptedException {
+    void P5_no_interrupt_is_left_pending_after_the_call() throws InterruptedException {
         var failure = new IOException("disk on fire");
         for (int round = 0; round < 2_000; round++) {
             int spins = round % 200;

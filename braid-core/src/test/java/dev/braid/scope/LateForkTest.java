@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Forks from a thread of the user that runs in the scope's context, while the scope is being joined or ends. The scope does not wait for
- * that thread.
+ * Tests forks that race with joining or exiting the scope. They come from a user-created thread that runs in the scope's context, but that
+ * the scope does not wait for.
  */
 class LateForkTest {
 
@@ -30,7 +30,7 @@ class LateForkTest {
     private final CountDownLatch mayFork = new CountDownLatch(1);
     private final AtomicReference<Fork<Integer>> fork = new AtomicReference<>();
 
-    /** The propagator is called after the scope has accepted the call of {@code fork} and before it has the fork. */
+    /** Uses a propagator to pause {@code fork} after the scope has accepted the call, but before the fork is registered. */
     private final FanOut crawl = FanOut.unlimited().withName("crawl").withPropagator(() -> {
         entered.countDown();
         await(mayFork);
@@ -45,7 +45,7 @@ class LateForkTest {
         }
     }
 
-    /** Returns a thread that is in the middle of {@code fork}, and continues after {@link #mayFork}. */
+    /** Starts a thread and returns it once it is paused inside {@code fork}. Counting down {@link #mayFork} resumes it. */
     private Thread startFork(Scope<RuntimeException> scope, TaskCallable<Integer, RuntimeException> call) throws InterruptedException {
         Context context = Context.current();
         Thread user = Thread.ofVirtual().start(() -> {
@@ -60,7 +60,7 @@ class LateForkTest {
     }
 
     @Test
-    void P4_a_fork_that_arrives_after_the_scope_has_ended_is_cancelled_and_does_not_wait_forever() throws InterruptedException {
+    void P4_a_fork_that_is_registered_after_the_scope_has_finished_is_cancelled() throws InterruptedException {
         var ran = new CountDownLatch(1);
 
         Thread user = crawl.<Thread, RuntimeException>scope(scope -> startFork(scope, () -> {
@@ -81,7 +81,7 @@ class LateForkTest {
     }
 
     @Test
-    void a_fork_that_arrives_after_the_join_has_no_result_before_it_has_ended() throws InterruptedException {
+    void a_fork_that_is_registered_after_a_join_has_no_result_until_the_next_join() throws InterruptedException {
         var running = new CountDownLatch(1);
         var done = new CountDownLatch(1);
 
@@ -137,7 +137,7 @@ class LateForkTest {
     }
 
     @Test
-    void observers_do_not_receive_a_fork_that_arrives_after_the_scope_has_ended() throws InterruptedException {
+    void observers_are_not_notified_of_a_fork_that_is_registered_after_the_scope_has_finished() throws InterruptedException {
         Thread user = crawl.withObserver(observer(() -> {})).<Thread, RuntimeException>scope(scope -> startFork(scope, () -> 1));
         mayFork.countDown();
         user.join();
@@ -148,7 +148,7 @@ class LateForkTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_end_of_a_scope_is_reported_after_a_fork_that_observers_are_receiving(boolean cancelled) throws InterruptedException {
+    void the_ended_event_waits_for_a_taskForked_callback_that_is_in_progress(boolean cancelled) throws InterruptedException {
         mayFork.countDown();
         var telling = new CountDownLatch(1);
         var received = new CountDownLatch(1);
@@ -187,10 +187,11 @@ class LateForkTest {
     }
 
     /**
-     * A thread keeps forking while the scope ends. The summary must count exactly the forks that observers received and that did not start.
+     * A thread keeps forking while the scope finishes. The summary's count of unstarted tasks must equal the number of forks that were
+     * reported to observers but never started.
      */
     @Test
-    void each_fork_that_observers_receive_precedes_the_end_and_is_counted() throws InterruptedException {
+    void every_taskForked_event_precedes_the_ended_event_and_is_counted_in_the_summary() throws InterruptedException {
         mayFork.countDown();
         var forkingThread = new AtomicReference<Thread>();
 

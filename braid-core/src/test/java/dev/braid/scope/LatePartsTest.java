@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Parts that other parts start count like those that the block starts, even if the block has returned by then. */
+/** A part started by another part is treated like a part started by the block, even if the block has already returned. */
 class LatePartsTest {
 
     private static final FanOut POLICY = FanOut.unlimited().withTimeout(ofSeconds(10));
@@ -75,7 +75,7 @@ class LatePartsTest {
     }
 
     @Test
-    void missing_includes_the_parts_that_start_while_it_waits() {
+    void missing_includes_parts_that_are_started_while_it_is_waiting() {
         inManySchedules(_ -> {
             List<String> missing = POLICY.parts(parts -> {
                 order(parts, Kind.OPTIONAL, Kind.OPTIONAL, 60);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A block of {@code parts} that does not need its optional parts anymore. */
+/** Tests {@code cancelOptional()}, which a {@code parts} block calls when it no longer needs its optional parts. */
 class PartsEarlyExitTest {
 
     private static final FanOut PAGE = FanOut.unlimited().withName("page").withTimeout(ofSeconds(60));
@@ -31,7 +31,7 @@ class PartsEarlyExitTest {
         return value;
     }
 
-    /** Waits in a way that only an interrupt ends. */
+    /** Blocks until interrupted. */
     private static String hang() throws InterruptedException {
         new CountDownLatch(1).await();
         throw new AssertionError("nobody counts down");
@@ -64,7 +64,7 @@ class PartsEarlyExitTest {
     }
 
     @Test
-    void without_it_the_call_waits_for_parts_that_nobody_asks_for() {
+    void without_cancelOptional_the_call_waits_even_for_parts_that_are_never_read() {
         Simulation.inManySchedules(simulation -> {
             PAGE.parts(page -> page.optional("audit", () -> after(9, "written")));
 
@@ -73,7 +73,7 @@ class PartsEarlyExitTest {
     }
 
     @Test
-    void P6_cancelled_parts_are_missing_and_required_or_finished_ones_are_there() {
+    void P6_cancelOptional_affects_only_unfinished_optional_parts() {
         Simulation.inManySchedules(_ -> PAGE.parts(page -> {
             var price = page.required("price", () -> after(5, "4 €"));
             var seller = page.optional("seller", () -> "Ada");
@@ -91,7 +91,7 @@ class PartsEarlyExitTest {
     }
 
     @Test
-    void P3_an_optional_part_that_waits_for_a_slot_never_starts() {
+    void P3_an_optional_part_that_is_cancelled_while_waiting_for_a_slot_never_starts() {
         Simulation.inManySchedules(simulation -> {
             PAGE.withLimit(1).parts(page -> {
                 page.required("price", () -> after(5, "4 €"));
@@ -109,7 +109,7 @@ class PartsEarlyExitTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void only_an_early_exit_discards_the_results_that_nobody_asked_for(boolean leavesEarly) {
+    void unread_results_are_discarded_only_if_cancelOptional_was_called(boolean leavesEarly) {
         Simulation.inManySchedules(_ -> {
             List<String> discarded = new CopyOnWriteArrayList<>();
 
@@ -130,7 +130,7 @@ class PartsEarlyExitTest {
     }
 
     @Test
-    void after_the_call_it_is_rejected() throws Exception {
+    void cancelOptional_is_rejected_after_the_call_has_finished() throws Exception {
         Parts escaped = PAGE.parts(page -> page);
 
         assertThatThrownBy(escaped::cancelOptional).isInstanceOf(IllegalStateException.class).hasMessageContaining("has finished");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A part that waits for another one lends it its permits. */
+/** While one part waits for another, it lends its permits to the part that it is waiting for. */
 class PartsLendingTest {
 
     private static final FanOut PAGES = FanOut.unlimited().withRetry(Retry.times(2).backoff(ofSeconds(1)).on(IOException.class));
@@ -41,7 +41,7 @@ class PartsLendingTest {
     private int queries;
 
     @AfterEach
-    void all_permits_are_back() {
+    void all_permits_have_been_released() {
         assertThat(pool.inUse()).isZero();
         assertThat(pool.waiting()).isZero();
     }
@@ -52,7 +52,7 @@ class PartsLendingTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void P4_random_dependencies_neither_deadlock_nor_exceed_the_pool(int seed) {
+    void P4_random_dependencies_neither_deadlock_nor_exceed_the_number_of_permits(int seed) {
         var random = new Random(seed);
         pool.resize(1 + random.nextInt(3));
         FanOut pooled = random.nextBoolean() ? PAGES.withPermits(pool) : PAGES.withPermits(pool, Permits.of(1 + random.nextInt(3)));
@@ -75,7 +75,7 @@ class PartsLendingTest {
     }
 
     @Test
-    void the_loan_goes_to_the_awaited_part_even_if_the_queue_is_full() {
+    void the_permit_is_lent_to_the_awaited_part_even_if_the_wait_queue_is_full() {
         inManySchedules(simulation -> {
             simulation.runConcurrently(() -> {
                 Context.sleep(ofMillis(500));
@@ -91,7 +91,7 @@ class PartsLendingTest {
     }
 
     @Test
-    void the_task_timeout_of_the_lender_keeps_running_and_the_borrower_keeps_the_permit() {
+    void a_lender_can_time_out_while_the_borrower_keeps_the_permit() {
         inManySchedules(simulation -> {
             simulation.runConcurrently(() -> {
                 sleep(2);
@@ -104,7 +104,7 @@ class PartsLendingTest {
     }
 
     @Test
-    void a_lender_that_stops_waiting_continues_only_when_its_permit_is_back() {
+    void a_lender_that_stops_waiting_resumes_only_after_it_regains_its_permit() {
         inManySchedules(simulation -> {
             String result = dependent(PAGES.withPermits(pool), user -> {
                 assertThatThrownBy(() -> Context.current().withTimeout(ofSeconds(2)).run(user::get))
@@ -124,7 +124,7 @@ class PartsLendingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {500, 1_000, 2_000})
-    void P9_the_deadline_ends_a_loan_at_any_stage(int millis) {
+    void P9_the_deadline_is_enforced_at_every_stage_of_lending_a_permit(int millis) {
         FanOut pages = PAGES.withPermits(pool).withRetry(Retry.times(1).backoff(ofMillis(499))).withTimeout(ofMillis(millis));
 
         inManySchedules(simulation -> {
@@ -133,7 +133,10 @@ class PartsLendingTest {
         });
     }
 
-    /** The part "user" fails at once, and takes 3 s after its backoff. Meanwhile "orders" has taken the only permit. */
+    /**
+     * Runs two parts. The first attempt of "user" fails immediately, and its retry takes 3 s. During the backoff, "orders" acquires the
+     * only permit.
+     */
     private String dependent(FanOut pages, TaskFunction<Parts.Required<String>, String, Exception> orders) throws Exception {
         return pages.parts(page -> {
             var user = page.required("user", failing(1, 3));

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An answer of required and optional parts. */
+/** Tests {@code FanOut.parts}, which assembles a result from required and optional parts. */
 class PartsTest {
 
     private static final FanOut PAGE = FanOut.unlimited().withName("page").withTimeout(ofMillis(800));
@@ -53,7 +53,7 @@ class PartsTest {
         throw new AssertionError("nobody counts down");
     }
 
-    /** The compiler finds {@code IOException} by itself, and the type of each part. */
+    /** Also checks that the compiler infers {@code IOException} and the type of each part. */
     private static Page page(TaskCallable<List<String>, IOException> reviews, TaskCallable<String, InterruptedException> seller)
             throws IOException, InterruptedException {
         return PAGE.parts(page -> {
@@ -61,7 +61,7 @@ class PartsTest {
             var price = page.required("price", () -> 4);
             var given = page.optional("reviews", reviews);
             var from = page.<@Nullable String>optional("seller", () -> {
-                product.get(); // the other parts are there when this one moves the clock
+                product.get(); // waits for the other parts, because the seller part may advance the clock
                 price.get();
                 given.outcome();
                 return seller.call();
@@ -76,7 +76,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_an_optional_part_that_fails_or_is_late_is_missing() throws Exception {
+    void P9_an_optional_part_that_fails_or_misses_the_deadline_is_reported_as_missing() throws Exception {
         Page page = host.call(() -> page(
                 () -> {
                     throw new IOException("HTTP 500");
@@ -105,7 +105,7 @@ class PartsTest {
     }
 
     @Test
-    void P2_a_required_part_that_the_block_does_not_ask_for_can_still_fail_the_call() {
+    void P2_a_required_part_can_fail_the_call_even_if_the_block_never_reads_it() {
         var mayFail = new CountDownLatch(1);
 
         assertThatThrownBy(() -> PAGE.parts(page -> {
@@ -120,7 +120,7 @@ class PartsTest {
     }
 
     @Test
-    void P2_an_Error_of_an_optional_part_fails_the_call() {
+    void P2_an_Error_in_an_optional_part_fails_the_call() {
         assertThatThrownBy(() -> PAGE.parts(page -> page.optional("reviews", () -> {
                     throw new StackOverflowError();
                 }).or("none")))
@@ -128,7 +128,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_a_required_part_that_is_late_fails_the_call_with_the_deadline() {
+    void P9_a_required_part_that_misses_the_deadline_fails_the_call() {
         assertThatThrownBy(() -> host.call(() -> PAGE.parts(page -> {
                     var price = page.required("price", () -> {
                         host.advance(ofSeconds(1));
@@ -152,7 +152,7 @@ class PartsTest {
     }
 
     @Test
-    void the_outcome_of_an_optional_part_says_why_it_is_missing() throws Exception {
+    void the_outcome_of_a_failed_optional_part_contains_its_exception() throws Exception {
         var failure = new IOException("HTTP 500");
 
         Outcome<Object> outcome = PAGE.parts(page -> page.optional("reviews", () -> {
@@ -182,14 +182,14 @@ class PartsTest {
     }
 
     @Test
-    void P9_there_is_no_result_if_the_deadline_had_passed_before_the_block() {
+    void P9_the_call_throws_if_the_deadline_passes_before_the_block_starts() {
         assertThatThrownBy(() -> PAGE.withDeadline(Instant.EPOCH).parts(_ -> "answer")).isInstanceOf(DeadlineExceededException.class);
         assertThatThrownBy(() -> PAGE.withDeadline(Instant.EPOCH).withPartialOnDeadline().scope(_ -> "answer"))
                 .isInstanceOf(DeadlineExceededException.class);
     }
 
     @Test
-    void P9_a_deadline_within_the_block_ends_its_wait() {
+    void P9_a_deadline_set_inside_the_block_aborts_the_wait_for_a_part() {
         assertThatThrownBy(() -> host.call(() -> PAGE.parts(page -> {
                     Context soon = Context.current().withTimeout(ofMillis(50));
                     var reviews = page.optional("reviews", () -> {
@@ -203,7 +203,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_a_task_gets_its_result_when_the_deadline_around_it_passes() throws Exception {
+    void P9_parts_inside_a_task_returns_the_fallback_when_the_enclosing_deadline_passes() throws Exception {
         FanOut requests = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline();
 
         List<Outcome<String>> results = host.call(() -> requests.outcomes(List.of("/tea"), _ -> FanOut.unlimited().parts(page -> {
@@ -243,7 +243,7 @@ class PartsTest {
     }
 
     @Test
-    void a_part_that_another_thread_may_not_begin_is_no_part() throws Exception {
+    void a_part_started_by_an_external_thread_is_rejected_and_not_reported_as_missing() throws Exception {
         List<String> missing = PAGE.parts(page -> {
             assertThat(CompletableFuture.runAsync(() -> page.optional("reviews", () -> "good")))
                     .failsWithin(ofMinutes(5))
@@ -256,7 +256,7 @@ class PartsTest {
     }
 
     @Test
-    void only_the_block_asks_what_is_missing() {
+    void only_the_block_may_call_missing() {
         assertThatThrownBy(() -> PAGE.parts(page -> {
                     page.required("count", () -> page.missing().size());
                     return "answer";
@@ -265,7 +265,7 @@ class PartsTest {
                 .hasMessageStartingWith("Parts.missing of page: called by a task of the scope");
     }
 
-    /** What a block does before a part fails, or the block. */
+    /** A block that produces a resource in a call that fails, because either a part or the block itself throws. */
     interface Use {
 
         Object apply(Parts page, AutoCloseable resource) throws Exception;
@@ -273,7 +273,7 @@ class PartsTest {
 
     static Stream<Use> uses() {
         return Stream.of(
-                (page, resource) -> { // an answer that nobody gets
+                (page, resource) -> { // the block's result never reaches the caller
                     page.required("price", PartsTest::failed);
                     return resource;
                 },
@@ -302,7 +302,7 @@ class PartsTest {
 
     @ParameterizedTest
     @MethodSource("uses")
-    void a_part_that_the_block_has_not_got_is_closed_if_there_is_no_result(Use use) {
+    void an_undelivered_result_is_closed_if_the_call_fails(Use use) {
         var closed = new AtomicInteger();
         AutoCloseable resource = closed::incrementAndGet;
 
@@ -312,7 +312,7 @@ class PartsTest {
     }
 
     @Test
-    void two_parts_of_one_name_are_refused() {
+    void duplicate_part_names_are_rejected() {
         assertThatThrownBy(() -> PAGE.parts(page -> {
                     page.required("price", () -> 1);
                     return page.optional("price", () -> 2).or(3);
@@ -323,7 +323,7 @@ class PartsTest {
     }
 
     @Test
-    void the_options_for_elements_do_not_receive_the_names_of_parts() throws Exception {
+    void part_names_are_not_passed_to_withLimitPer_or_handlingUnstarted() throws Exception {
         List<String> unstarted = new CopyOnWriteArrayList<>();
         FanOut policy = FanOut.limit(1).withLimitPer(URI::getHost, 2).handlingUnstarted(String.class, unstarted::add);
 
@@ -375,7 +375,7 @@ class PartsTest {
     }
 
     @Test
-    void a_retried_part_starts_its_own_parts_in_a_nested_call() throws Exception {
+    void a_retried_part_must_start_its_own_parts_in_a_nested_call() throws Exception {
         FanOut retrying = FanOut.unlimited().withRetry(Retry.times(1).on(IOException.class));
         var attempts = new AtomicInteger();
         TaskFunction<Parts, String, Exception> product = parts -> {

@@ -23,14 +23,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Policies for attempts and propagated values apply to all forks, also to those of tasks, and to {@code all} and {@code race}. */
+/** Per-attempt options and context propagation apply to every fork, including nested forks, and to {@code all} and {@code race}. */
 class ScopeAttemptsTest {
 
     private static final FanOut ANY = FanOut.unlimited().withName("any");
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
     private static final ThreadLocal<@Nullable String> LOCAL = new ThreadLocal<>();
 
-    /** Forks a task for the first name, which forks one for the second, and so on. */
+    /** Forks a task for the first name, which in turn forks a task for the second name, and so on. */
     private static void forkEach(Scope<RuntimeException> scope, TaskConsumer<String, RuntimeException> body, List<String> names) {
         scope.forkRun(names.getFirst(), name -> {
             if (names.size() > 1) {
@@ -43,7 +43,7 @@ class ScopeAttemptsTest {
     // Permits
 
     @Test
-    void P8_forks_of_tasks_wait_for_permits() {
+    void P8_nested_forks_wait_for_permits() {
         Simulation.inManySchedules(simulation -> {
             Permits permits = Permits.of(2);
 
@@ -58,7 +58,7 @@ class ScopeAttemptsTest {
     }
 
     @Test
-    void P8_a_scope_in_a_fork_that_holds_the_same_permits_is_rejected() {
+    void P8_a_nested_scope_is_rejected_if_its_enclosing_fork_holds_the_same_permits() {
         FanOut policy = ANY.withPermits(Permits.of(2).withName("database"));
 
         assertThatThrownBy(() -> policy.scopeRun(scope -> scope.forkRun(() -> policy.scopeRun(inner -> inner.forkRun(() -> {})))))
@@ -67,7 +67,7 @@ class ScopeAttemptsTest {
     }
 
     @Test
-    void P4_forks_that_wait_for_permits_are_cancelled_with_the_scope_and_take_none() {
+    void P4_cancelling_the_scope_cancels_forks_waiting_for_permits_without_leaking_permits() {
         Simulation.inManySchedules(simulation -> {
             Permits permits = Permits.of(1);
 
@@ -85,10 +85,10 @@ class ScopeAttemptsTest {
         });
     }
 
-    // A rate
+    // Rate limits
 
     @Test
-    void forks_of_tasks_wait_for_their_turns() {
+    void nested_forks_obey_the_rate_limit() {
         Simulation.inManySchedules(simulation -> {
             ANY.withRate(Rate.of(1, ofSeconds(5)))
                     .scopeRun((Scope<RuntimeException> scope) -> forkEach(scope, simulation::note, List.of("a", "b", "c")));
@@ -97,10 +97,10 @@ class ScopeAttemptsTest {
         });
     }
 
-    // A hedge
+    // Hedging
 
     @Test
-    void P1_a_slow_fork_is_hedged_and_the_loser_ends_before_the_fork() {
+    void P1_a_slow_fork_is_hedged_and_the_losing_attempt_finishes_before_the_fork_completes() {
         Simulation.inManySchedules(simulation -> {
             Fork<Long> fork = ANY.withHedge(ofSeconds(3)).scope((Scope<RuntimeException> scope) -> scope.fork(() -> {
                 long begunAt = simulation.seconds();
@@ -129,10 +129,10 @@ class ScopeAttemptsTest {
         });
     }
 
-    // A task's timeout
+    // Task timeouts
 
     @Test
-    void P6_the_timeout_of_a_fork_begins_with_the_fork_and_is_a_failure() {
+    void P6_each_fork_has_its_own_task_timeout_and_fails_when_it_expires() {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = ANY.withTaskTimeout(ofSeconds(5)).toleratingAll();
 
@@ -159,7 +159,7 @@ class ScopeAttemptsTest {
     // Observers
 
     @Test
-    void observers_receive_the_retries_and_hedges_of_forks_of_tasks() {
+    void observers_are_notified_of_the_retries_and_hedges_of_nested_forks() {
         Simulation.inManySchedules(simulation -> {
             var observer = new Observer() {
                 @Override
@@ -280,7 +280,7 @@ class ScopeAttemptsTest {
     }
 
     @Test
-    void P2_all_tolerates_no_failure() {
+    void P2_FanOut_all_fails_even_if_the_policy_tolerates_failures() {
         assertThatThrownBy(() -> ANY.toleratingAll().all(
                         () -> {
                             throw new IOException("no first");
@@ -292,7 +292,7 @@ class ScopeAttemptsTest {
     }
 
     @Test
-    void a_success_wins_a_race_however_few_failures_are_tolerated() throws Exception {
+    void race_returns_a_success_even_if_the_policy_tolerates_no_failures() throws Exception {
         assertThat(ANY.tolerating(0).<Integer, IOException, IOException>race(
                         () -> {
                             throw new IOException("no");

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every call of Braid that waits ends with the context it is in, even without an interrupt. */
+/** Every blocking Braid call is aborted when its context is cancelled, even without an interrupt. */
 class ScopeBlockWaitTest {
 
     private static final FanOut CRAWL = FanOut.unlimited().withName("crawl");
@@ -111,7 +111,7 @@ class ScopeBlockWaitTest {
         }
     }
 
-    /** In all of these waits, even if the cancel closes the channel that the block waits for. */
+    /** This holds for every kind of wait, even if the cancellation closes the channel that the block is waiting on. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
     void P2_a_waiting_block_throws_the_first_failure_of_its_forks(String name, Wait wait) {
@@ -132,7 +132,7 @@ class ScopeBlockWaitTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
-    void P9_a_waiting_block_ends_at_the_deadline(String name, Wait wait) throws InterruptedException {
+    void P9_a_waiting_block_is_aborted_at_the_deadline(String name, Wait wait) throws InterruptedException {
         Thread block = Thread.currentThread();
 
         host.run(() -> assertThatThrownBy(() -> CRAWL.withTimeout(ofSeconds(1)).scopeRun((Scope<Exception> scope) -> {
@@ -149,7 +149,7 @@ class ScopeBlockWaitTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
-    void P4_a_waiting_task_without_interrupts_ends_when_its_run_is_cancelled(String name, Wait wait) {
+    void P4_cancelling_a_run_aborts_a_waiting_task_even_without_interrupts(String name, Wait wait) {
         var failure = new IOException("disk on fire");
         List<Thread> waiting = new ArrayList<>();
         var started = new CountDownLatch(1);
@@ -169,7 +169,7 @@ class ScopeBlockWaitTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
-    void P4_a_wait_in_a_context_ends_when_the_context_is_cancelled(String name, Wait wait) throws InterruptedException {
+    void P4_a_wait_is_aborted_when_its_context_is_cancelled(String name, Wait wait) throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         var reason = new IOException("closing");
         Thread caller = Thread.currentThread();
@@ -181,7 +181,7 @@ class ScopeBlockWaitTest {
         context.run(() -> assertThatThrownBy(wait::untilStopped).isInstanceOf(CancelledException.class).hasCause(reason));
     }
 
-    // Waits that continue
+    // Waits that cancellation does not abort
 
     @Test
     void a_shielded_wait_continues_when_its_scope_is_cancelled() {
@@ -209,9 +209,9 @@ class ScopeBlockWaitTest {
         assertThat(returned).containsExactly("returned");
     }
 
-    /** A caller of {@code Scope.cancel} has its result, but can read on until the forks close the channel. */
+    /** {@code Scope.cancel} signals that no more work is needed, but the block may keep reading until the forks close the channel. */
     @Test
-    void a_block_can_receive_until_the_channel_closes_after_scope_cancel() throws InterruptedException {
+    void after_scope_cancel_the_block_can_keep_receiving_until_the_channel_is_closed() throws InterruptedException {
         Thread block = Thread.currentThread();
 
         List<String> read = CRAWL.scope(scope -> {
@@ -254,7 +254,7 @@ class ScopeBlockWaitTest {
     }
 
     @Test
-    void P4_a_block_ends_when_the_surrounding_context_is_cancelled_after_scope_cancel() throws InterruptedException {
+    void P4_cancelling_the_enclosing_context_aborts_a_waiting_block_even_after_scope_cancel() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         var reason = new IOException("closing");
         Thread block = Thread.currentThread();

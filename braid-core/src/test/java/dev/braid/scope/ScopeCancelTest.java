@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Which exception leaving a cancelled scope throws when there are several candidates. */
+/** Tests which exception a cancelled scope throws on exit when there are several candidates. */
 class ScopeCancelTest {
 
     private static final FanOut ANY = FanOut.unlimited().withName("crawl");
@@ -45,7 +45,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void an_exception_of_a_join_is_thrown_unchanged_if_the_block_does_not_catch_it() throws InterruptedException {
+    void an_exception_from_join_propagates_unchanged_if_the_block_rethrows_it() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var thrownByJoin = new AtomicReference<Throwable>();
 
@@ -64,7 +64,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void a_surrounding_cancel_is_thrown_with_the_blocks_own_CancelledException_suppressed() throws InterruptedException {
+    void an_enclosing_cancellation_is_thrown_with_the_exception_from_the_block_suppressed() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var thrownByBlock = new AtomicReference<Throwable>();
 
@@ -86,7 +86,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void a_fork_has_failed_before_onCancel_actions_run_and_has_its_cause() {
+    void a_fork_is_marked_as_failed_before_onCancel_actions_run() {
         var failure = new IOException("disk on fire");
         var fork = new AtomicReference<Fork<Integer>>();
         var stateInAction = new AtomicReference<Fork.State>();
@@ -111,7 +111,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void after_scope_cancel_an_exception_of_the_block_is_thrown_unchanged() {
+    void after_scope_cancel_an_exception_from_the_block_propagates_unchanged() {
         var thrownByBlock = new AtomicReference<Throwable>();
 
         Throwable thrown = catchThrowable(() -> ANY.scopeRun(scope -> {
@@ -127,9 +127,9 @@ class ScopeCancelTest {
         assertThat(thrown).isInstanceOf(CancelledException.class).isSameAs(thrownByBlock.get());
     }
 
-    /** Otherwise the cancel would win, and leaving the scope would throw nothing. */
+    /** If {@code scope.cancel} took precedence, the scope would exit normally despite the missed deadline. */
     @Test
-    void P9_a_deadline_that_has_passed_goes_before_a_later_cancel_even_if_no_timer_has_fired() throws InterruptedException {
+    void P9_an_expired_deadline_takes_precedence_over_scope_cancel_even_before_its_timer_fires() throws InterruptedException {
         var late = new AtomicLong();
         var host = new ManualHost() {
             @Override
@@ -145,7 +145,7 @@ class ScopeCancelTest {
                 .isInstanceOf(DeadlineExceededException.class));
     }
 
-    /** The form that {@link Scope#join()} recommends in place of {@code awaitTermination} and {@code shutdownNow}. */
+    /** {@link Scope#join()} recommends this pattern instead of {@code awaitTermination} and {@code shutdownNow}. */
     @Test
     void an_onCancel_action_gives_the_forks_a_limited_time_to_finish() {
         Simulation.inManySchedules(simulation -> {

@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Scopes that several threads or an outside thread cancel. */
+/** Tests scopes that are cancelled by several threads at once, or by an external thread. */
 class ScopeConcurrentCancelTest {
 
     private static final int ROUNDS = 5_000;
     private static final int CALLERS = 4;
 
-    /** Each of the competing cancels is one that leaving the scope does not throw. */
+    /** All the racing cancellations come from {@code scope.cancel}, so none of them may be thrown when the scope exits. */
     @Test
-    void leaving_a_scope_throws_nothing_whichever_of_many_cancels_came_first() throws InterruptedException {
+    void a_scope_exits_normally_regardless_of_which_concurrent_cancel_call_wins() throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             var first = new AtomicInteger();
             var arrived = new CountDownLatch(CALLERS);
@@ -45,9 +45,9 @@ class ScopeConcurrentCancelTest {
         }
     }
 
-    /** The outside thread cancels the waiting forks one by one, and no task waits for it. */
+    /** The external thread cancels the queued forks one by one, and the running task does not wait for that thread to finish. */
     @Test
-    void P1_forks_that_another_thread_is_cancelling_have_ended_when_the_scope_ends() throws Exception {
+    void P1_all_forks_have_finished_on_scope_exit_even_if_another_thread_is_cancelling_them() throws Exception {
         CancellableContext context = Context.current().withCancel();
         List<Fork<?>> forks = new ArrayList<>();
         var ready = new CountDownLatch(1);

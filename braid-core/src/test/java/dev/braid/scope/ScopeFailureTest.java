@@ -23,14 +23,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Scopes that end with a failure, a cancel, an interrupt or a deadline. */
+/** Tests scopes that are stopped by a failure, cancellation, an interrupt or a deadline. */
 class ScopeFailureTest {
 
     private static final FanOut ANY = FanOut.unlimited().withName("crawl");
 
     private final ManualHost host = new ManualHost();
 
-    /** Ends only when it is interrupted. */
+    /** Blocks until interrupted. */
     private static void untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
     }
@@ -66,7 +66,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P2_a_failure_that_was_not_joined_is_thrown_when_the_block_ends() {
+    void P2_a_failure_is_thrown_on_scope_exit_if_the_block_never_joins() {
         var failure = new IOException("disk on fire");
 
         assertThatThrownBy(() -> ANY.<String, IOException>scope(scope -> {
@@ -96,7 +96,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P2_an_exception_that_wraps_the_failure_is_thrown_without_suppressing_it_again() {
+    void P2_a_failure_that_the_block_wraps_is_not_also_added_as_a_suppressed_exception() {
         var failure = new IOException("disk on fire");
 
         Throwable thrown = catchThrowable(() -> ANY.scopeRun((Scope<IOException> scope) -> {
@@ -114,7 +114,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P2_a_block_that_a_failure_cancels_throws_that_failure() {
+    void P2_the_scope_throws_the_failure_that_cancelled_its_block() {
         var failure = new IOException("disk on fire");
 
         Throwable thrown = catchThrowable(() -> ANY.scopeRun((Scope<IOException> scope) -> {
@@ -172,7 +172,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P3_forks_that_wait_when_the_scope_is_cancelled_never_run() {
+    void P3_forks_that_are_still_queued_when_the_scope_is_cancelled_never_run() {
         var ran = new AtomicInteger();
         List<Fork<Integer>> waiting = new ArrayList<>();
 
@@ -209,7 +209,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P4_a_surrounding_cancel_ends_the_scope() throws InterruptedException {
+    void P4_cancelling_the_enclosing_context_cancels_the_scope() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         var reason = new IOException("closing");
 
@@ -226,7 +226,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P2_an_interrupt_of_the_owner_cancels_the_scope_and_is_thrown_with_the_failure_suppressed() {
+    void P2_interrupting_the_owner_cancels_the_scope_and_throws_with_any_failure_suppressed() {
         var owner = Thread.currentThread();
         var failure = new IOException("while stopping");
 
@@ -255,7 +255,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P1_an_interrupt_of_the_owner_after_its_block_also_cancels_the_forks() {
+    void P1_interrupting_the_owner_after_the_block_has_returned_still_cancels_the_forks() {
         var owner = Thread.currentThread();
         var fork = new AtomicReference<Fork<?>>();
 
@@ -353,8 +353,8 @@ class ScopeFailureTest {
     }
 
     @Test
-    void joinOutcomes_includes_forks_that_tasks_add_to_the_collection_meanwhile() throws InterruptedException {
-        List<Fork<Integer>> forks = new ArrayList<>(); // not synchronized: the block only waits while tasks add to it
+    void joinOutcomes_includes_forks_that_are_added_to_the_collection_while_it_waits() throws InterruptedException {
+        List<Fork<Integer>> forks = new ArrayList<>(); // not synchronized, because the block is parked while the task adds to the list
         Thread block = Thread.currentThread();
         var added = new CountDownLatch(1);
 
@@ -416,9 +416,9 @@ class ScopeFailureTest {
         assertThat(result).isEqualTo("caught");
     }
 
-    /** The join must check the flag even if it has nothing to wait for. */
+    /** {@code join} must check the interrupt status even if it has nothing to wait for. */
     @Test
-    void a_join_throws_an_earlier_interrupt_even_if_all_forks_have_ended() {
+    void join_throws_on_a_pending_interrupt_even_if_all_forks_have_finished() {
         assertThatThrownBy(() -> ANY.scopeRun(scope -> {
                     Fork<Integer> fork = scope.fork(() -> 1);
                     while (!fork.state().isEnded()) {

@@ -21,7 +21,7 @@ class ScopeMisuseTest {
     private static final FanOut CRAWL = FanOut.limit(4).withName("crawl");
 
     @Test
-    void a_scope_that_has_ended_rejects_fork_and_join() throws InterruptedException {
+    void a_finished_scope_rejects_fork_and_join() throws InterruptedException {
         Scope<RuntimeException> ended = CRAWL.scope(scope -> scope);
 
         assertThatThrownBy(() -> ended.fork(() -> 1))
@@ -38,7 +38,7 @@ class ScopeMisuseTest {
     }
 
     @Test
-    void a_result_cannot_be_read_before_the_join_even_if_the_fork_has_ended() throws InterruptedException {
+    void a_result_cannot_be_read_before_the_join_even_if_the_fork_has_finished() throws InterruptedException {
         CRAWL.scopeRun(scope -> {
             var ran = new CountDownLatch(1);
             Fork<Integer> fork = scope.fork(() -> {
@@ -63,7 +63,7 @@ class ScopeMisuseTest {
     }
 
     @Test
-    void a_result_can_be_read_after_the_scope_without_a_join() throws InterruptedException {
+    void a_result_can_be_read_without_a_join_after_the_scope_has_finished() throws InterruptedException {
         Fork<Integer> fork = CRAWL.<Fork<Integer>, RuntimeException>scope(scope -> scope.fork(() -> 1));
 
         assertThat(fork.get()).isEqualTo(1);
@@ -126,7 +126,7 @@ class ScopeMisuseTest {
     }
 
     @Test
-    void null_arguments_are_rejected_by_name() throws InterruptedException {
+    void a_null_argument_is_rejected_with_its_parameter_name() throws InterruptedException {
         assertThatThrownBy(() -> CRAWL.scope(null)).isInstanceOf(NullPointerException.class).hasMessage("block");
         assertThatThrownBy(() -> CRAWL.scopeRun(null)).isInstanceOf(NullPointerException.class).hasMessage("block");
         CRAWL.scopeRun(scope -> {

@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** All policies apply to forks. */
+/** All options of a policy apply to the forks of a scope. */
 class ScopePoliciesTest {
 
     private static final FanOut ANY = FanOut.unlimited().withName("crawl");
@@ -32,7 +32,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void P8_the_limit_per_key_applies_to_forks_and_other_keys_pass() throws InterruptedException {
+    void P8_the_per_key_limit_applies_to_forks_without_blocking_other_keys() throws InterruptedException {
         var running = new AtomicInteger();
         var peak = new AtomicInteger();
         var other = new CountDownLatch(1);
@@ -40,7 +40,7 @@ class ScopePoliciesTest {
         ANY.withLimitPer(String::length, 1).scopeRun(scope -> {
             for (int i = 0; i < 50; i++) {
                 scope.forkRun("host", name -> {
-                    other.await(); // counted down by a fork of another key that comes later
+                    other.await(); // counted down by a later fork with a different key
                     peak.accumulateAndGet(running.incrementAndGet(), Math::max);
                     Thread.yield();
                     running.decrementAndGet();
@@ -54,7 +54,7 @@ class ScopePoliciesTest {
 
     /** For example, a site that does not answer must not delay the pages of other sites. */
     @Test
-    void P4_any_number_of_waiting_forks_of_one_key_do_not_delay_other_keys() throws InterruptedException {
+    void P4_a_large_backlog_of_forks_for_one_key_does_not_delay_other_keys() throws InterruptedException {
         FanOut.limit(2).withLimitPer(String::length, 1).scopeRun(scope -> {
             var other = new CountDownLatch(1);
             for (int i = 0; i < 1_000; i++) {
@@ -65,7 +65,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void P4_forks_that_are_set_aside_for_their_key_end_when_the_scope_is_cancelled() {
+    void P4_forks_deferred_by_the_per_key_limit_are_cancelled_with_the_scope() {
         List<Fork<Integer>> setAside = new ArrayList<>();
         var ran = new AtomicInteger();
 
@@ -78,7 +78,7 @@ class ScopePoliciesTest {
                     for (int i = 0; i < 100; i++) {
                         setAside.add(scope.fork("host", name -> ran.incrementAndGet()));
                     }
-                    scope.forkRun("another host", name -> allForked.countDown()); // the forks before this one are set aside by now
+                    scope.forkRun("another host", name -> allForked.countDown()); // by the time this runs, the 100 forks have been deferred
                     scope.join();
                 }))
                 .isInstanceOf(IOException.class);
@@ -88,7 +88,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void a_fork_without_a_task_fails_under_a_limit_per_key_with_an_explanation() {
+    void a_fork_without_an_argument_fails_with_an_explanation_under_a_per_key_limit() {
         assertThatThrownBy(() -> ANY.withLimitPer(String::length, 1).scopeRun(scope -> {
                     scope.fork(() -> 1);
                     scope.join();
@@ -97,7 +97,7 @@ class ScopePoliciesTest {
                 .hasMessageStartingWith("FanOut.withLimitPer: the key function does not accept task crawl/0");
     }
 
-    /** The number of forks at the first join must not apply to later ones. */
+    /** Later joins must not reuse the fork count from the first join. */
     @Test
     void each_join_applies_the_tolerated_fraction_to_all_forks_so_far() throws Exception {
         FanOut.limit(1).toleratingFraction(0.5).scopeRun((Scope<IOException> scope) -> {
@@ -112,7 +112,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void tolerated_failures_are_in_their_forks_and_one_more_is_thrown() throws IOException, InterruptedException {
+    void tolerated_failures_are_recorded_in_their_forks_and_the_first_excess_failure_is_thrown() throws IOException, InterruptedException {
         ANY.tolerating(1).scopeRun((Scope<IOException> scope) -> {
             Fork<Integer> bad = scope.fork(() -> {
                 throw new IOException("disk on fire");
@@ -133,7 +133,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void a_join_throws_once_more_than_the_tolerated_fraction_has_failed() throws IOException, InterruptedException {
+    void join_throws_if_the_failures_exceed_the_tolerated_fraction() throws IOException, InterruptedException {
         ANY.toleratingFraction(0.5).scopeRun((Scope<IOException> scope) -> {
             scope.fork(() -> 1);
             scope.forkRun(() -> {
@@ -162,7 +162,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void observers_receive_the_start_and_end_of_a_scope_and_its_deadline_leaves_no_timer() throws InterruptedException {
+    void a_scope_reports_its_start_and_end_to_observers_and_does_not_leak_its_deadline_timer() throws InterruptedException {
         List<String> events = new ArrayList<>();
         var observer = new Observer() {
             @Override
@@ -206,7 +206,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void P9_forks_finished_by_the_deadline_have_outcomes_and_the_others_are_cancelled() throws InterruptedException {
+    void P9_the_deadline_keeps_the_results_of_finished_forks_and_cancels_the_rest() throws InterruptedException {
         FanOut hour = ANY.withTimeout(Duration.ofHours(1)).withPartialOnDeadline();
 
         List<Outcome<Integer>> outcomes = host.call(() -> hour.scope(scope -> {

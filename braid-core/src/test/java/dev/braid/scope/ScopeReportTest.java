@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The report of a scope at its deadline, in the list of running runs, and in its exceptions. */
+/** Tests how a scope is described in its deadline message, in {@code FanOut.running()} and in its exceptions. */
 class ScopeReportTest {
 
     private static final FanOut CALLS = FanOut.limit(2).withName("calls").withTimeout(Duration.ofSeconds(1));
@@ -34,9 +34,9 @@ class ScopeReportTest {
         return FanOut.running().stream().filter(run -> run.name().equals(name)).toList();
     }
 
-    /** The number is known for a scope, so the message must not say "the rest not started". */
+    /** A scope knows how many forks have not started, so the message must give that number instead of "the rest not started". */
     @Test
-    void P9_the_deadline_of_a_scope_reports_how_many_forks_have_not_started() throws InterruptedException {
+    void P9_the_deadline_message_reports_how_many_forks_have_not_started() throws InterruptedException {
         DeadlineExceededException exceeded = host.call(() -> catchThrowableOfType(
                 DeadlineExceededException.class,
                 () -> CALLS.scopeRun(scope -> {
@@ -58,7 +58,7 @@ class ScopeReportTest {
     }
 
     @Test
-    void P9_the_deadline_of_a_scope_does_not_mention_waiting_forks_if_there_are_none() throws InterruptedException {
+    void P9_the_deadline_message_does_not_mention_waiting_forks_if_there_are_none() throws InterruptedException {
         DeadlineExceededException exceeded = host.call(() -> catchThrowableOfType(
                 DeadlineExceededException.class,
                 () -> CALLS.scopeRun(scope -> {
@@ -71,7 +71,7 @@ class ScopeReportTest {
         assertThat(exceeded.waiting()).hasValue(0);
     }
 
-    /** The block can continue for long after the last fork has ended. */
+    /** The block can keep running long after the last fork has finished. */
     @Test
     void a_cancelled_scope_is_listed_as_running_until_its_block_ends() throws Exception {
         FanOut lasting = FanOut.unlimited().withName("lasting");
@@ -90,9 +90,9 @@ class ScopeReportTest {
         assertThat(runs("lasting")).isEmpty();
     }
 
-    /** A join must not add a call site that is already there. */
+    /** Repeated joins must not attach duplicate call sites to the failure. */
     @Test
-    void P2_a_failure_that_is_joined_repeatedly_has_one_call_site() throws Exception {
+    void P2_a_failure_records_only_one_call_site_even_if_join_throws_it_repeatedly() throws Exception {
         FanOut.unlimited().scopeRun((Scope<IOException> scope) -> {
             var failure = new IOException("disk on fire");
             scope.forkRun(() -> {
@@ -107,7 +107,7 @@ class ScopeReportTest {
     }
 
     @Test
-    void toString_of_a_scope_has_its_name_its_state_and_the_number_of_forks() throws Exception {
+    void toString_of_a_scope_shows_its_name_state_and_fork_counts() throws Exception {
         List<String> texts = new ArrayList<>();
         var scopeAfterBlock = new AtomicReference<Scope<IOException>>();
 

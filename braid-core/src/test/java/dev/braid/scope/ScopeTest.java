@@ -63,7 +63,7 @@ class ScopeTest {
     }
 
     @Test
-    void P1_leaving_the_block_joins_all_forks_even_those_that_tasks_add_then() throws InterruptedException {
+    void P1_scope_exit_waits_for_all_forks_including_those_added_while_it_waits() throws InterruptedException {
         var blockLeft = new CountDownLatch(1);
         var done = new AtomicInteger();
 
@@ -80,13 +80,13 @@ class ScopeTest {
     }
 
     @Test
-    void P4_a_scope_without_forks_ends() throws InterruptedException {
+    void P4_a_scope_without_forks_does_not_hang() throws InterruptedException {
         assertThat(ANY.<@Nullable String, RuntimeException>scope(scope -> null)).isNull();
         ANY.scopeRun(Scope::join);
     }
 
     @Test
-    void P8_the_limit_applies_whichever_thread_forks() throws InterruptedException {
+    void P8_the_concurrency_limit_applies_regardless_of_which_thread_forks() throws InterruptedException {
         var running = new AtomicInteger();
         var peak = new AtomicInteger();
 
@@ -125,7 +125,7 @@ class ScopeTest {
     }
 
     @Test
-    void P12_writes_of_forks_are_visible_after_the_join() throws InterruptedException {
+    void P12_writes_by_forks_are_visible_after_the_join() throws InterruptedException {
         int[] written = new int[1_000];
 
         int sum = ANY.scope(scope -> {
@@ -144,7 +144,7 @@ class ScopeTest {
     }
 
     @Test
-    void a_fork_reports_its_state_and_releases_its_task_when_it_has_ended() throws InterruptedException {
+    void a_fork_reports_its_state_and_releases_its_argument_when_it_finishes() throws InterruptedException {
         var running = new CountDownLatch(1);
         var proceed = new CountDownLatch(1);
 

@@ -68,7 +68,7 @@ public final class BraidAssertions {
 
     /** Throws if the caller runs in a context, which would use its own host instead of {@code host}. */
     private static void requireWatched(WatchedHost host) {
-        var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // reads the clock
+        var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // makes the current host read its clock
         if (!host.isClockRead()) {
             throw new IllegalStateException("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
         }

@@ -98,7 +98,7 @@ public final class OutcomesAssert {
         var error = new AssertionError(lines.toString());
         for (Outcome<?> outcome : outcomes) {
             if (outcome instanceof Outcome.Failure<?>(var exception, _)) {
-                error.initCause(exception); // the first failure is most likely the reason
+                error.initCause(exception); // the first task failure is the most likely reason why the assertion failed
                 break;
             }
         }

@@ -4,7 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A note, suppressed in a failure, that says how to reproduce it. */
+/** A suppressed exception that explains how to reproduce the failure to which it is attached. */
 final class SeedNote extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -16,7 +16,7 @@ final class SeedNote extends RuntimeException {
     /**
      * Adds the note to {@code failure}, or logs it if {@code failure} does not accept suppressed exceptions.
      *
-     * @param timedWait the thread that waited in real time, and where, if there was one
+     * @param timedWait the name and location of a thread that waited in real time, if any
      */
     static void attach(Throwable failure, Schedule schedule, Optional<String> timedWait) {
         String text = "virtual time, seed " + schedule + "; reproduce with -Dbraid.seed=" + schedule + ", or VirtualTime.withSeed("

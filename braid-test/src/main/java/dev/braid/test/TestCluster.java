@@ -38,17 +38,17 @@ public final class TestCluster extends Engine {
 
     private static final int SLOTS = 4;
 
-    /** How long a member that is cut off is still listed. */
+    /** How long a member remains in the member list after a network partition. */
     private static final long DETECTION_NANOS = 5_000_000_000L;
 
     private final Host host = Host.ofCaller();
     private final int slots;
     private final @Nullable ClusterSecret secret;
 
-    /** The members that are there, in the order of their start. All callers of a cluster share it, and it guards itself. */
+    /** The running members, in start order. The map is shared by all callers of a cluster and guarded by its own monitor. */
     private final Map<String, TestMember> members;
 
-    /** The faulty links of this caller, by member. Guarded by this. */
+    /** The faulty links between this caller and the members, keyed by member name. Guarded by this. */
     private final Map<String, FaultyLink> links = new HashMap<>();
 
     private TestCluster(int slots, Map<String, TestMember> members, @Nullable ClusterSecret secret) {
@@ -96,7 +96,7 @@ public final class TestCluster extends Engine {
         return new TestCluster(slots, members, secret);
     }
 
-    // Commands
+    // Member lifecycle and fault injection
 
     /**
      * Starts a member, using this caller's secret if it has one.
@@ -203,7 +203,7 @@ public final class TestCluster extends Engine {
         }
     }
 
-    // Engine
+    // Engine implementation
 
     @Override
     protected synchronized List<String> members() {
@@ -244,7 +244,7 @@ public final class TestCluster extends Engine {
 
     private record SlowLink(Throttle out, Throttle in) implements FaultyLink {}
 
-    /** One direction of a slow link: messages pass one after the other. */
+    /** One direction of a slow link, which transmits one message at a time. */
     private static final class Throttle {
 
         private final Host host;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a {@link TestCluster}. Each message has a thread of its own, so messages may overtake each other. */
+/** A member of a {@link TestCluster}. Each message is delivered on its own thread, so messages may be reordered. */
 final class TestMember {
 
     private final Host host = Host.ofCaller();
@@ -18,7 +18,7 @@ final class TestMember {
 
     // Both guarded by this.
     private boolean dead;
-    private @Nullable List<Runnable> heldBack; // deliveries while the member hangs; null otherwise
+    private @Nullable List<Runnable> heldBack; // the deliveries queued while the member is hung, or null if it is not hung
 
     TestMember(MemberProfile profile, @Nullable ClusterSecret secret) {
         this.server = new TaskServer(profile, Thread.currentThread().getContextClassLoader(), null, secret);
@@ -28,7 +28,7 @@ final class TestMember {
         deliver(host, () -> server.answer(request).whenComplete((response, _) -> respond.accept(response)));
     }
 
-    /** Delivers a message to or from this member in a thread of {@code receiver}. */
+    /** Delivers a message to or from this member on a new thread of the {@code receiver} host. */
     void deliver(Host receiver, Runnable message) {
         synchronized (this) {
             if (dead) {

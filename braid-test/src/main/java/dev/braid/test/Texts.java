@@ -9,12 +9,12 @@ final class Texts {
 
     private Texts() {}
 
-    /** Returns a number with its noun: {@code 1 thread}, {@code 2 threads}. */
+    /** Formats a count with a singular or plural noun, such as {@code 1 thread} or {@code 2 threads}. */
     static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** Returns a duration, exact to the nanosecond: {@code 1 h 30 min}, {@code 2.5 s}, {@code 40 ms}. */
+    /** Formats a duration with nanosecond precision, such as {@code 1 h 30 min}, {@code 2.5 s} or {@code 40 ms}. */
     static String time(Duration time) {
         long hours = time.toHours();
         int minutes = time.toMinutesPart();

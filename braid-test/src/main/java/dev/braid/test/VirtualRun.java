@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one block in virtual time, on a host of its own, and checks that no thread and no timer is left. */
+/** Runs one block in virtual time on a new host, and checks that it leaks no threads or timers. */
 final class VirtualRun<R extends @Nullable Object, X extends Exception> {
 
-    /** The number of thread switches after which a run counts as endless; reached in some seconds. */
+    /** The number of thread switches after which a run is assumed never to finish. Reaching it takes a few seconds. */
     private static final long MAX_STEPS = 20_000_000;
 
     private final long seed;
@@ -36,8 +36,8 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         caller.setContextClassLoader(Thread.currentThread().getContextClassLoader());
     }
 
-    /** Runs the block; returns or throws when no thread can run any more. */
-    @SuppressWarnings("NullAway") // the result is null only if R may be
+    /** Runs the block until no thread is runnable, and then returns its result or throws its failure. */
+    @SuppressWarnings("NullAway") // the result is null only if R is nullable
     R call() throws X, InterruptedException {
         runHost();
         if (interrupted) {
@@ -45,7 +45,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         }
         List<AssertionError> problems = problems();
         Throwable failure = thrown;
-        if (withinMaxSteps) { // otherwise the threads would spin forever
+        if (withinMaxSteps) { // threads that exceeded the step limit would spin forever if they were allowed to continue
             host.retire();
         }
         if (failure == null && !problems.isEmpty()) {
@@ -69,7 +69,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         ended = true;
     }
 
-    /** Runs the host on a new platform thread: an interrupt of the calling thread is meant for the block, not for the host. */
+    /** Runs the host on a new platform thread, so that an interrupt of the calling thread reaches the block but not the scheduler. */
     private void runHost() {
         Thread carrier = Thread.ofPlatform()
                 .daemon()
@@ -134,7 +134,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         return host.elapsed();
     }
 
-    /** Returns an error whose stack trace begins where the run was called. */
+    /** Returns an error whose stack trace starts at the caller of this class. */
     private static AssertionError errorAtCall(String message) {
         var error = new AssertionError("virtual time: " + message);
         StackTraceElement[] stack = error.getStackTrace();

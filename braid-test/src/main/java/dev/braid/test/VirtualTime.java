@@ -71,7 +71,7 @@ public final class VirtualTime {
 
     private VirtualTime() {}
 
-    // Running
+    // Running a block
 
     /**
      * Runs {@code block} in virtual time and waits for it to finish.
@@ -120,7 +120,7 @@ public final class VirtualTime {
         return Seeds.ofSchedules("schedules", number).stream().map(Schedule::new).toList();
     }
 
-    // In the block
+    // Methods to call inside the block
 
     /** Returns the virtual time elapsed since the block started. */
     public static Duration elapsed() {
@@ -169,7 +169,7 @@ public final class VirtualTime {
         return host instanceof VirtualTimeHost virtual ? Optional.of(virtual) : Optional.empty();
     }
 
-    /** Shows the virtual time of the thread that reads it. */
+    /** A clock that returns the virtual time of the calling thread. */
     private static final class VirtualClock extends Clock {
 
         private final ZoneId zone;

@@ -36,7 +36,7 @@ class BaseSeedTest {
     }
 
     @Test
-    void a_base_seed_repeats_all_schedules() {
+    void a_base_seed_makes_all_schedules_reproducible() {
         System.setProperty(BASE, "7");
 
         assertThat(VirtualTime.schedules(100)).hasSize(100).doesNotHaveDuplicates().isEqualTo(VirtualTime.schedules(100));
@@ -44,7 +44,7 @@ class BaseSeedTest {
     }
 
     @Test
-    void the_next_base_seed_shares_no_schedule() {
+    void consecutive_base_seeds_share_no_schedules() {
         System.setProperty(BASE, "7");
         List<Schedule> schedules = VirtualTime.schedules(100);
         String run = seedOfRun();
@@ -65,7 +65,7 @@ class BaseSeedTest {
     }
 
     @Test
-    void the_repetitions_of_a_test_have_different_seeds_and_the_same_ones_in_each_build() {
+    void the_repetitions_of_a_test_get_distinct_but_reproducible_seeds() {
         System.setProperty(BASE, "7");
 
         assertThat(seedsOfRepetitions()).hasSize(5).doesNotHaveDuplicates().isEqualTo(seedsOfRepetitions());
@@ -99,7 +99,7 @@ class BaseSeedTest {
 
         @RepeatedTest(5)
         @InVirtualTime
-        void shows_its_seed() throws IOException {
+        void fails_so_that_its_seed_is_reported() throws IOException {
             throw new IOException("shows the seed");
         }
     }

@@ -43,18 +43,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs whose tasks run in the caller's thread. */
+/** Tests {@link CallerThread}, which runs all tasks on the calling thread. */
 class CallerThreadTest {
 
     private static final FanOut ALL = FanOut.unlimited().withName("all");
 
-    private final List<Integer> log = new ArrayList<>(); // not thread-safe: no other thread writes to it
+    private final List<Integer> log = new ArrayList<>(); // need not be thread-safe, because only the caller writes to it
 
     private Thread caller = Thread.currentThread();
 
     private final ManualHost clock = new ManualHost();
 
-    /** As {@link #run}, with a clock that only {@link #waitPast} moves. */
+    /** Like {@link #run}, but uses a manual clock that only {@link #waitPast} advances. */
     private void runOnClock(TaskRunnable<InterruptedException> block) throws InterruptedException {
         ScopedValue.where(Host.CURRENT, clock).call(() -> {
             run(block);
@@ -68,7 +68,7 @@ class CallerThreadTest {
         new CountDownLatch(1).await();
     }
 
-    /** Runs {@code block}, and checks that the thread is as before afterwards. */
+    /** Runs {@code block}, and then checks that the thread has its original name and is not interrupted. */
     private <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         caller = Thread.currentThread();
         String name = caller.getName();
@@ -86,7 +86,7 @@ class CallerThreadTest {
         return task;
     }
 
-    /** Each form, with tasks 1 to 5. */
+    /** The ways to run tasks, each applied to the elements 1 to 5. */
     enum Form {
         MAP((policy, function) -> policy.map(List.of(1, 2, 3, 4, 5), function)),
         FOR_EACH((policy, function) -> policy.forEach(List.of(1, 2, 3, 4, 5), function::apply)),
@@ -116,7 +116,7 @@ class CallerThreadTest {
             void call(FanOut policy, TaskFunction<Integer, Integer, RuntimeException> function) throws InterruptedException;
         }
 
-        @SuppressWarnings("ImmutableEnumChecker") // a lambda
+        @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless
         final Call call;
 
         Form(Call call) {
@@ -138,7 +138,7 @@ class CallerThreadTest {
 
     @ParameterizedTest
     @EnumSource
-    void all_tasks_run_in_the_callers_thread_in_order(Form form) throws InterruptedException {
+    void all_tasks_run_on_the_calling_thread_in_order(Form form) throws InterruptedException {
         run(() -> form.call.call(ALL, this::inThisThread));
 
         assertThat(log).containsExactly(1, 2, 3, 4, 5);
@@ -146,7 +146,7 @@ class CallerThreadTest {
 
     @ParameterizedTest
     @FieldSource("POLICIES")
-    void all_policies_apply(FanOut policy) throws InterruptedException {
+    void tasks_run_on_the_calling_thread_under_every_policy(FanOut policy) throws InterruptedException {
         for (Form form : Form.values()) {
             log.clear();
             run(() -> form.call.call(policy, this::inThisThread));
@@ -155,7 +155,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void tasks_of_nested_runs_end_before_the_next_task_begins() throws InterruptedException {
+    void a_nested_run_finishes_before_the_next_outer_task_starts() throws InterruptedException {
         run(() -> ALL.forEach(List.of(10, 20, 30), outer -> {
             inThisThread(outer);
             ALL.forEach(List.of(1, 2), inner -> inThisThread(outer + inner));
@@ -165,10 +165,10 @@ class CallerThreadTest {
         assertThat(log).containsExactly(10, 11, 12, 19, 20, 21, 22, 29, 30, 31, 32, 39);
     }
 
-    // Ends
+    // Failures, timeouts and cancellation
 
     @Test
-    void P3_no_task_begins_after_the_first_failure() {
+    void P3_no_task_starts_after_the_first_failure() {
         assertThatThrownBy(() -> run(() -> ALL.forEach(List.of(1, 2, 3), task -> {
                     if (inThisThread(task) == 2) {
                         throw new IOException("disk on fire");
@@ -181,7 +181,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void P9_a_deadline_ends_the_running_task_and_prevents_the_next() {
+    void P9_a_deadline_interrupts_the_running_task_and_no_further_task_starts() {
         assertThatThrownBy(() -> runOnClock(() -> ALL.withTimeout(ofMillis(20)).forEach(List.of(1, 2, 3), task -> {
                     inThisThread(task);
                     waitPast(ofMillis(20));
@@ -192,7 +192,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void a_timeout_ends_an_attempt_and_the_next_one_begins() throws InterruptedException {
+    void a_task_timeout_interrupts_an_attempt_and_the_task_is_retried() throws InterruptedException {
         FanOut policy = ALL.withTaskTimeout(ofMillis(20)).withRetry(Retry.times(1).on(TaskTimeoutException.class));
         runOnClock(() -> policy.forEach(List.of(1, 2), task -> {
             inThisThread(task);
@@ -215,11 +215,11 @@ class CallerThreadTest {
     }
 
     @Test
-    void a_hedge_begins_its_second_attempt_when_the_first_has_failed() throws InterruptedException {
+    void a_hedged_attempt_starts_after_the_original_attempt_has_failed() throws InterruptedException {
         VirtualTime.run(() -> run(() -> ALL.withHedge(Hedge.after(ofMillis(1))).forEach(List.of(1), task -> {
             inThisThread(task);
             if (log.size() == 1) {
-                Context.sleep(ofMillis(20)); // until the second attempt is due
+                Context.sleep(ofMillis(20)); // long enough for the hedged attempt to become due
                 throw new IllegalStateException("busy");
             }
         })));
@@ -228,7 +228,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void in_virtual_time_pauses_take_no_time() throws InterruptedException {
+    void backoff_uses_the_virtual_clock_inside_VirtualTime() throws InterruptedException {
         VirtualTime.run(() -> run(() -> {
             ALL.withRetry(Retry.times(1).backoff(ofMinutes(1), 2)).forEach(List.of(1, 2), task -> {
                 inThisThread(task);
@@ -261,10 +261,10 @@ class CallerThreadTest {
         assertThat(log).containsExactly(1, 2, 3, 4);
     }
 
-    // What cannot work
+    // Limitations
 
     @Test
-    void P4_tasks_that_wait_for_each_other_fail_with_an_error_that_says_so() {
+    void P4_tasks_that_wait_for_each_other_fail_with_a_deadlock_error() {
         var barrier = new CyclicBarrier(2);
         assertDeadlock(() -> ALL.forEach(List.of(1, 2), task -> barrier.await()), "CyclicBarrier.await");
 
@@ -306,7 +306,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void a_task_may_wait_for_other_threads_once_all_tasks_have_begun() throws InterruptedException {
+    void a_task_may_wait_for_other_threads_once_all_tasks_have_started() throws InterruptedException {
         try (var host = new CallerThreadHost(SystemHost.INSTANCE, ofMillis(100))) {
             CallerThread.callOn(host, () -> ALL.map(IntStream.range(0, 3).boxed().toList(), task -> {
                 if (task == 2) {
@@ -331,14 +331,14 @@ class CallerThreadTest {
     }
 
     @Test
-    void a_block_in_a_task_is_rejected() {
+    void CallerThread_run_is_rejected_inside_a_task() {
         assertThatThrownBy(() -> ALL.forEach(List.of(1), task -> CallerThread.run(() -> {})))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("CallerThread.run cannot be called inside a task or Context.call; wrap the whole run");
     }
 
     @Test
-    void an_executors_tasks_run_while_they_are_submitted() throws Exception {
+    void an_executor_runs_each_task_during_submission() throws Exception {
         run(() -> {
             for (FanOut policy : List.of(ALL, ALL.withTaskTimeout(Duration.ofMinutes(1)))) {
                 try (ExecutorService executor = policy.executor()) {

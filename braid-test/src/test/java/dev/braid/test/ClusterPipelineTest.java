@@ -18,7 +18,7 @@ class ClusterPipelineTest {
     private static final List<Integer> NUMBERS = IntStream.range(0, 300).boxed().toList();
 
     @Test
-    void P7_a_stage_on_a_cluster_keeps_the_order() throws Exception {
+    void P7_a_stage_on_a_cluster_preserves_input_order() throws Exception {
         VirtualTime.explore(20, () -> {
             TestCluster cluster = TestCluster.of("a", "b");
 
@@ -28,7 +28,7 @@ class ClusterPipelineTest {
     }
 
     @Test
-    void P8_a_stage_on_a_cluster_takes_a_bounded_number_of_elements_ahead() throws Exception {
+    void P8_a_stage_on_a_cluster_has_bounded_read_ahead() throws Exception {
         VirtualTime.run(() -> {
             var taken = new AtomicInteger();
             TestCluster cluster = TestCluster.of("a", "b");
@@ -44,7 +44,7 @@ class ClusterPipelineTest {
     }
 
     @Test
-    void P2_a_failure_at_a_member_ends_the_pipeline() throws Exception {
+    void P2_a_failure_on_a_member_fails_the_pipeline() throws Exception {
         VirtualTime.run(() -> {
             TestCluster cluster = TestCluster.of("a", "b");
 

@@ -13,20 +13,20 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The kit in a new JVM: without JUnit, as a module, and without the option that it needs. */
+/** Runs the test kit in a child JVM: without JUnit, on the module path, and without the required {@code --add-opens} flag. */
 @Tag("slow")
 class JvmTest {
 
     private static final String OPEN = "--add-opens=java.base/java.lang=";
 
     @Test
-    void virtual_time_needs_no_junit() throws Exception {
+    void virtual_time_works_without_JUnit_on_the_class_path() throws Exception {
         assertThat(java(OPEN + "ALL-UNNAMED", "-cp", paths(FanOut.class, VirtualTime.class, Program.class), Program.class.getName()))
                 .startsWith("PT4H\nPT4H\nPT4H\nin unnamed module ");
     }
 
     @Test
-    void as_a_module_it_needs_no_junit_either() throws Exception {
+    void virtual_time_works_without_JUnit_on_the_module_path() throws Exception {
         assertThat(java(
                         OPEN + "dev.braid.test",
                         "--patch-module", "dev.braid.test=" + paths(Program.class),
@@ -36,14 +36,14 @@ class JvmTest {
     }
 
     @Test
-    void without_the_option_it_says_which_one() throws Exception {
+    void the_error_for_a_missing_add_opens_flag_shows_the_flag_to_add() throws Exception {
         assertThat(java("-cp", paths(FanOut.class, VirtualTime.class, Program.class), Program.class.getName()))
                 .contains("IllegalStateException: virtual time: scheduling virtual threads requires access to JDK internals")
                 .contains("    --add-opens java.base/java.lang=ALL-UNNAMED\n");
     }
 
     @Test
-    void without_the_option_the_message_names_the_module() throws Exception {
+    void on_the_module_path_the_suggested_add_opens_flag_includes_the_module_name() throws Exception {
         assertThat(java(
                         "--patch-module", "dev.braid.test=" + paths(Program.class),
                         "-p", paths(FanOut.class, VirtualTime.class),

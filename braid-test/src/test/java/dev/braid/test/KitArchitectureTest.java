@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** Only the package for JUnit depends on JUnit, and of the core's internals the kit uses only the host. */
+/** Checks that only the {@code junit} package depends on JUnit, and that the test kit uses no core internals except {@code host}. */
 class KitArchitectureTest {
 
     private static final JavaClasses KIT =
@@ -20,7 +20,7 @@ class KitArchitectureTest {
     }
 
     @Test
-    void the_kit_needs_braid_and_the_jdk() {
+    void the_test_kit_depends_only_on_Braid_and_the_JDK() {
         classes()
                 .that()
                 .resideOutsideOfPackage("dev.braid.test.junit")

@@ -84,7 +84,7 @@ class LeakTest {
     }
 
     @Test
-    void leaks_are_suppressed_in_the_exception_of_the_block() {
+    void leaks_are_added_as_suppressed_exceptions_if_the_block_throws() {
         Throwable thrown = catchThrowable(() -> VirtualTime.run(() -> {
             VirtualTime.threads().newThread(LockSupport::park).start();
             throw new IOException("broken");
@@ -97,7 +97,7 @@ class LeakTest {
     }
 
     @Test
-    void an_exception_that_accepts_no_note_is_thrown_unchanged() {
+    void an_exception_with_suppression_disabled_is_thrown_unchanged() {
         var bare = new RuntimeException("bare", null, false, false) {
             private static final long serialVersionUID = 1;
         };
@@ -110,7 +110,7 @@ class LeakTest {
     // In real time
 
     @Test
-    void P1_in_real_time_ended_runs_leave_nothing() throws Exception {
+    void P1_in_real_time_finished_runs_leak_nothing() throws Exception {
         for (int round = 0; round < 50; round++) {
             assertNothingLeaks(() -> {
                 POLICY.withTimeout(Duration.ofHours(1)).forEach(IntStream.range(0, 100).boxed().toList(), task -> {});
@@ -154,7 +154,7 @@ class LeakTest {
     }
 
     @Test
-    void in_real_time_exceptions_of_the_block_are_thrown_unchanged() {
+    void in_real_time_an_exception_from_the_block_is_rethrown_with_leaks_suppressed() {
         assertThatThrownBy(() -> assertNothingLeaks(() -> {
                     Context.current().withTimeout(Duration.ofHours(1)).onCancel(cause -> {});
                     throw new IOException("broken");
@@ -166,7 +166,7 @@ class LeakTest {
     }
 
     @Test
-    void in_virtual_time_a_part_of_a_block_can_be_checked_for_leaks() throws Exception {
+    void assertNothingLeaks_also_works_in_virtual_time() throws Exception {
         VirtualTime.explore(50, () -> {
             assertNothingLeaks(() -> {
                 POLICY.forEach(List.of(1, 2, 3), task -> Context.sleep(Duration.ofMinutes(task)));
@@ -181,13 +181,16 @@ class LeakTest {
     }
 
     @Test
-    void leaks_cannot_be_checked_in_a_task() {
+    void assertNothingLeaks_is_rejected_inside_a_task() {
         assertThatThrownBy(() -> POLICY.forEach(List.of(1), task -> assertNothingLeaks(() -> {})))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
     }
 
-    /** A stream whose threads wait forever. Keeps the iterator reachable: Braid cancels the run of a stream whose iterator is garbage. */
+    /**
+     * A stream whose threads wait forever. The iterator is kept reachable, because Braid cancels the run if the iterator is
+     * garbage-collected.
+     */
     private record OpenStream(Stream<Integer> stream, Iterator<Integer> reader) {}
 
     /** Returns a stream whose window fills up. Its tasks take long enough for CPU-bound workers to move to platform threads. */
@@ -198,7 +201,7 @@ class LeakTest {
         });
         Iterator<Integer> reader = stream.iterator();
         assertThat(reader).hasNext();
-        Context.sleep(Duration.ofMillis(10)); // virtual time stops when the block returns
+        Context.sleep(Duration.ofMillis(10)); // lets the running tasks finish, because virtual time stops when the block returns
         return new OpenStream(stream, reader);
     }
 

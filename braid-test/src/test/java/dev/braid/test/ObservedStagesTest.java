@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
-/** What observers learn of the stages of a pipeline, and of the keys of tasks. */
+/** Tests the stage wait times and task keys that are reported to observers. */
 class ObservedStagesTest {
 
     private static final List<Integer> ELEMENTS = IntStream.range(0, 1_000).boxed().toList();
@@ -59,7 +59,7 @@ class ObservedStagesTest {
         return Objects.requireNonNull(stages.get(name));
     }
 
-    /** Returns the tenths of the whole time that a stage has waited for input and for output. */
+    /** Returns how long a stage waited for input and for output, each in tenths of the total elapsed time. */
     private List<Long> tenths(String name) {
         return List.of(tenths(stage(name).forInput()), tenths(stage(name).forOutput()));
     }
@@ -69,7 +69,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void the_stage_before_a_slow_one_waits_for_output_and_the_one_after_it_for_input() throws Exception {
+    void a_slow_stage_makes_the_previous_stage_wait_for_output_and_the_next_stage_wait_for_input() throws Exception {
         Pipeline.from(ELEMENTS)
                 .parallel(policy.withName("before"), element -> work(element, 1))
                 .parallel(policy.withName("slow"), element -> work(element, 50))
@@ -96,7 +96,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_wait_for_the_window_counts_if_the_deadline_cuts_it_short() {
+    void time_blocked_on_the_window_is_reported_even_if_the_deadline_passes() {
         assertThatThrownBy(() -> Pipeline.from(ELEMENTS)
                 .parallel(policy.withName("hung"), element -> work(element, element == 20 ? 60_000 : 1))
                 .under(FanOut.unlimited().withTimeout(Duration.ofSeconds(4)))
@@ -106,7 +106,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_wait_for_the_window_counts_if_the_slow_task_fails() {
+    void time_blocked_on_the_window_is_reported_even_if_the_slow_task_fails() {
         assertThatThrownBy(() -> Pipeline.from(ELEMENTS).parallel(policy.withName("failing"), element -> {
             if (work(element, element == 20 ? 4_000 : 1) == 20) {
                 throw new IllegalStateException("no answer");
@@ -130,7 +130,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void each_pipeline_has_its_own_number_and_a_plain_run_is_no_stage() throws Exception {
+    void each_pipeline_has_its_own_ID_and_a_plain_run_is_not_reported_as_a_stage() throws Exception {
         Pipeline.from(List.of(1)).parallel(policy.withName("one"), element -> element).toList();
         Pipeline.from(List.of(1)).parallel(policy.withName("other"), element -> element).toList();
         policy.withName("plain").map(List.of(1), element -> element);
@@ -140,7 +140,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_key_is_reported_if_it_is_a_value_of_the_JDK() throws Exception {
+    void a_key_is_reported_only_if_it_has_a_JDK_value_type_such_as_String() throws Exception {
         policy.withLimitPer((Integer number) -> number == 0 ? new Object() : "host " + number, 1).map(List.of(0, 7), number -> number);
 
         assertThat(keys).containsExactly("1: host 7");

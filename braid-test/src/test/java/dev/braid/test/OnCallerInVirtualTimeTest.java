@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** {@link Pipeline#forEachOnCaller} in virtual time, which also fails a test that leaks a thread or a timer. */
+/** Tests {@link Pipeline#forEachOnCaller} in virtual time, so that leaked threads and timers are detected as well. */
 class OnCallerInVirtualTimeTest {
 
     private static final FanOut IMPORT = FanOut.unlimited().withName("import");
@@ -48,7 +48,7 @@ class OnCallerInVirtualTimeTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_deadline_interrupts_the_consumer_and_is_reported_as_for_forEach() {
+    void a_deadline_interrupts_the_consumer_and_produces_the_same_message_as_with_forEach() {
         Pipeline<Integer> rows = Pipeline.of(1, 2).under(IMPORT.withTimeout(ofHours(1)));
 
         Throwable thrown = catchThrowable(() -> rows.forEachOnCaller(_ -> awaitInterrupt()));

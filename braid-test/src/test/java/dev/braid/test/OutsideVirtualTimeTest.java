@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
-/** Threads and monitors that virtual time does not own. */
+/** Tests how virtual time interacts with threads and monitors that it does not control. */
 class OutsideVirtualTimeTest {
 
-    /** The JDK's socket pollers are such threads, if the first socket call on a virtual thread happens in virtual time. */
+    /** This matters for the JDK's socket pollers, which start when a virtual thread makes the first socket call. */
     @Test
     void a_thread_that_a_library_starts_in_virtual_time_keeps_working_afterward() throws Exception {
         var request = new CountDownLatch(1);
@@ -32,7 +32,7 @@ class OutsideVirtualTimeTest {
     }
 
     @Test
-    void an_executor_from_a_fixture_is_named_in_the_deadlock_message_and_can_still_be_closed() throws Exception {
+    void waiting_for_an_executor_created_outside_the_block_reports_a_deadlock_but_leaves_it_usable() throws Exception {
         var release = new CountDownLatch(1);
         try (ExecutorService mails = FanOut.limit(1).executor()) {
             assertThatThrownBy(() -> VirtualTime.run(() -> mails.submit(() -> {
@@ -49,7 +49,7 @@ class OutsideVirtualTimeTest {
     }
 
     @Test
-    void the_clock_waits_for_threads_whose_monitor_was_released() throws Exception {
+    void the_clock_does_not_advance_while_a_thread_is_about_to_acquire_a_released_monitor() throws Exception {
         var cache = new Object() {
             private boolean loaded;
 

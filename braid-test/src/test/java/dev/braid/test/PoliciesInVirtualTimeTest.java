@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Backoff, rates, hedges and permits take no real time, and keep their order. */
+/** Waits for backoff, rate limits, hedging and permits take no real time in virtual time, and still finish in the correct order. */
 class PoliciesInVirtualTimeTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("calls");
@@ -37,7 +37,7 @@ class PoliciesInVirtualTimeTest {
     // Retry
 
     @VirtualTimeTest(schedules = 50)
-    void backoff_of_hours_passes_at_once_and_to_the_second() throws Exception {
+    void hours_of_backoff_elapse_exactly_on_the_virtual_clock() throws Exception {
         FanOut patient = CALLS.withRetry(Retry.times(5).backoff(ofHours(1), 2)).withObserver(observer);
         var attempts = new AtomicInteger();
 
@@ -58,7 +58,7 @@ class PoliciesInVirtualTimeTest {
     }
 
     @Test
-    void jitter_comes_from_the_seed() throws InterruptedException {
+    void jitter_is_determined_by_the_seed() throws InterruptedException {
         Set<Duration> ends = new HashSet<>();
         for (Schedule schedule : VirtualTime.schedules(20)) {
             Duration end = schedule.call(PoliciesInVirtualTimeTest::retryWithJitter);
@@ -77,13 +77,13 @@ class PoliciesInVirtualTimeTest {
     }
 
     @Test
-    void waits_longer_than_a_clock_can_count_add_up() throws InterruptedException {
+    void elapsed_time_stays_correct_when_the_nanosecond_clock_overflows() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             List<String> order = new ArrayList<>();
 
             CALLS.forEach(List.of(2, 1, 0), days -> {
                 for (int wait = 0; wait < 5; wait++) {
-                    Context.sleep(Duration.ofSeconds(Long.MAX_VALUE)); // as long as any wait: some 146 years
+                    Context.sleep(Duration.ofSeconds(Long.MAX_VALUE)); // capped at the maximum wait of about 146 years
                 }
                 Context.sleep(ofDays(days));
                 order.add(days + " days later");
@@ -95,10 +95,10 @@ class PoliciesInVirtualTimeTest {
         });
     }
 
-    // Rate
+    // Rate limits
 
     @VirtualTimeTest(schedules = 50)
-    void one_a_day_takes_days_and_no_time() throws Exception {
+    void a_rate_limit_of_one_per_day_starts_one_task_per_virtual_day() throws Exception {
         FanOut daily = CALLS.withRate(Rate.of(1, ofDays(1)));
         List<Duration> turns = new ArrayList<>();
 
@@ -107,20 +107,20 @@ class PoliciesInVirtualTimeTest {
         assertThat(turns).isEqualTo(IntStream.range(0, 30).mapToObj(Duration::ofDays).toList());
     }
 
-    /** Used by several runs of the test one after the other, each on a host whose clock starts anew. */
+    /** Shared by consecutive invocations of the test, each of which has a new virtual clock that starts at zero. */
     private static final Rate SHARED = Rate.of(1, ofDays(1));
 
     @VirtualTimeTest(schedules = 20)
-    void a_rate_that_is_a_constant_begins_anew_in_each_test() throws Exception {
+    void a_static_rate_limit_is_reset_for_each_test_invocation() throws Exception {
         CALLS.withRate(SHARED).forEach(List.of(1, 2), task -> {});
 
         assertThat(VirtualTime.elapsed()).isEqualTo(ofDays(1));
     }
 
-    // Hedge
+    // Hedging
 
     @VirtualTimeTest(schedules = 50)
-    void P1_a_second_attempt_begins_after_the_delay_and_the_first_result_wins() throws Exception {
+    void P1_a_hedged_attempt_starts_after_the_delay_and_the_first_result_wins() throws Exception {
         FanOut hedged = CALLS.withHedge(ofSeconds(3)).withObserver(observer);
         var attempts = new AtomicInteger();
 
@@ -140,7 +140,7 @@ class PoliciesInVirtualTimeTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void after_enough_measurements_attempts_are_hedged_after_the_95th_percentile() throws Exception {
+    void the_hedge_delay_becomes_the_95th_percentile_once_there_are_enough_samples() throws Exception {
         Hedge hedge = Hedge.afterP95(ofMinutes(30));
         FanOut hedged = FanOut.limit(1).withHedge(hedge);
         hedged.forEach(IntStream.range(0, 100).boxed().toList(), task -> Context.sleep(ofSeconds(task % 25 == 7 ? 60 : 2)));
@@ -156,7 +156,7 @@ class PoliciesInVirtualTimeTest {
     // Permits
 
     @VirtualTimeTest(schedules = 50)
-    void P8_permits_bound_two_calls_together() throws Exception {
+    void P8_shared_permits_limit_the_combined_concurrency_of_two_calls() throws Exception {
         Permits database = Permits.of(3);
         FanOut lookups = CALLS.withPermits(database);
         FanOut reports = CALLS.withPermits(database.weighing(3));
@@ -170,7 +170,8 @@ class PoliciesInVirtualTimeTest {
 
         assertThat(maxUsed).hasValue(3);
         assertThat(database.available()).isEqualTo(3);
-        assertThat(VirtualTime.elapsed()).isBetween(ofMinutes(6), ofMinutes(8)); // 4 for ten lookups in threes, 2 for the reports, and gaps before these
+        // Ten lookups in groups of three take 4 minutes, and the reports take 2. Permits may also sit idle before each report.
+        assertThat(VirtualTime.elapsed()).isBetween(ofMinutes(6), ofMinutes(8));
     }
 
     private static int hold(int weight, AtomicInteger used, AtomicInteger maxUsed) throws InterruptedException {

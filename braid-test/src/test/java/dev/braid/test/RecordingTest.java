@@ -41,7 +41,7 @@ class RecordingTest {
     }
 
     @Test
-    void a_recording_reads_like_a_story() throws InterruptedException {
+    void toString_lists_the_events_in_order_with_timestamps() throws InterruptedException {
         VirtualTime.run(() -> assertThatThrownBy(() -> FanOut.limit(1)
                 .withName("story")
                 .withTimeout(Duration.ofSeconds(4))
@@ -65,7 +65,7 @@ class RecordingTest {
     }
 
     @Test
-    void runs_and_tasks_are_kept_apart_by_name() throws InterruptedException {
+    void a_recording_can_be_filtered_by_run_or_by_run_name() throws InterruptedException {
         runNested();
         Recording recording = observer.recording();
 
@@ -85,7 +85,7 @@ class RecordingTest {
     }
 
     @Test
-    void a_broken_assertion_shows_the_recording() throws InterruptedException {
+    void a_failed_assertion_shows_the_recording() throws InterruptedException {
         runNested();
 
         assertThatThrownBy(() -> assertRecorded(observer).atMostAtOnce(3))
@@ -123,7 +123,7 @@ class RecordingTest {
     }
 
     @Test
-    void P8_parallel_threads_record_all_events() throws InterruptedException {
+    void P8_no_events_are_lost_when_tasks_run_concurrently() throws InterruptedException {
         FanOut.limit(4).withObserver(observer).forEach(IntStream.range(0, 10_000).boxed().toList(), task -> {});
 
         assertRecorded(observer).started(10_000).withinLimits().allEnded().outcomes().succeeded(10_000);
@@ -158,7 +158,7 @@ class RecordingTest {
     }
 
     @Test
-    void a_broken_assertion_shows_the_outcomes_and_the_first_failure() {
+    void a_failed_assertion_shows_the_outcomes_and_the_first_failure() {
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES).allSucceeded())
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A seed determines the order in which threads take turns, and reproduces it. */
+/** A seed determines how threads are interleaved, and the same seed reproduces that interleaving. */
 class ScheduleTest {
 
-    /** A block whose order of events a seed must reproduce. */
+    /** A block that must produce the same sequence of events whenever it runs with the same seed. */
     @FunctionalInterface
     interface Body {
         void run(FanOut policy) throws Exception;
@@ -58,7 +58,7 @@ class ScheduleTest {
 
     @ParameterizedTest
     @MethodSource("bodies")
-    void the_same_seed_gives_the_same_events_and_others_give_others(Body body) {
+    void events_are_reproducible_for_one_seed_and_vary_across_seeds(Body body) {
         Set<String> different = new HashSet<>();
         for (FanOut policy : List.of(FanOut.limit(3), FanOut.unlimited())) {
             for (long seed = 0; seed < 30; seed++) {
@@ -72,7 +72,7 @@ class ScheduleTest {
     }
 
     @Test
-    void the_same_seed_gives_the_same_choices_of_a_select() throws InterruptedException {
+    void select_makes_the_same_choices_with_the_same_seed() throws InterruptedException {
         Set<List<String>> different = new HashSet<>();
         for (long seed = 0; seed < 10; seed++) {
             List<String> choices = choices(seed);
@@ -83,7 +83,7 @@ class ScheduleTest {
         assertThat(different).hasSizeGreaterThan(2);
     }
 
-    /** Lets a task and the code around it choose among ready channels. */
+    /** Selects among ready channels, alternately on the calling thread and in a task, and returns the choices. */
     private static List<String> choices(long seed) throws InterruptedException {
         List<Channel<String>> ready = Stream.of("a", "b", "c").map(name -> {
             Channel<String> channel = Channel.unlimited();
@@ -107,7 +107,7 @@ class ScheduleTest {
                 Case.receive(ready.get(2), name -> name));
     }
 
-    /** Only runs without observers claim tasks in batches, and the pace of a thread determines the size of its batches. */
+    /** Tasks are claimed in batches only in runs without observers. The batch size depends on how fast a thread's tasks finish. */
     @Test
     void the_same_seed_gives_the_same_order_of_short_tasks_without_observers() throws InterruptedException {
         Set<List<Integer>> orders = new HashSet<>();
@@ -122,7 +122,7 @@ class ScheduleTest {
     }
 
     @Test
-    void seeds_give_all_orders_of_three_tasks_that_wait_for_nothing() throws InterruptedException {
+    void different_seeds_produce_all_six_orders_of_three_nonblocking_tasks() throws InterruptedException {
         Set<List<Integer>> orders = new HashSet<>();
         for (long seed = 0; seed < 2_000; seed++) {
             orders.add(order(seed, 3));
@@ -145,7 +145,7 @@ class ScheduleTest {
     }
 
     @Test
-    void a_failure_says_how_to_reproduce_it() {
+    void a_failure_includes_instructions_to_reproduce_it() {
         Throwable thrown = catchThrowable(() -> VirtualTime.withSeed(-2).run(() -> {
             throw new IOException("broken");
         }));
@@ -156,7 +156,7 @@ class ScheduleTest {
     }
 
     @Test
-    void exploring_finds_the_order_that_fails_and_its_seed_fails_again() {
+    void explore_finds_a_failing_schedule_and_its_seed_reproduces_the_failure() {
         Throwable thrown = catchThrowable(() -> VirtualTime.explore(10_000, ScheduleTest::failsInSomeOrders));
 
         long seed = Seeds.parse("braid.seed", thrown.getSuppressed()[0].toString().replaceAll(".*seed=(0x[0-9a-f]+),.*", "$1")).orElseThrow();
@@ -179,7 +179,7 @@ class ScheduleTest {
     }
 
     @Test
-    void exploring_stops_at_the_first_order_that_fails() {
+    void explore_stops_at_the_first_failing_schedule() {
         int[] runs = new int[1];
 
         assertThatThrownBy(() -> VirtualTime.explore(100, () -> {
@@ -192,7 +192,7 @@ class ScheduleTest {
     }
 
     @Test
-    void the_property_applies_to_runs_without_a_seed_of_their_own() throws InterruptedException {
+    void the_seed_system_property_applies_only_to_runs_without_an_explicit_seed() throws InterruptedException {
         System.setProperty("braid.seed", "0x5eed");
         try {
             assertThat(Seeds.ofSchedule("any")).isEqualTo(0x5eed);
@@ -205,7 +205,7 @@ class ScheduleTest {
     }
 
     @Test
-    void a_seed_is_read_as_it_is_printed() {
+    void a_printed_seed_can_be_parsed() {
         for (long seed : new long[] {0, 1, -1, Long.MIN_VALUE, Long.MAX_VALUE, 0x5eed}) {
             assertThat(Seeds.parse("braid.seed", new Schedule(seed).toString())).contains(seed);
             assertThat(Seeds.parse("braid.seed", " " + seed)).contains(seed);

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Scopes, and races, in virtual time. */
+/** Tests scopes and {@code race} in virtual time. */
 class ScopesInVirtualTimeTest {
 
     private static final FanOut CRAWL = FanOut.unlimited().withName("crawl");
@@ -52,13 +52,14 @@ class ScopesInVirtualTimeTest {
         CRAWL.withObserver(observer).scopeRun((Scope<RuntimeException> scope) -> visit(scope, 0, seen));
 
         assertThat(seen).hasSize(100);
-        assertThat(VirtualTime.elapsed()).isEqualTo(ofMinutes(7)); // a hundred pages are seven levels
+        assertThat(VirtualTime.elapsed()).isEqualTo(ofMinutes(7)); // a binary tree of 100 pages has seven levels
         assertRecorded(observer).started(100).allEnded().outcomes().allSucceeded();
-        assertThat(observer.recording().mostAtOnce()).isGreaterThanOrEqualTo(37); // the last level, with the tasks that have just forked it
+        // The last level has 37 pages, and the tasks that forked them may still be running.
+        assertThat(observer.recording().mostAtOnce()).isGreaterThanOrEqualTo(37);
     }
 
     @VirtualTimeTest(schedules = 50)
-    void P8_a_limit_holds_for_forks_from_inside_tasks() throws Exception {
+    void P8_the_concurrency_limit_applies_to_nested_forks() throws Exception {
         CRAWL.withLimit(5).withObserver(observer).scopeRun((Scope<RuntimeException> scope) -> visit(scope, 0, new HashSet<>()));
 
         assertRecorded(observer).withinLimits().started(100);
@@ -66,7 +67,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void P9_a_deadline_ends_a_scope_whose_tasks_go_on_forking() throws Exception {
+    void P9_a_deadline_cancels_a_scope_whose_tasks_keep_forking() throws Exception {
         Throwable thrown = catchThrowable(() -> CRAWL.withTimeout(ofMinutes(3)).withObserver(observer).scopeRun(
                 (Scope<RuntimeException> scope) -> visit(scope, 0, new HashSet<>())));
 
@@ -76,7 +77,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void a_failed_fork_is_retried_while_others_run_and_a_cancel_ends_the_rest() throws Exception {
+    void a_fork_that_succeeds_after_retries_can_cancel_the_remaining_forks() throws Exception {
         FanOut patient = CRAWL.withRetry(Retry.times(3).backoff(ofHours(1)));
 
         List<Fork<?>> forks = patient.scope((Scope<IOException> scope) -> {
@@ -97,7 +98,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @Test
-    void a_block_that_waits_for_an_endless_fork_is_reported_with_the_fork() {
+    void the_deadlock_report_identifies_the_fork_that_never_finishes() {
         assertThatThrownBy(() -> VirtualTime.run(() -> CRAWL.scopeRun((Scope<RuntimeException> scope) -> {
                     var never = new CountDownLatch(1);
                     scope.forkRun(never::await);
@@ -113,7 +114,7 @@ class ScopesInVirtualTimeTest {
     private static String race() throws InterruptedException {
         List<String> order = new ArrayList<>();
         CRAWL.forEach(List.of("a", "b", "c"), task -> {
-            Context.sleep(ofSeconds(1)); // all end at the same time: any order is right
+            Context.sleep(ofSeconds(1)); // all tasks wake at the same time, so any order is valid
             order.add(task);
         });
         return CRAWL.race(() -> respond("a"), () -> respond("b"), () -> respond("c")) + " wins after " + order;
@@ -125,7 +126,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @Test
-    void seeds_change_the_order_of_completions_and_the_winner_of_a_race_reproducibly() throws InterruptedException {
+    void the_seed_determines_the_completion_order_and_the_winner_of_a_race() throws InterruptedException {
         Map<Long, String> ends = new HashMap<>();
         for (long seed = 0; seed < 200; seed++) {
             ends.put(seed, VirtualTime.withSeed(seed).call(ScopesInVirtualTimeTest::race));
@@ -138,7 +139,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @Test
-    void exploring_finds_the_outcome_of_a_race_that_fails_a_test_and_its_seed_reproduces_it() {
+    void explore_finds_a_specific_race_outcome_and_its_seed_reproduces_it() {
         Throwable thrown = catchThrowable(() -> VirtualTime.explore(1_000, () -> assertThat(race()).isNotEqualTo("c wins after [b, c, a]")));
 
         assertThat(thrown).isInstanceOf(AssertionError.class);

@@ -14,15 +14,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** The figures in {@link FanOut#withWindow}: what input order costs when a few calls are slow, and what the remedies achieve. */
+/**
+ * Verifies the figures in the Javadoc of {@link FanOut#withWindow}: the cost of preserving input order when a few calls are slow, and the
+ * effect of each remedy.
+ */
 class SlowCallsTest {
 
     private static final FanOut POLICY = FanOut.limit(16);
 
-    /** The concurrency limit, times the ratio of a slow call to a typical one. */
+    /** A policy whose window is the concurrency limit multiplied by the ratio of a slow call's latency to the typical latency. */
     private static final FanOut WIDE = POLICY.withWindow(16 * 20);
 
-    /** Calls of 100 ms, of which a random 2 % take 2 s. */
+    /** The call latencies. Most calls take 100 ms, and a random 2% take 2 s. */
     private static final List<Duration> CALLS = new Random(1).doubles(2_000).mapToObj(p -> ofMillis(p < 0.02 ? 2_000 : 100)).toList();
 
     @VirtualTimeTest
@@ -32,13 +35,13 @@ class SlowCallsTest {
     }
 
     @VirtualTimeTest
-    void a_window_that_covers_a_slow_call_is_as_fast_as_map() throws Exception {
+    void with_a_large_enough_window_collect_and_an_ordered_stage_are_as_fast_as_map() throws Exception {
         assertThat(relativeToMap(() -> WIDE.collect(CALLS, this::call, counting()))).isEqualTo(1);
         assertThat(relativeToMap(() -> Pipeline.from(CALLS).parallel(WIDE, this::call).count())).isEqualTo(1);
     }
 
     @VirtualTimeTest
-    void completion_order_is_as_fast_as_map() throws Exception {
+    void consuming_results_in_completion_order_is_as_fast_as_map() throws Exception {
         assertThat(relativeToMap(() -> Pipeline.from(CALLS).parallelUnordered(POLICY, this::call).count())).isEqualTo(1);
         assertThat(relativeToMap(() -> {
             try (Stream<Duration> results = POLICY.stream(CALLS, this::call)) {

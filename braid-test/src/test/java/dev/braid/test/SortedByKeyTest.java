@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** How far {@code withLimitPer} looks ahead in input that is sorted by key: five hosts with 20 pages each, two at a time per host. */
+/**
+ * Tests how far {@code withLimitPer} looks ahead in input that is sorted by key. The input has five hosts with 20 pages each, and the limit
+ * is two per host.
+ */
 class SortedByKeyTest {
 
     private static final List<Integer> PAGES = IntStream.range(0, 100).boxed().toList();
@@ -69,14 +72,14 @@ class SortedByKeyTest {
     }
 
     @VirtualTimeTest
-    void P8_an_iterator_keeps_the_default_window() {
+    void P8_the_default_window_bounds_the_lookahead_for_an_iterator() {
         stopDuringTheFirstTasks(() -> crawl.forEach(PAGES.iterator(), this::fetch));
 
         assertThat(keysRead).hasValue(4 + 20);
     }
 
     @VirtualTimeTest
-    void P8_collect_keeps_the_default_window() {
+    void P8_the_default_window_bounds_the_lookahead_for_collect() {
         stopDuringTheFirstTasks(() -> crawl.collect(PAGES, this::fetch, counting()));
 
         assertThat(keysRead).hasValue(20);

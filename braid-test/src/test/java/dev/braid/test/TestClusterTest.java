@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TestClusterTest {
 
     @Test
-    void tasks_run_at_members() throws Exception {
+    void map_on_a_cluster_returns_all_results_in_order() throws Exception {
         VirtualTime.run(() -> {
             TestCluster cluster = TestCluster.of("a", "b", "c");
             List<Integer> numbers = IntStream.range(0, 1000).boxed().toList();

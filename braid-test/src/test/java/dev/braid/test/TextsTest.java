@@ -23,7 +23,7 @@ class TextsTest {
         "PT1H0.5S, 1 h 0.5 s",
         "PT49H, 49 h",
     })
-    void a_time_is_exact(Duration time, String text) {
+    void a_duration_is_formatted_without_rounding(Duration time, String text) {
         assertThat(Texts.time(time)).isEqualTo(text);
     }
 }

@@ -30,7 +30,7 @@ class VirtualTimeRunTest {
     private static final FanOut UNLIMITED = FanOut.unlimited().withName("all");
 
     @Test
-    void P9_a_deadline_of_an_hour_passes_at_once() throws InterruptedException {
+    void P9_a_one_hour_deadline_expires_without_a_real_wait() throws InterruptedException {
         Duration passed = VirtualTime.<Duration, RuntimeException>call(() -> {
             assertThatThrownBy(() -> UNLIMITED.withTimeout(Duration.ofHours(1))
                             .forEach(List.of(1, 2), task -> Context.sleep(Duration.ofHours(task * 2L))))
@@ -43,7 +43,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void P9_a_task_timeout_passes_at_once() throws InterruptedException {
+    void P9_a_task_timeout_expires_without_a_real_wait() throws InterruptedException {
         VirtualTime.run(() -> {
             List<Outcome<String>> outcomes = UNLIMITED
                     .withTaskTimeout(Duration.ofMinutes(10))
@@ -60,7 +60,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void tasks_that_sleep_end_in_order_of_time() throws InterruptedException {
+    void sleeping_tasks_finish_in_order_of_their_sleep_duration() throws InterruptedException {
         List<Integer> seconds = IntStream.range(0, 50).mapToObj(i -> (i * 37) % 50).toList();
         VirtualTime.explore(20, () -> {
             var observer = new RecordingObserver();
@@ -77,7 +77,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void P4_without_interrupts_a_sleep_ends_when_its_context_is_cancelled() throws InterruptedException {
+    void P4_cancellation_aborts_a_sleep_even_without_interrupts() throws InterruptedException {
         VirtualTime.explore(20, () -> {
             List<Throwable> seen = new ArrayList<>();
 
@@ -96,7 +96,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void P5_a_task_that_ignores_interrupts_is_reported_after_the_grace_period_and_delays_the_call() throws InterruptedException {
+    void P5_a_task_that_ignores_cancellation_is_reported_after_the_grace_period_and_delays_the_call() throws InterruptedException {
         VirtualTime.run(() -> {
             var observer = new RecordingObserver();
 
@@ -114,7 +114,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void exceptions_of_the_block_are_thrown_unchanged() {
+    void exceptions_from_the_block_are_rethrown_unchanged() {
         var checked = new IOException("checked");
         var error = new LinkageError("error");
 
@@ -145,13 +145,13 @@ class VirtualTimeRunTest {
         caller.join();
 
         assertThat(thrown.get()).satisfiesAnyOf(
-                // The interrupt may arrive in time, or when the run has already ended with a deadlock.
+                // The interrupt races with deadlock detection, so either result is possible.
                 interrupted -> assertThat(interrupted).isInstanceOf(InterruptedException.class),
                 deadlock -> assertThat(deadlock).hasMessageContaining("deadlock: no thread can run"));
     }
 
     @Test
-    void an_interrupted_caller_stays_interrupted_if_the_block_ignores_it() throws InterruptedException {
+    void the_interrupt_status_of_the_caller_is_preserved_if_the_block_does_not_clear_it() throws InterruptedException {
         Thread.currentThread().interrupt();
         boolean inside;
         try {
@@ -190,7 +190,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void threads_of_virtual_time_take_part_in_it() throws InterruptedException {
+    void threads_from_the_VirtualTime_factory_use_the_virtual_clock() throws InterruptedException {
         VirtualTime.run(() -> {
             var context = Context.current().withCancel();
             Thread canceller = VirtualTime.threads().newThread(() -> {
@@ -208,7 +208,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void P11_the_block_has_the_callers_class_loader_and_not_its_thread_locals() throws Exception {
+    void P11_the_block_inherits_the_context_class_loader_but_not_thread_locals() throws Exception {
         var local = new InheritableThreadLocal<String>();
         local.set("the caller's");
 
@@ -225,7 +225,7 @@ class VirtualTimeRunTest {
         }
     }
 
-    /** Timed waits of the JDK use the real clock. */
+    /** JDK timed waits, such as {@code Thread.sleep}, use the real clock. */
     @Test
     void a_wait_in_real_time_works_and_a_later_failure_mentions_it() {
         assertThatThrownBy(() -> VirtualTime.run(() -> {
@@ -241,9 +241,9 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void a_long_wait_in_real_time_is_no_deadlock() throws InterruptedException {
+    void a_long_wait_in_real_time_is_not_reported_as_a_deadlock() throws InterruptedException {
         String woken = VirtualTime.call(() -> {
-            Thread.sleep(1_500); // longer than the scheduler waits for a thread before it looks for timers
+            Thread.sleep(1_500); // exceeds the 1 s for which the scheduler waits before it checks for timers
             return "woken";
         });
 
@@ -266,7 +266,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void outside_of_a_block_there_is_no_virtual_time() {
+    void VirtualTime_accessors_throw_outside_a_block() {
         assertThatThrownBy(VirtualTime::elapsed)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("VirtualTime.elapsed was called outside of virtual time; call it in the block");
@@ -274,7 +274,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void time_does_not_go_back() {
+    void spend_rejects_a_negative_duration() {
         assertThatThrownBy(() -> VirtualTime.run(() -> VirtualTime.spend(Duration.ofSeconds(-1))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("VirtualTime.spend(PT-1S): the duration must not be negative");

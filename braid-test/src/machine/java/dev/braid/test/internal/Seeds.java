@@ -17,7 +17,7 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /** Returns a random seed or, if there is a base seed, the seed that it gives {@code name}. */
+    /** Returns a seed derived from the base seed and {@code name}, or a random seed if no base seed is set. */
     public static long derive(String name) {
         return property(BASE).map(base -> scramble(scramble(base) + name.hashCode())).orElseGet(() -> new SplittableRandom().nextLong());
     }
@@ -27,13 +27,13 @@ public final class Seeds {
         return property(REPLAYED).orElseGet(() -> derive(name));
     }
 
-    /** Returns the seeds of {@code count} different schedules, or only the replayed one. */
+    /** Returns the seeds of {@code count} different schedules, or only the value of {@code braid.seed} if that property is set. */
     public static List<Long> ofSchedules(String name, int count) {
         long first = derive(name);
         return property(REPLAYED).map(List::of).orElseGet(() -> LongStream.range(0, count).mapToObj(number -> first + number).toList());
     }
 
-    /** Without this, neighboring base seeds would share most of their schedules. */
+    /** Mixes the bits of a seed. Without this step, consecutive base seeds would share most of their schedules. */
     private static long scramble(long seed) {
         return new SplittableRandom(seed).nextLong();
     }
@@ -42,7 +42,7 @@ public final class Seeds {
         return parse(name, System.getProperty(name));
     }
 
-    /** Parses the value of a property: a seed in hexadecimal, as failures print it, or in decimal. */
+    /** Parses a seed from a property value, either in hexadecimal, as printed in failure reports, or in decimal. */
     public static Optional<Long> parse(String property, @Nullable String text) {
         if (text == null || text.isBlank()) {
             return Optional.empty();

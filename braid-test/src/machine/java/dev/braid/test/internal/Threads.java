@@ -13,7 +13,7 @@ final class Threads {
 
     private Threads() {}
 
-    /** Returns whether the thread belongs to a run that has no task for it. */
+    /** Returns whether the thread is an idle worker, parked because its run has no task for it. */
     static boolean isIdle(Thread thread) {
         return LockSupport.getBlocker(thread) instanceof Host.IdleWait;
     }
@@ -28,7 +28,7 @@ final class Threads {
         return thread.getName();
     }
 
-    /** Returns the threads with their states and stacks, a line for each thread and each frame. */
+    /** Formats the names, states and stack traces of the threads. */
     static String stacks(List<Thread> threads) {
         StringJoiner lines = new StringJoiner("\n");
         for (Thread thread : threads.subList(0, Math.min(MAX_THREADS, threads.size()))) {
@@ -40,7 +40,7 @@ final class Threads {
         return lines.toString();
     }
 
-    /** Returns the thread with its state and stack, a line for each frame. */
+    /** Formats the name, state and stack trace of a thread, with one line per frame. */
     static String stack(Thread thread) {
         StringJoiner lines = new StringJoiner("\n").add("    " + thread.getName() + ", " + thread.getState());
         StackTraceElement[] stack = thread.getStackTrace();

@@ -33,7 +33,7 @@ final class VirtualThreads {
         MISSING = missing;
     }
 
-    /** The JDK's flag for a thread whose monitor was released; null if this JDK has none. */
+    /** The JDK flag that marks a blocked thread whose monitor has been released, or null if this JDK has no such flag. */
     private static final @Nullable VarHandle ON_WAITING_LIST = findWaitingListFlag();
 
     /** The value of {@code Thread.NO_INHERIT_THREAD_LOCALS}: the thread inherits no thread-locals. */
@@ -58,8 +58,8 @@ final class VirtualThreads {
     }
 
     /**
-     * Returns whether the JDK is about to resume a virtual thread whose monitor was released. Its state is still {@code BLOCKED}, like the
-     * state of a thread whose monitor is held.
+     * Returns whether the JDK is about to resume a virtual thread because the monitor that it needs has been released. The thread's state
+     * does not reveal this, because it is still {@code BLOCKED}.
      */
     static boolean isUnblocking(Thread thread) {
         return ON_WAITING_LIST != null && (boolean) ON_WAITING_LIST.getVolatile(thread);
@@ -74,7 +74,10 @@ final class VirtualThreads {
         }
     }
 
-    /** Returns a message on why {@code here} cannot create such threads, and what to do: open the JDK's package, or use another JDK. */
+    /**
+     * Returns a message that explains why the module {@code here} cannot use a custom scheduler. It advises either opening
+     * {@code java.lang} or using a different JDK.
+     */
     static String explanation(@Nullable Exception missing, Module here) {
         if (!(missing instanceof IllegalAccessException)) {
             return "virtual time: JDK " + Runtime.version() + " has no ThreadBuilders.newVirtualThread(Executor, String, int, Runnable),"

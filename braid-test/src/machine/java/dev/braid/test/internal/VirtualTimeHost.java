@@ -15,21 +15,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /**
- * A host in virtual time: when no thread can run, its clock jumps to the next timer. Threads run on a {@link DeterministicScheduler}, in an
- * order that the seed determines; timers that are due run in threads among them. Hours take microseconds, and the same seed gives the same
- * run.
+ * A {@link Host} that runs in virtual time: when no thread is runnable, its clock jumps to the next timer. Threads run on a
+ * {@link DeterministicScheduler} in an order determined by the seed, and each due timer runs on its own thread on the same scheduler. Hours
+ * of virtual time take microseconds, and the same seed reproduces a run.
  */
 public final class VirtualTimeHost implements Host {
 
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
     /**
-     * The nanoseconds by which {@link #workNanos} may advance, for tasks that seem short, medium, long, or so long that their thread has to
-     * give way.
+     * The possible increments of {@link #workNanos}. They simulate tasks that are short, medium, long, or so long that their thread must
+     * yield.
      */
     private static final long[] WORK_NANOS = {0, 0, 40_000, 200_000, 3_000_000};
 
-    /** One host in this many is quick: the work of its threads hardly ever seems to take time. */
+    /** One in this many seeds produces a quick host, on which tasks almost always appear to take no time. */
     private static final int QUICK = 4;
 
     private static final int HARDLY_EVER = 1_000;
@@ -43,7 +43,8 @@ public final class VirtualTimeHost implements Host {
             new TreeSet<>(VirtualTimeHost::compareByTime);
     private final List<Throwable> uncaught = new ArrayList<>();
     private Runnable idle = () -> {};
-    private long now; // like System.nanoTime(), compare by difference: it overflows after three waits of the maximum length
+    // Compare by subtraction, as with System.nanoTime(), because this value overflows after three waits of the maximum length.
+    private long now;
     private Duration elapsed = Duration.ZERO;
     private long workNanos = 1;
     private long timersScheduled;
@@ -76,16 +77,16 @@ public final class VirtualTimeHost implements Host {
         this.quick = seed % QUICK == QUICK - 1;
     }
 
-    /** Creates a thread for {@link #run} that runs {@code caller}. */
+    /** Creates the unstarted thread that runs {@code caller}. Pass this thread to {@link #run}. */
     public Thread caller(Runnable caller) {
         return unstarted("caller", guard(caller));
     }
 
     /**
-     * Starts {@code caller}, and runs it and the threads that it starts. Returns when no thread can run and {@code caller} has ended, or no
-     * timer is left that could resume it: a deadlock.
+     * Starts {@code caller} and runs it together with the threads that it starts. Returns when no thread is runnable, and either
+     * {@code caller} has terminated or no timer is left to resume it. The latter case is a deadlock.
      *
-     * @return false if threads still ran after {@code maxSteps} steps
+     * @return false if threads were still running after {@code maxSteps} steps
      */
     public boolean run(Thread caller, long maxSteps) {
         caller.start();
@@ -151,7 +152,7 @@ public final class VirtualTimeHost implements Host {
         };
     }
 
-    // For programs on this host
+    // Methods for code that runs on this host
 
     /** Waits until {@code time} has passed. */
     public void sleep(Duration time) throws InterruptedException {
@@ -185,13 +186,13 @@ public final class VirtualTimeHost implements Host {
         return schedule(until - now, () -> LockSupport.unpark(sleeper));
     }
 
-    /** Lets {@code time} pass as if the thread computed: no other thread runs meanwhile, but timers become due. */
+    /** Advances the clock by {@code time} to simulate CPU-bound work. Timers become due, but no other thread runs in the meantime. */
     public void spend(Duration time) {
         spent += time.toNanos();
         advanceTo(now + time.toNanos());
     }
 
-    /** Returns the total time, in nanoseconds, that passed in {@link #spend}. Timers may have run late by at most that. */
+    /** Returns the total time spent in {@link #spend}, in nanoseconds. This is an upper bound on how late a timer may have fired. */
     public long spent() {
         return spent;
     }
@@ -206,24 +207,24 @@ public final class VirtualTimeHost implements Host {
         return elapsed;
     }
 
-    /** Returns whether there are timers that are due and whose actions have not ended. */
+    /** Returns whether any timer is due but has not yet finished running its action. */
     public boolean isLate() {
         return unfinishedTimers > 0;
     }
 
-    // For checks after a run
+    // Methods for checking the state after a run
 
     /** Returns how many timers are neither due nor cancelled. */
     public int pendingTimers() {
         return timers.size();
     }
 
-    /** Returns the threads that have not ended. */
+    /** Returns the threads that have not terminated. */
     public List<Thread> liveThreads() {
         return scheduler.liveThreads();
     }
 
-    /** Returns the threads that have not ended, except for idle workers. */
+    /** Returns the threads that have not terminated, except for idle workers. */
     public List<Thread> busyThreads() {
         return liveThreads().stream().filter(thread -> !Threads.isIdle(thread)).toList();
     }
@@ -238,19 +239,22 @@ public final class VirtualTimeHost implements Host {
         return Threads.stacks(busyThreads());
     }
 
-    /** Returns the first thread that was seen to wait in real time, and where. */
+    /** Returns the name and location of the first thread that was observed waiting in real time. */
     public Optional<String> timedWait() {
         return scheduler.timedWait();
     }
 
-    // Host
+    // Host implementation
 
     @Override
     public long nanoTime() {
         return now;
     }
 
-    /** The seed determines how long the work of threads seems to take, and so how many tasks they claim at once and when they give way. */
+    /**
+     * Returns a simulated work time. The seed determines how long tasks appear to take, which controls how many tasks a thread claims at
+     * once and when it yields.
+     */
     @Override
     public long workNanos() {
         if (!quick || scheduler.choose(HARDLY_EVER) == 0) {
@@ -292,7 +296,7 @@ public final class VirtualTimeHost implements Host {
     @Override
     public ThreadFactory threads(String name) {
         return work -> {
-            scheduler.mayYield(); // another thread may run before this one starts a thread
+            scheduler.mayYield(); // creating a thread is a point at which the scheduler may switch threads
             return unstarted((name.isEmpty() ? "thread" : name) + "-" + ++threadsCreated, work);
         };
     }

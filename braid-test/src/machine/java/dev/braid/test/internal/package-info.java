@@ -1,4 +1,4 @@
-/** A host in virtual time, on which a seed determines the order of threads. */
+/** A {@code Host} implementation with virtual time and seeded, deterministic thread scheduling. */
 @NullMarked
 package dev.braid.test.internal;
 

@@ -11,15 +11,18 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A host without threads for tasks: the work of each thread that a run starts is done by the thread that called the run, when it would park
- * to wait for tasks.
+ * A host that creates no real threads for tasks. When the caller of a run would park to wait for its tasks, it instead runs the work of the
+ * threads that the run has started.
  *
- * <p>A task that waits for another one can never end then. So a timer looks at the caller from time to time, and interrupts it if it waits
- * for long while only it could run the other tasks.
+ * <p>A task that waits for another task can therefore never finish. To detect this, a timer periodically checks the calling thread, and
+ * interrupts it if it stays blocked while there are tasks that only it could run.
  */
 public final class CallerThreadHost extends ForwardingHost implements AutoCloseable {
 
-    /** How often the caller must be seen to wait before that counts as a deadlock. Counted, because a debugger stops all threads. */
+    /**
+     * The number of consecutive checks that must find the caller blocked before a deadlock is reported. Counting checks instead of
+     * measuring time avoids false alarms when a debugger suspends all threads.
+     */
     private static final int LOOKS = 100;
 
     private final ThreadLocal<TaskCarrier> carriers = ThreadLocal.withInitial(TaskCarrier::new);
@@ -27,19 +30,19 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
     private final TimerChain looks = new TimerChain();
     private final long interval;
 
-    /** The number of timers that may end a wait; changed by any thread. */
+    /** The number of pending timers, any of which could wake the caller. Updated by any thread. */
     private final AtomicInteger timers = new AtomicInteger();
 
-    /** How often in a row the caller was seen to wait; used by the timer's thread. */
+    /** The number of consecutive checks that have found the caller blocked. Accessed only by the timer thread. */
     private int waits;
 
-    /** The first deadlock; written by the timer's thread. */
+    /** The error for the first deadlock that was detected. Written by the timer thread. */
     private volatile Optional<AssertionError> deadlock = Optional.empty();
 
     /**
-     * Creates a host for runs that the calling thread calls.
+     * Creates a host for runs that are started by the current thread.
      *
-     * @param patience how long a task may wait while others cannot begin
+     * @param patience how long a task may block while other tasks are waiting to start
      */
     public CallerThreadHost(Host delegate, Duration patience) {
         super(delegate);
@@ -61,12 +64,12 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         looks.schedule(SystemHost.INSTANCE, interval, this::look);
     }
 
-    /** Returns the error of a task that waited for others, if there was one. */
+    /** Returns the error for the first deadlock that was detected, if any. */
     public Optional<AssertionError> deadlock() {
         return deadlock;
     }
 
-    /** Stops looking for deadlocks. */
+    /** Stops checking for deadlocks. */
     @Override
     public void close() {
         looks.close();
@@ -87,7 +90,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         carriers.get().parkForTasks(delegate(), blocker);
     }
 
-    /** No other thread brings results, so there are no batches to wait for. */
+    /** Returns 0, because no other thread produces results and so a reader must not wait for a batch of them. */
     @Override
     public int carriers() {
         return 0;
@@ -98,7 +101,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         carriers.get().runAll();
     }
 
-    /** Runs the part in the calling thread. */
+    /** Runs the computation directly on the calling thread. */
     @Override
     public void compute(PlatformDelegate platform, Runnable part) {
         part.run();

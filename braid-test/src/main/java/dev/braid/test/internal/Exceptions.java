@@ -6,8 +6,8 @@ public final class Exceptions {
     private Exceptions() {}
 
     /**
-     * Throws {@code thrown} unchanged, although its type may not be {@code X}. Never returns; {@code throw sneakyThrow(t)} tells the
-     * compiler.
+     * Throws {@code thrown} unchanged, even if it is not an {@code X}. This method never returns; write {@code throw sneakyThrow(t)} to
+     * make that clear to the compiler.
      */
     @SuppressWarnings("unchecked")
     public static <X extends Throwable> RuntimeException sneakyThrow(Throwable thrown) throws X {

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
-/** A host that has another one do the work, except for what a subclass changes. */
+/** A host that forwards all calls to a delegate. Subclasses override the methods whose behavior they change. */
 public abstract class ForwardingHost implements Host {
 
     private final Host delegate;
@@ -16,7 +16,7 @@ public abstract class ForwardingHost implements Host {
         this.delegate = delegate;
     }
 
-    /** Returns the host that does the work. */
+    /** Returns the host to which calls are forwarded. */
     public final Host delegate() {
         return delegate;
     }

@@ -9,25 +9,28 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Does the work of other threads in one thread, which created this. */
+/** Simulates threads by queueing their work and running it on the thread that created this object, the carrier thread. */
 final class TaskCarrier {
 
     private final Thread thread = Thread.currentThread();
 
-    /** The threads that were started and whose work has not begun, the newest first. Guarded by this: timers start threads, too. */
+    /** The started threads whose work has not yet run, newest first. Guarded by this, because timers also start threads. */
     private final Deque<CarriedThread> started = new ArrayDeque<>();
 
-    /** How many threads' work is under way, one called by the other; used by {@link #thread} only. */
+    /** The number of simulated threads that are nested on the carrier thread's stack. Accessed only by {@link #thread}. */
     private int depth;
 
-    /** Whether the thread is in a task that waits for others, although none can begin; written by that thread. */
+    /** Whether the carrier thread is parked inside a task, waiting for other tasks while none is queued. Written by that thread. */
     private volatile boolean stuck;
 
     Thread thread() {
         return thread;
     }
 
-    /** Returns whether the thread waits for something that probably only it could do: to run another task, or to return to one. */
+    /**
+     * Returns whether the carrier thread is probably deadlocked: it is blocked, but only it could start a queued task or resume an
+     * enclosing task.
+     */
     boolean isDeadlocked() {
         if (thread.getState() != Thread.State.WAITING) {
             return false;
@@ -37,12 +40,12 @@ final class TaskCarrier {
         }
     }
 
-    /** Returns a factory for the threads of one run, which the calling thread is about to begin. */
+    /** Returns a thread factory for a run that the calling thread is about to start. */
     ThreadFactory threads() {
         return new RunThreads(depth);
     }
 
-    /** Does the work of started threads, or parks if there are none. */
+    /** Runs the work of queued threads, or parks if the queue is empty. */
     void parkForTasks(Host host, Object blocker) {
         if (!runThreads()) {
             stuck = depth > 0;
@@ -51,7 +54,7 @@ final class TaskCarrier {
         }
     }
 
-    /** Does the work of all started threads. */
+    /** Runs the work of queued threads until the queue is empty. */
     void runAll() {
         boolean any;
         do {
@@ -60,8 +63,8 @@ final class TaskCarrier {
     }
 
     /**
-     * Does the work of all started threads of one run, the newest; returns false if there is none. Runs that the current task began come
-     * first: otherwise the next task of the run around it would run before this one has ended.
+     * Runs all queued threads of the run that most recently started a thread, or returns false if the queue is empty. Runs nested in the
+     * current task take priority. Otherwise the enclosing run's next task would start before the current task has finished.
      */
     private boolean runThreads() {
         CarriedThread next = next(candidate -> candidate.run.depth >= depth);
@@ -74,7 +77,8 @@ final class TaskCarrier {
         RunThreads run = next.run;
         while (next != null) {
             run(next);
-            next = next(candidate -> candidate.run == run); // even if that run has ended, so that nothing keeps it in memory
+            // Drain the run's threads even if it has finished, so that the queue does not keep the run reachable.
+            next = next(candidate -> candidate.run == run);
         }
         return true;
     }
@@ -90,7 +94,7 @@ final class TaskCarrier {
         return null;
     }
 
-    /** Does the work of {@code carried}, and leaves the calling thread as it was. */
+    /** Runs the work of {@code carried}, and then restores the calling thread's name, context class loader and interrupt status. */
     private void run(CarriedThread carried) {
         String name = thread.getName();
         ClassLoader loader = thread.getContextClassLoader();
@@ -131,7 +135,7 @@ final class TaskCarrier {
         }
     }
 
-    /** A thread that never runs: when it is started, its work is left to the carrier. */
+    /** A simulated thread. Starting it only queues its work for the carrier thread. */
     private final class CarriedThread extends Thread {
 
         final RunThreads run;

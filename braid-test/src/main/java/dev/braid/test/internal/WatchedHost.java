@@ -8,24 +8,24 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 
-/** A host that tracks its threads, timers and callbacks, and reports the ones that are left. */
+/** A host that tracks its threads, timers and callbacks in order to report leaks. */
 public final class WatchedHost extends ForwardingHost {
 
-    /** The maximum number of pauses, each at least {@link #PAUSE_NANOS} long, to wait for threads that are about to end. */
+    /** How many times to pause, for at least {@link #PAUSE_NANOS} each time, while waiting for threads that are about to exit. */
     private static final int MAX_PAUSES = 5_000;
 
     private static final long PAUSE_NANOS = 1_000_000;
 
-    /** The threads that were created and have not ended. */
+    /** The threads that were created and have not terminated. */
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     /** The timers that are neither due nor cancelled. */
     private final Set<Object> timers = ConcurrentHashMap.newKeySet();
 
-    /** The actions given to {@link #execute} that have not ended. Their threads are not tracked. */
+    /** The actions passed to {@link #execute} that have not finished. Their threads are not tracked. */
     private final Set<Object> callbacks = ConcurrentHashMap.newKeySet();
 
-    /** Whether {@link #nanoTime} was called; written by its callers. */
+    /** Whether {@link #nanoTime} has been called. Set by any thread that calls it. */
     private volatile boolean clockRead;
 
     public WatchedHost(Host delegate) {
@@ -38,11 +38,13 @@ public final class WatchedHost extends ForwardingHost {
     }
 
     /**
-     * Describes the threads, timers and callbacks that are left, after waiting for threads that are about to end. Empty if none are left.
+     * Waits for threads that are about to exit, and then describes the leaked threads, timers and callbacks. Returns an empty string if
+     * nothing leaked.
      */
     public String describeLeaks() {
         boolean interrupted = Thread.interrupted();
-        List<Thread> busyThreads = busyThreads(); // not read again after the loop, because an idle worker may wake up to exit
+        // Report the last snapshot from the loop. A later snapshot could include an idle worker that has woken up only to exit.
+        List<Thread> busyThreads = busyThreads();
         for (int pauses = 0; pauses < MAX_PAUSES && !(busyThreads.isEmpty() && callbacks.isEmpty()); pauses++) {
             delegate().giveWay(PAUSE_NANOS);
             busyThreads = busyThreads();

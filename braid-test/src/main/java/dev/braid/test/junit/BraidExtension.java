@@ -25,13 +25,13 @@ public final class BraidExtension implements InvocationInterceptor {
     public void interceptTestTemplateMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
         if (AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), VirtualTimeTest.class)) {
-            invocation.proceed(); // it runs in virtual time already, with the seed of the invocation
+            invocation.proceed(); // SchedulesProvider already runs this invocation in virtual time, with its own seed
         } else {
             runInVirtualTime(invocation, context);
         }
     }
 
-    /** Names the seed after the invocation, so that the repetitions of a test differ under a base seed too. */
+    /** Derives the seed from the invocation's ID, so that each repetition of a test gets a different seed even with a base seed. */
     private static void runInVirtualTime(Invocation<@Nullable Void> invocation, ExtensionContext context) throws Exception {
         VirtualTime.withSeed(Seeds.ofSchedule(context.getUniqueId())).run(() -> Invocations.proceed(invocation));
     }

@@ -4,7 +4,7 @@ import dev.braid.test.internal.Exceptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
 
-/** Proceeds with JUnit's invocations from blocks that cannot declare {@code Throwable}. */
+/** Calls {@code Invocation.proceed()} from lambdas that cannot declare {@code Throwable}. */
 final class Invocations {
 
     private Invocations() {}

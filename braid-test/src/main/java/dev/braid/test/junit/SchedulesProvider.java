@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Provides one invocation for each order in which a {@link VirtualTimeTest} runs. */
+/** Provides one invocation of a {@link VirtualTimeTest} for each schedule. */
 final class SchedulesProvider implements TestTemplateInvocationContextProvider {
 
     @Override
@@ -36,9 +36,9 @@ final class SchedulesProvider implements TestTemplateInvocationContextProvider {
     }
 
     /**
-     * One invocation. It is skipped if an earlier one has failed.
+     * The invocation for one schedule. It is skipped if an earlier invocation has failed.
      *
-     * @param failed the first order that failed; shared by all invocations of the test
+     * @param failed the first schedule that failed, shared by all invocations of the test
      */
     private record SeedInvocation(Schedule schedule, AtomicReference<@Nullable Schedule> failed)
             implements TestTemplateInvocationContext, InvocationInterceptor, ExecutionCondition, TestWatcher {

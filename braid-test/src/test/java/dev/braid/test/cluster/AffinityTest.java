@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tasks that run at the member with their data. */
+/** Tests {@code withAffinity}, which runs each task on the member that owns its key. */
 @ExtendWith(Journal.class)
 class AffinityTest {
 
@@ -33,7 +33,7 @@ class AffinityTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void each_task_runs_at_the_owner_of_its_key_and_waits_for_a_slot_there() throws Exception {
+    void each_task_runs_on_the_owner_of_its_key_even_if_it_must_wait_for_a_slot() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
         Map<String, List<Integer>> groups = cluster.groupByOwner(numbers(30));
 
@@ -45,7 +45,7 @@ class AffinityTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void one_task_for_each_group_runs_at_its_owner_even_if_the_owner_responds_late() throws Exception {
+    void the_task_for_each_key_group_runs_on_its_owner_even_if_the_owner_responds_late() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
         cluster.hang("b");
         BackgroundThread.startAfter(ofSeconds(1), () -> cluster.resume("b"));
@@ -57,7 +57,7 @@ class AffinityTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_tasks_of_a_lost_owner_run_elsewhere() throws Exception {
+    void tasks_run_on_another_member_if_the_owner_of_their_key_is_lost() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b");
         List<Integer> keys = cluster.groupByOwner(numbers(10)).get("a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.kill("a"));
@@ -66,7 +66,7 @@ class AffinityTest {
     }
 
     @VirtualTimeTest(schedules = 1)
-    void a_key_function_for_another_element_type_is_logged_once() throws Exception {
+    void a_key_function_with_the_wrong_element_type_is_logged_once() throws Exception {
         var mismatched = CALLS.toleratingAll().on(Members.ofSlots(2, "a")).withAffinity(String::length);
 
         List<String> lines = LogLines.record(() -> assertThat(mismatched.map(numbers(3), AffinityTest::workASecond)).isEmpty());
@@ -74,16 +74,16 @@ class AffinityTest {
         assertThat(lines).singleElement().asString().contains("withAffinity does not accept the element's type");
     }
 
-    /** On a slow link the time shows how many bytes were sent. */
+    /** The link is throttled, so the elapsed time reveals how many bytes were sent. */
     @VirtualTimeTest(schedules = 5)
-    void tasks_that_wait_for_a_busy_owner_are_not_sent_again_and_again() throws Exception {
+    void tasks_that_wait_for_a_busy_owner_are_not_resent_repeatedly() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b", "c", "d", "e", "f", "g", "h");
         cluster.slow(cluster.groupByOwner(List.of("hot")).keySet().iterator().next(), 1_000_000);
 
         CALLS.on(cluster).withAffinity(_ -> "hot").map(Collections.nCopies(60, new byte[200_000]), _ -> Journal.work(ofSeconds(1)));
 
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(45));
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest(schedules = 10)
@@ -92,7 +92,7 @@ class AffinityTest {
     }
 
     @Test
-    void without_members_keys_have_no_owner() {
+    void groupByOwner_throws_if_the_cluster_has_no_members() {
         assertThatThrownBy(() -> TestCluster.of().groupByOwner(List.of("order-7")))
                 .isInstanceOf(EngineException.class)
                 .hasMessage("the key order-7 has no owner because the cluster has no members");

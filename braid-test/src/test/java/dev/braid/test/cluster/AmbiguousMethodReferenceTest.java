@@ -14,7 +14,10 @@ import java.io.Serializable;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** A class deserializes all its references to one method with the types of the first (JDK-8208752). */
+/**
+ * If a class contains several references to the same method, the JDK deserializes all of them with the parameter types of the first
+ * reference (JDK-8208752).
+ */
 class AmbiguousMethodReferenceTest {
 
     private interface Shape extends Serializable {
@@ -53,7 +56,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void the_second_type_is_rejected_with_the_remedy_in_every_call() throws Exception {
+    void a_second_reference_with_a_different_type_is_rejected_with_advice_on_every_call() throws Exception {
         assertThat(remote().map(List.of("x"), SHOW_STRING)).containsExactly("<x>");
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> remote().outcomes(List.of(1), SHOW_INTEGER))
@@ -64,7 +67,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void the_remedies_work() throws Exception {
+    void lambdas_or_a_single_shared_reference_avoid_the_ambiguity() throws Exception {
         RemoteFunction<Object, String, Exception> shared = String::valueOf;
 
         assertThat(remote().map(List.of("x"), text -> show(text))).containsExactly("<x>");

@@ -27,14 +27,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clusters with a secret: mismatches, restarts, and repeated or altered messages. */
+/** Tests clusters that require a secret, including mismatched secrets, restarts, and replayed or altered messages. */
 @ExtendWith(Journal.class)
 class AuthenticationTest {
 
     private static final ClusterSecret SECRET = ClusterSecret.of("a".repeat(32).getBytes(UTF_8), "right.key");
     private static final ClusterSecret OTHER = ClusterSecret.of("b".repeat(32).getBytes(UTF_8), "wrong.key");
 
-    /** Records all messages, and lets a test intercept some. */
+    /** An engine that records all messages and lets a test intercept requests. */
     private static final class RecordingEngine extends Engine {
 
         final Map<String, TaskServer> servers = new TreeMap<>();
@@ -105,7 +105,7 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void a_caller_with_another_secret_is_rejected() {
+    void a_caller_with_a_different_secret_is_rejected() {
         assertMismatch(
                 TestCluster.ofSecret(SECRET, "a").newCaller(OTHER),
                 "a rejected the cluster secret in wrong.key",
@@ -118,12 +118,12 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void a_caller_with_a_secret_does_not_fall_back_for_a_member_without() {
+    void a_caller_with_a_secret_refuses_to_use_a_member_that_has_no_secret() {
         assertMismatch(TestCluster.of("a").newCaller(SECRET), "restart it with the cluster secret in right.key", "this member has none");
     }
 
     @VirtualTimeTest
-    void mismatched_members_fail_no_call_while_one_has_the_secret() throws Exception {
+    void a_call_succeeds_as_long_as_one_member_has_the_matching_secret() throws Exception {
         var engine = new RecordingEngine("c");
         engine.start("a", null);
         engine.start("b", OTHER);
@@ -132,7 +132,7 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void a_member_that_restarts_with_another_secret_is_reported_until_it_is_fixed() throws Exception {
+    void calls_fail_after_a_member_restarts_with_a_different_secret_until_the_secret_is_restored() throws Exception {
         var engine = new RecordingEngine("a");
         run(engine, 1);
 
@@ -159,7 +159,7 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void restarting_the_only_member_fails_no_call() throws Exception {
+    void calls_survive_a_restart_of_the_only_member() throws Exception {
         var engine = new RecordingEngine("a");
         BackgroundThread.startAfter(ofSeconds(1), () -> engine.start("a", SECRET));
 
@@ -171,14 +171,14 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void replays_at_all_members_do_not_restart_running_tasks() throws Exception {
+    void replaying_requests_to_all_members_does_not_restart_running_tasks() throws Exception {
         var engine = new RecordingEngine("a", "b", "c");
 
         assertEachRunsOnce(engine, 12, engine::replayEverywhere);
     }
 
     @VirtualTimeTest
-    void replays_start_nothing_after_the_call_after_the_session_is_forgotten_or_after_a_restart() throws Exception {
+    void replaying_a_finished_call_starts_no_tasks_even_after_session_expiry_or_a_restart() throws Exception {
         var engine = new RecordingEngine("a", "b");
         run(engine, 4);
         Journal.clear();
@@ -193,21 +193,21 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void a_forged_refusal_fails_no_task() throws Exception {
+    void a_forged_rejection_does_not_fail_any_task() throws Exception {
         var engine = new RecordingEngine("a");
 
         assertEachRunsOnce(engine, 8, () -> engine.intercept(1, (member, _) -> engine.servers.get(member).answer(new byte[0])));
     }
 
     @VirtualTimeTest
-    void a_series_of_forged_refusals_restarts_no_task() throws Exception {
+    void repeated_forged_rejections_do_not_restart_any_task() throws Exception {
         var engine = new RecordingEngine("a", "b");
 
         assertEachRunsOnce(engine, 4, () -> engine.intercept(30, (member, _) -> engine.servers.get(member).answer(new byte[0])));
     }
 
     @VirtualTimeTest
-    void replayed_challenges_and_responses_restart_no_task() throws Exception {
+    void replayed_challenges_and_responses_do_not_restart_any_task() throws Exception {
         var engine = new RecordingEngine("a", "b");
 
         assertEachRunsOnce(engine, 4, () -> {
@@ -217,7 +217,7 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
-    void requests_that_reach_the_wrong_member_restart_no_task() throws Exception {
+    void requests_delivered_to_the_wrong_member_do_not_restart_any_task() throws Exception {
         var engine = new RecordingEngine("a", "b");
 
         assertEachRunsOnce(engine, 4, () -> engine.intercept(20, (_, request) -> engine.servers.get("a").answer(request)));

@@ -4,7 +4,7 @@ import dev.braid.Context;
 import dev.braid.test.VirtualTime;
 import java.time.Duration;
 
-/** Threads that do something in virtual time while a test goes on. */
+/** Starts threads that run in virtual time, concurrently with the test. */
 final class BackgroundThread {
 
     private BackgroundThread() {}
@@ -14,7 +14,7 @@ final class BackgroundThread {
         void run() throws Exception;
     }
 
-    /** Starts a thread. An exception fails the test. */
+    /** Starts a thread that runs {@code action}. Any exception is rethrown on that thread as an {@link AssertionError}. */
     static Thread start(Action action) {
         Thread thread = VirtualTime.threads().newThread(() -> {
             try {
@@ -27,7 +27,7 @@ final class BackgroundThread {
         return thread;
     }
 
-    /** Starts a thread that begins with a pause. */
+    /** Starts a thread that sleeps for {@code pause} and then runs {@code action}. */
     static Thread startAfter(Duration pause, Action action) {
         return start(() -> {
             Context.sleep(pause);

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages that are late, lost, repeated, or overtake each other. */
+/** Tests a network that delays, loses, duplicates and reorders messages. */
 class BadNetworkTest {
 
     private static Integer work(Integer number) throws Exception {
@@ -29,7 +29,7 @@ class BadNetworkTest {
     }
 
     @VirtualTimeTest(schedules = 40)
-    void messages_that_overtake_others_delay_no_task() throws Exception {
+    void reordered_messages_do_not_delay_any_task() throws Exception {
         List<Duration> starts = CALLS.on(TestCluster.of("a", "b", "c")).map(numbers(6), _ -> {
             Duration start = VirtualTime.elapsed();
             Context.sleep(ofMillis(200));
@@ -41,7 +41,7 @@ class BadNetworkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 20})
-    void each_task_runs_once(int faultPercentage) throws Exception {
+    void each_task_runs_exactly_once_despite_network_faults(int faultPercentage) throws Exception {
         for (Schedule schedule : VirtualTime.schedules(20)) {
             Journal.clear();
             schedule.run(() -> {
@@ -50,14 +50,14 @@ class BadNetworkTest {
                 assertThat(CALLS.on(engine).map(numbers(30), BadNetworkTest::work)).isEqualTo(numbers(30));
 
                 assertThat(Journal.entries()).hasSize(30);
-                Context.sleep(ofSeconds(2)); // for late messages
+                Context.sleep(ofSeconds(2)); // lets in-flight messages arrive
             });
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 20})
-    void a_cancel_reaches_tasks_that_are_on_their_way(int faultPercentage) throws Exception {
+    void cancellation_also_stops_tasks_that_are_still_in_transit(int faultPercentage) throws Exception {
         for (Schedule schedule : VirtualTime.schedules(20)) {
             Journal.clear();
             schedule.run(() -> {

@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Engines that do not keep to their contract, or do what others do not. */
+/** Tests engines that violate their contract or behave in unusual ways. */
 class BrokenEngineTest {
 
     private static final List<Integer> NUMBERS = numbers(9);
 
-    /** What goes wrong. */
+    /** The ways in which the engine violates its contract. */
     enum Fault {
         MEMBERS_THROWS,
         MEMBERS_IS_NULL,
@@ -36,7 +36,7 @@ class BrokenEngineTest {
         SEND_IS_NULL
     }
 
-    /** A member that answers in the calling thread. */
+    /** An engine with an injectable fault and one member, which responds on the calling thread. */
     private static final class BreakingEngine extends Engine {
 
         private final TaskServer server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
@@ -81,7 +81,7 @@ class BrokenEngineTest {
 
     @ParameterizedTest
     @EnumSource
-    void tasks_end_after_an_engine_was_broken_for_a_while(Fault fault) throws Exception {
+    void tasks_complete_after_a_temporary_engine_fault(Fault fault) throws Exception {
         VirtualTime.run(() -> {
             var engine = new BreakingEngine(null);
             BackgroundThread.start(() -> {
@@ -96,7 +96,7 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void a_member_is_asked_again_after_a_lost_request_though_no_call_lasts_long() throws Exception {
+    void a_member_is_contacted_again_after_a_lost_request_even_if_all_calls_are_short() throws Exception {
         Map<String, TaskServer> servers = Map.of("a", RepeatingEngine.server(), "b", RepeatingEngine.server());
         Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
             boolean isLost = member.equals("b") && VirtualTime.elapsed().isZero();
@@ -114,7 +114,7 @@ class BrokenEngineTest {
         assertThat(times.getLast()).as("with the slots of both members").isLessThan(ofMillis(40));
     }
 
-    /** Has a member that answers, and one that speaks another version of the protocol. */
+    /** An engine with one normal member and one member that uses a different protocol version. */
     private static final class MixedEngine extends Engine {
 
         private final TaskServer server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
@@ -136,7 +136,7 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void a_member_with_another_version_of_Braid_is_named_once_and_seldom_asked() throws Exception {
+    void a_member_with_a_different_protocol_version_is_logged_once_and_rarely_contacted() throws Exception {
         var engine = new MixedEngine();
 
         List<String> lines = LogLines.record(() -> CALLS.on(engine).map(numbers(40), BrokenEngineTest::work));
@@ -147,7 +147,7 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void if_the_engine_says_that_no_member_can_run_tasks_the_call_fails_at_once_with_its_reason() throws Exception {
+    void the_call_fails_immediately_with_the_reason_if_the_engine_reports_every_member_as_unusable() throws Exception {
         var server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
         Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
             boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
@@ -162,8 +162,10 @@ class BrokenEngineTest {
         assertThat(CALLS.on(engine).map(numbers(1), number -> number)).as("after the repair").containsExactly(0);
     }
 
-    /** Has two members. After {@link #repeatNext}, it first repeats the request when it receives a response of "a", and
-     * waits until it has. */
+    /**
+     * An engine with two members. Once {@link #repeatNext} is set, it handles the next response from "a" by resending the request on
+     * another thread and waiting for that thread.
+     */
     private static final class RepeatingEngine extends Engine {
 
         private final Map<String, TaskServer> servers = Map.of("a", server(), "b", server());
@@ -200,11 +202,11 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void a_member_holds_no_lock_while_the_engine_takes_its_response() throws Exception {
+    void a_member_holds_no_lock_while_it_passes_a_response_to_the_engine() throws Exception {
         var engine = new RepeatingEngine();
         Thread draining = BackgroundThread.startAfter(ofMillis(40), () -> {
             engine.repeatNext = true;
-            engine.servers.get("a").drain(ofSeconds(5)); // so it returns the tasks that come now
+            engine.servers.get("a").drain(ofSeconds(5)); // a draining member hands back newly arriving tasks
         });
         Stream<Integer> slowly = NUMBERS.stream().peek(_ -> RepeatingEngine.join(BackgroundThread.startAfter(ofMillis(15), () -> {})));
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that respond, but fail their tasks at once. */
+/** Tests broken members, which respond normally but fail every task immediately. */
 @ExtendWith(Journal.class)
 class BrokenMemberTest {
 
@@ -49,12 +49,12 @@ class BrokenMemberTest {
     // Retries
 
     @VirtualTimeTest(schedules = 3)
-    void with_one_retry_no_task_fails() throws Exception {
+    void one_retry_is_enough_to_survive_a_broken_member() throws Exception {
         assertThat(CALLS.withRetry(Retry.times(1)).on(cluster(10)).map(numbers(400), BROKEN_AT_M0)).hasSize(400);
     }
 
     @VirtualTimeTest(schedules = 10)
-    void retries_also_move_with_hedges_resources_and_shared_limits() throws Exception {
+    void retries_move_to_another_member_even_with_hedging_resources_or_shared_limits() throws Exception {
         FanOut retried = CALLS.withRetry(Retry.times(1));
 
         assertThat(retried.withHedge(Hedge.after(ofSeconds(9))).on(cluster(2)).map(numbers(12), BROKEN_AT_M0)).containsOnly("m1");
@@ -63,7 +63,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_retry_around_a_call_of_one_task_moves_too() throws Exception {
+    void a_local_retry_of_a_single_task_remote_call_also_moves_to_another_member() throws Exception {
         TestCluster cluster = cluster(2);
 
         List<String> members = FanOut.limit(8)
@@ -74,7 +74,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void retries_return_to_a_member_only_after_trying_all() throws Exception {
+    void retries_try_every_member_before_reusing_any() throws Exception {
         CALLS.withRetry(Retry.times(4)).on(cluster(3)).outcomes(numbers(9), _ -> workUnless(true));
 
         for (int index : numbers(9)) {
@@ -84,7 +84,7 @@ class BrokenMemberTest {
         }
     }
 
-    // Resting
+    // Avoiding broken members
 
     @ParameterizedTest
     @CsvSource({"2, 1", "10, 1", "10, 3"})
@@ -99,7 +99,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 3)
-    void a_rest_outlasts_the_call_and_applies_only_to_the_function_that_fails() throws Exception {
+    void a_broken_member_is_avoided_across_calls_but_only_for_the_function_that_fails() throws Exception {
         TestCluster cluster = cluster(3);
         for (int call = 0; call < 60; call++) {
             CALLS.on(cluster).outcomes(numbers(3), BROKEN_AT_M0);
@@ -119,7 +119,7 @@ class BrokenMemberTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"all", "a random third", "a stretch", "the second half"})
-    void tasks_that_fail_everywhere_rest_nobody(String failing) throws Exception {
+    void no_member_is_considered_broken_if_the_failures_do_not_depend_on_the_member(String failing) throws Exception {
         List<String> log = LogLines.record(() -> VirtualTime.withSeed(1).run(() -> {
             var outcomes = CALLS.on(cluster(5)).outcomes(numbers(400), number -> workUnless(switch (failing) {
                 case "a random third" -> new SplittableRandom(number).nextInt(3) == 0;
@@ -136,7 +136,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void the_owner_of_a_key_keeps_its_tasks_and_their_retries() throws Exception {
+    void affinity_keeps_tasks_and_retries_on_the_key_owner_even_if_it_is_broken() throws Exception {
         TestCluster cluster = cluster(3);
         CALLS.on(cluster).outcomes(numbers(50), BROKEN_AT_M0);
         Journal.clear();
@@ -148,7 +148,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void the_last_suitable_member_gets_all_tasks_even_if_it_was_resting() throws Exception {
+    void the_last_remaining_member_gets_all_tasks_even_if_it_is_considered_broken() throws Exception {
         TestCluster cluster = cluster(2);
         CALLS.on(cluster).outcomes(numbers(40), BROKEN_AT_M0);
         cluster.kill("m1");
@@ -160,16 +160,16 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest
-    void a_failure_names_its_member() {
+    void a_failure_identifies_the_member_on_which_it_occurred() {
         assertThatThrownBy(() -> CALLS.on(cluster(3)).map(numbers(3), BROKEN_AT_M0))
                 .hasMessage("disk full")
                 .hasStackTraceContaining(" at m0");
     }
 
-    // Cases in which a broken member still attracted most tasks
+    // Edge cases in which a broken member could attract most of the tasks
 
     @VirtualTimeTest
-    void probes_do_not_use_up_a_run_of_long_tasks() throws Exception {
+    void probing_a_broken_member_does_not_consume_all_remaining_tasks_when_tasks_are_long() throws Exception {
         var outcomes = CALLS.on(cluster(2))
                 .outcomes(numbers(28), _ -> Members.current().equals("m0") ? workUnless(true) : Journal.work(ofMinutes(2)));
 
@@ -200,11 +200,11 @@ class BrokenMemberTest {
             }
         });
 
-        assertThat(Journal.countByMember().get("m0")).isLessThan(75); // its share is 45
+        assertThat(Journal.countByMember().get("m0")).isLessThan(75); // an even share would be 45 tasks
     }
 
     @VirtualTimeTest(schedules = 3)
-    void calls_that_need_different_amounts_of_a_resource_share_what_they_learn() throws Exception {
+    void calls_that_need_different_amounts_of_a_resource_share_their_record_of_broken_members() throws Exception {
         TestCluster cluster = Members.numbered(2, MemberProfile.ofSlots(4).withResource("memory", 1_000));
 
         FanOut.limit(4)
@@ -213,9 +213,12 @@ class BrokenMemberTest {
         assertThat(Journal.countByMember().get("m0")).isLessThan(20);
     }
 
-    /** The command declines jobs at full members this way. As successes, they made the only member with a free slot look broken. */
+    /**
+     * The {@code braid} command declines a job on a full member in this way. If declined jobs counted as successes, the only member with a
+     * free slot could look broken by comparison.
+     */
     @VirtualTimeTest(schedules = 3)
-    void a_task_that_cancels_itself_is_neither_a_success_nor_a_failure_of_its_member() throws Exception {
+    void a_task_that_cancels_itself_counts_as_neither_a_success_nor_a_failure_for_its_member() throws Exception {
         List<String> log = LogLines.record(() -> {
             for (boolean othersFail : List.of(false, true)) {
                 CALLS.withLimit(1).on(cluster(2)).outcomes(numbers(40), _ -> {

@@ -17,7 +17,7 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.List;
 
-/** Objects of users whose own methods throw. */
+/** Tests user objects whose methods throw during serialization or deserialization. */
 class BrokenObjectsTest {
 
     private static final class UnwritableException extends RuntimeException {
@@ -33,7 +33,7 @@ class BrokenObjectsTest {
 
         private static final long serialVersionUID = 1;
 
-        @SuppressWarnings({"serial", "UnusedVariable"}) // so that it cannot be sent
+        @SuppressWarnings({"serial", "UnusedVariable"}) // this field makes the exception unserializable
         private final Object notSerializable = new Object();
 
         @Override
@@ -43,7 +43,7 @@ class BrokenObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_exception_whose_methods_throw_fails_its_task_alone() throws Exception {
+    void an_exception_whose_methods_throw_fails_only_its_own_task() throws Exception {
         assertOutcomes(CALLS.on(TestCluster.of("a")).outcomes(List.of(0, 1, 2, 3), number -> switch (number) {
                     case 1 -> throw new UnwritableException();
                     case 2 -> throw new StacklessException();
@@ -64,14 +64,14 @@ class BrokenObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_element_whose_methods_throw_is_rejected_by_name() {
+    void an_element_whose_writeObject_throws_is_rejected_with_its_task_name() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(0, new UnwritableElement()), element -> element))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("calls/1 cannot be sent to other machines: java.lang.IllegalStateException: cannot be written");
     }
 
     @VirtualTimeTest
-    void a_result_whose_methods_throw_fails_its_task_by_name() {
+    void a_result_whose_writeObject_throws_is_reported_with_its_task_name() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(0), _ -> new UnwritableElement()))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("the result of calls/0 cannot be sent");
@@ -92,7 +92,7 @@ class BrokenObjectsTest {
     }
 
     @VirtualTimeTest
-    void a_function_that_cannot_be_read_fails_the_call_at_once_however_long_the_reason() {
+    void a_function_that_fails_to_deserialize_fails_the_call_promptly_even_with_a_huge_error_message() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(0), new LongTextFunction()))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("no member can run it");

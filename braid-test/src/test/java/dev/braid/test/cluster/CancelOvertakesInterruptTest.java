@@ -20,18 +20,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A task that begins while its run is being cancelled ends the run at the members. They may answer before the cancel has reached the threads
- * of the other tasks at the caller; the InterruptedException from a member is no failure then.
+ * If a task starts while its run is being cancelled, it stops the run on the members. The members may then respond before the cancellation
+ * has reached the caller's threads for the other tasks. In that case, an {@code InterruptedException} from a member must not count as a
+ * failure.
  */
 class CancelOvertakesInterruptTest {
 
     private static final String CANCELLER = "canceller";
 
     @VirtualTimeTest(schedules = 20)
-    void P6_a_task_that_its_member_ends_before_its_thread_is_interrupted_is_cancelled() throws Exception {
+    void P6_a_task_counts_as_cancelled_if_its_member_stops_it_before_the_local_thread_is_interrupted() throws Exception {
         var observer = new RecordingObserver();
         RemoteFanOut calls = CALLS.withObserver(observer)
-                .withLimitPer(number -> number, 1) // so that only the task itself calls the affinity function
+                .withLimitPer(number -> number, 1) // ensures that the affinity function is called only from the task itself
                 .on(TestCluster.of("a"))
                 .withAffinity(CancelOvertakesInterruptTest::holdSecond);
         var context = ScopedValue.where(Host.CURRENT, withSlowCanceller(Host.CURRENT.get())).call(() -> Context.current().withCancel());
@@ -53,7 +54,7 @@ class CancelOvertakesInterruptTest {
         return number;
     }
 
-    /** Returns a host on which the canceller stands still wherever threads may switch. */
+    /** Returns a host that pauses the cancelling thread at every point where threads may switch. */
     private static Host withSlowCanceller(Host host) {
         return (Host) Proxy.newProxyInstance(Host.class.getClassLoader(), new Class<?>[] {Host.class}, (_, method, arguments) -> {
             if (method.getName().equals("mayYield") && Thread.currentThread().getName().equals(CANCELLER)) {

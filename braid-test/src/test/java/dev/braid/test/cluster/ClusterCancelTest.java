@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A cancel reaches the tasks at the members. */
+/** Cancellation propagates to the tasks that are running on members. */
 @ExtendWith(Journal.class)
 class ClusterCancelTest {
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the cluster. */
     private static TestCluster clusterOfTasks;
 
     /** Fails in task 3 after a second; the other tasks run until they are cancelled. */
@@ -49,7 +49,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void P1_the_call_returns_when_the_tasks_at_the_members_have_cleaned_up() {
+    void P1_the_call_waits_for_remote_tasks_to_finish_their_cleanup() {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         assertThatThrownBy(() -> CALLS.on(cluster).forEach(numbers(6), number -> Journal.record(() -> {
@@ -66,7 +66,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void P1_an_interrupt_of_the_caller_ends_the_tasks_at_the_members() throws Exception {
+    void P1_interrupting_the_caller_cancels_the_remote_tasks() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
         Thread caller = Thread.currentThread();
         VirtualTime.threads().newThread(() -> {
@@ -85,7 +85,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void P5_a_task_without_interrupts_sees_the_cancel_in_its_context() {
+    void P5_without_interrupts_a_remote_task_sees_cancellation_through_its_context() {
         TestCluster cluster = Members.ofSlots(4, "a");
 
         assertThatThrownBy(() -> CALLS.withoutInterrupts().on(cluster).forEach(numbers(4), number -> Journal.record(() -> {
@@ -105,7 +105,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void P5_a_task_that_ignores_the_cancel_is_reported_at_the_caller() {
+    void P5_a_remote_task_that_ignores_cancellation_is_reported_as_stuck_on_the_caller() {
         TestCluster cluster = Members.ofSlots(4, "a");
         var observer = new RecordingObserver();
 
@@ -135,7 +135,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void closing_a_stream_ends_the_tasks_at_the_members() {
+    void closing_a_stream_cancels_the_remote_tasks() {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         try (Stream<Integer> results = CALLS.on(cluster).stream(numbers(100), number -> Journal.record(() -> {
@@ -150,7 +150,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest
-    void a_member_out_of_reach_delays_the_end_by_12_seconds_and_is_reported() {
+    void an_unreachable_member_delays_a_cancelled_call_by_12_seconds_and_is_logged() {
         TestCluster cluster = Members.ofSlots(2, "a", "b");
         clusterOfTasks = cluster;
 
@@ -181,7 +181,7 @@ class ClusterCancelTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void an_action_that_blocks_after_a_cancel_holds_up_no_other_call() throws Exception {
+    void a_blocking_onCancel_action_does_not_delay_other_calls() throws Exception {
         TestCluster cluster = TestCluster.of("a");
 
         assertThatThrownBy(() -> CALLS.on(cluster).forEach(numbers(3), ClusterCancelTest::failWithSlowAction))
@@ -189,7 +189,7 @@ class ClusterCancelTest {
 
         assertThat(CALLS.on(cluster).map(numbers(3), number -> number)).isEqualTo(numbers(3));
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
-        Context.sleep(ofMinutes(1)); // until the actions have ended
+        Context.sleep(ofMinutes(1)); // lets the onCancel actions finish
     }
 
     @VirtualTimeTest
@@ -197,7 +197,7 @@ class ClusterCancelTest {
         var engine = new LossyEngine(1, 0);
 
         Stream<Integer> _ = CALLS.on(engine).stream(numbers(3), number -> number);
-        Context.sleep(ofMinutes(1)); // a timer that was left would fail the test
+        Context.sleep(ofMinutes(1)); // the test also fails if a timer is still pending after this
 
         assertThat(engine.requests()).isZero();
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each form gives the same answer on a cluster as in this JVM, from each source, and in whatever way it ends. */
+/** Every form produces the same result on a cluster as it does locally, for every kind of input and every way of terminating. */
 class ClusterFormsTest {
 
     enum Form {
@@ -66,7 +66,7 @@ class ClusterFormsTest {
         }
     }
 
-    /** A task that ends at a time of its own, so that the order of ends is the same on a cluster. */
+    /** A task with a unique duration, so that the completion order is the same locally and on a cluster. */
     record Step(int number, String result) implements Serializable {
 
         String run() throws IOException, InterruptedException {
@@ -92,7 +92,7 @@ class ClusterFormsTest {
         PARTIAL_AT_DEADLINE(FanOut.unlimited().withTimeout(ofMillis(500)).withPartialOnDeadline(), "a", "b", "c"),
         INTERRUPT(FanOut.unlimited(), "a", "b", "c");
 
-        @SuppressWarnings("ImmutableEnumChecker") // immutable
+        @SuppressWarnings("ImmutableEnumChecker") // FanOut is immutable
         private final FanOut policy;
 
         @SuppressWarnings("ImmutableEnumChecker") // never modified after construction
@@ -114,7 +114,7 @@ class ClusterFormsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void a_form_gives_the_same_result_as_in_this_JVM(Form form, Source source, End end) throws Exception {
+    void each_form_produces_the_same_result_on_a_cluster_as_locally(Form form, Source source, End end) throws Exception {
         List<Object> local = VirtualTime.call(() -> result(form, source, end, FanOut.class, end.policy));
         List<Object> remote = VirtualTime.call(
                 () -> result(form, source, end, RemoteFanOut.class, end.policy.on(TestCluster.of("a", "b", "c"))));
@@ -122,7 +122,7 @@ class ClusterFormsTest {
         assertThat(remote).isEqualTo(local);
     }
 
-    /** Returns what the caller gets, in its order; an exception is the last of it. */
+    /** Returns the results that the caller receives, in order, followed by any exception and by the caller's interrupt status. */
     private static List<Object> result(Form form, Source source, End end, Class<?> type, Object policy) throws Exception {
         List<Object> received = new ArrayList<>();
         Thread interrupter = interrupter(end);
@@ -151,7 +151,7 @@ class ClusterFormsTest {
                 Context.sleep(ofMillis(end == End.INTERRUPT ? 300 : 60_000));
                 caller.interrupt();
             } catch (InterruptedException e) {
-                // the call has ended
+                // the call finished first, so there is nothing to interrupt
             }
         });
         interrupter.start();
@@ -183,7 +183,10 @@ class ClusterFormsTest {
         }
     }
 
-    /** Returns a value that equals that of another run: exceptions have no equality, and tell of stacks. */
+    /**
+     * Converts a result into a value that can be compared across runs. Exceptions do not implement {@code equals}, and they contain stack
+     * details that differ between runs.
+     */
     private static Object comparable(Object result) {
         return switch (result) {
             case null -> "null";
@@ -199,7 +202,7 @@ class ClusterFormsTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void the_threads_that_read_an_iterator_stay_alive_until_its_end() throws Exception {
+    void the_threads_that_read_an_iterator_stay_alive_until_it_is_exhausted() throws Exception {
         List<Thread> readers = new ArrayList<>();
         Stream<Integer> slow = Stream.generate(() -> {
             assertThatCode(() -> Context.sleep(ofMillis(100))).doesNotThrowAnyException();

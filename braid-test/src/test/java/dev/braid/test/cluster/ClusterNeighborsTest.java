@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** A slow task holds back no other. */
+/** A slow task on a cluster does not delay other tasks. */
 class ClusterNeighborsTest {
 
     @VirtualTimeTest(schedules = 20)
-    void P7_a_result_arrives_within_100_ms_while_a_neighbor_still_runs() throws Exception {
+    void P7_a_result_arrives_within_100_ms_while_a_slow_task_is_running_on_the_same_member() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(4, "a");
         List<Duration> delays = new ArrayList<>();
 
@@ -55,7 +55,7 @@ class ClusterNeighborsTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void the_first_tasks_go_to_all_members() throws Exception {
+    void the_first_tasks_are_spread_across_all_members() throws Exception {
         TestCluster cluster = Members.ofSlots(64, "a", "b", "c");
 
         List<String> members = FanOut.unlimited().on(cluster).map(Collections.nCopies(30, 1), _ -> {
@@ -67,7 +67,7 @@ class ClusterNeighborsTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_run_begins_at_once_beside_one_whose_tasks_take_long() throws Exception {
+    void a_run_starts_immediately_even_while_another_run_has_long_tasks() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(4, "a");
 
         FanOut.unlimited().all(
@@ -84,7 +84,7 @@ class ClusterNeighborsTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void a_message_carries_many_short_tasks() throws Exception {
+    void short_tasks_are_batched_into_few_messages() throws Exception {
         var engine = new CountingEngine();
 
         CALLS.on(engine).forEach(numbers(4_000), _ -> Context.sleep(ofMillis(1)));
@@ -92,7 +92,7 @@ class ClusterNeighborsTest {
         assertThat(engine.requests).isLessThan(4_000 / 20);
     }
 
-    /** One member with 8 slots. */
+    /** An engine that counts the requests to its only member, which has 8 slots. */
     private static final class CountingEngine extends Engine {
 
         private final TaskServer server = new TaskServer(8, ClusterNeighborsTest.class.getClassLoader(), null);

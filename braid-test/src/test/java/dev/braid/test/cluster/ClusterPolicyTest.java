@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a policy says holds for all members together. */
+/** A policy's options apply across the whole cluster rather than per member. */
 @ExtendWith(Journal.class)
 class ClusterPolicyTest {
 
@@ -70,7 +70,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void P8_tasks_with_equal_keys_keep_to_their_limit_across_members() throws Exception {
+    void P8_the_per_key_limit_applies_across_members() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
         CALLS.withLimitPer((Integer number) -> number % 3, 2).on(cluster).map(numbers(18), ClusterPolicyTest::workASecond);
@@ -119,7 +119,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void permits_are_held_at_the_caller_while_members_run_the_tasks() throws Exception {
+    void the_caller_holds_the_permits_while_members_run_the_tasks() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
         List<Integer> inUse = CALLS.withPermits(PERMITS).on(cluster).map(numbers(6), number -> Journal.record(() -> {
@@ -133,14 +133,14 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void a_cost_function_runs_at_the_caller_and_receives_the_values_of_a_map() throws Exception {
+    void a_cost_function_runs_on_the_caller_and_receives_the_values_of_a_map() throws Exception {
         FanOut weighted = CALLS.withPermits(PERMITS.weighing(String::length));
 
         assertThat(weighted.on(Members.ofSlots(4, "a")).map(Map.of(1, "ab"), _ -> PERMITS.inUse())).containsEntry(1, 2);
     }
 
     @VirtualTimeTest
-    void a_rate_holds_for_all_members_together() throws Exception {
+    void a_rate_limit_applies_across_all_members() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
         CALLS.withRate(Rate.of(1, ofSeconds(1))).on(cluster).map(numbers(5), ClusterPolicyTest::workASecond);
@@ -154,7 +154,7 @@ class ClusterPolicyTest {
     // Attempts
 
     @VirtualTimeTest
-    void a_retry_receives_the_results_that_the_members_functions_return() throws Exception {
+    void a_retry_predicate_receives_the_results_of_remote_functions() throws Exception {
         Set<Object> received = ConcurrentHashMap.newKeySet();
         var remote = CALLS.withRetry(Retry.times(1).onResult(result -> !received.add(result))).on(Members.ofSlots(4, "a", "b"));
 
@@ -211,7 +211,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_hedge_runs_at_another_member_and_the_slower_attempt_is_cancelled() throws Exception {
+    void a_hedged_attempt_runs_on_another_member_and_the_slower_attempt_is_cancelled() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
         List<String> results = CALLS.withHedge(ofSeconds(1)).on(cluster).map(List.of("x", "y"), task -> Journal.record(() -> {
@@ -234,7 +234,7 @@ class ClusterPolicyTest {
     // Deadline
 
     @VirtualTimeTest(schedules = 20)
-    void P9_the_deadline_cancels_the_tasks_at_the_members() {
+    void P9_the_deadline_cancels_the_remote_tasks() {
         TestCluster cluster = Members.ofSlots(1, "a", "b");
 
         assertThatThrownBy(() -> CALLS.withTimeout(ofMillis(1_500)).on(cluster).map(numbers(6), ClusterPolicyTest::workASecond))
@@ -253,7 +253,7 @@ class ClusterPolicyTest {
     // Results and reports
 
     @VirtualTimeTest
-    void P8_a_slow_reader_of_a_stream_holds_up_new_tasks() throws Exception {
+    void P8_a_slow_stream_reader_applies_backpressure() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         try (Stream<Integer> results = CALLS.withLimit(3).withWindow(5).on(cluster).stream(numbers(100), ClusterPolicyTest::workASecond)) {
@@ -265,7 +265,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void P7_collect_holds_back_a_window_of_results_behind_a_slow_task() throws Exception {
+    void P7_collect_runs_at_most_one_window_ahead_of_a_slow_task() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         List<Integer> results = CALLS.withLimit(3).withWindow(5).on(cluster).collect(
@@ -281,7 +281,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void observers_see_a_run_as_if_its_tasks_ran_here() throws Exception {
+    void observers_see_a_remote_run_as_if_it_were_local() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
         var observer = new RecordingObserver();
 
@@ -305,7 +305,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void discarded_results_are_closed_at_the_caller() {
+    void discarded_results_are_closed_on_the_caller() {
         TestCluster cluster = TestCluster.of("a", "b");
         Connection.CLOSED.clear();
 
@@ -328,7 +328,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void P8_slow_tasks_are_taken_from_an_iterator_as_members_have_slots() throws Exception {
+    void P8_with_slow_tasks_an_iterator_is_read_only_as_slots_become_free() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
         var taken = new AtomicInteger();
 
@@ -342,7 +342,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void P8_a_bounded_number_of_quick_tasks_is_taken_ahead_from_a_billion() throws Exception {
+    void P8_with_short_tasks_the_read_ahead_on_a_huge_iterator_is_bounded() throws Exception {
         TestCluster cluster = TestCluster.of("a", "b");
         var taken = new AtomicInteger();
         var maxAhead = new AtomicInteger();

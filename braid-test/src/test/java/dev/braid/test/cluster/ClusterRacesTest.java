@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Members die, hang and join at random moments, in many orders of threads. */
+/** Members crash, hang and join at random times, under many thread schedules. */
 class ClusterRacesTest {
 
     private static final int SCHEDULES = 200;
@@ -31,7 +31,7 @@ class ClusterRacesTest {
         });
     }
 
-    /** Runs {@code disturbance} beside a run of 40 tasks, and checks that each has one outcome, its own result. */
+    /** Runs {@code disturbance} concurrently with 40 tasks, and checks that each task has exactly one outcome with the correct result. */
     private static void assertAllSucceedDespite(Consumer<Disturbance> disturbance) throws Exception {
         for (Schedule schedule : VirtualTime.schedules(SCHEDULES)) {
             Journal.clear();
@@ -46,14 +46,14 @@ class ClusterRacesTest {
                 assertThat(outcomes).isEqualTo(numbers(40).stream().map(number -> new Outcome.Success<>(number)).toList());
                 assertThat(observer.recording().ended()).hasSize(40);
                 disturber.join();
-                Context.sleep(ofSeconds(1)); // a member that was out of reach may only now hear that its tasks are not needed
+                Context.sleep(ofSeconds(1)); // gives a previously unreachable member time to learn that its tasks are no longer needed
             });
         }
     }
 
     private record Disturbance(TestCluster cluster, Random random) {
 
-        /** Waits for a moment of the run, which takes about 300 ms. */
+        /** Sleeps for a random part of the run, which takes about 300 ms in total. */
         void pause() {
             sleep(ofMillis(random.nextInt(150)));
         }
@@ -68,7 +68,7 @@ class ClusterRacesTest {
     }
 
     @Test
-    void each_task_has_one_result_though_two_members_die() throws Exception {
+    void each_task_has_exactly_one_result_even_if_two_members_crash() throws Exception {
         assertAllSucceedDespite(disturbance -> {
             disturbance.pause();
             disturbance.cluster.kill("a");
@@ -78,7 +78,7 @@ class ClusterRacesTest {
     }
 
     @Test
-    void each_task_has_one_result_though_members_restart_under_their_names() throws Exception {
+    void each_task_has_exactly_one_result_even_if_members_restart_with_the_same_names() throws Exception {
         assertAllSucceedDespite(disturbance -> {
             for (String member : List.of("a", "b")) {
                 disturbance.pause();
@@ -92,7 +92,7 @@ class ClusterRacesTest {
     }
 
     @Test
-    void each_task_has_one_result_though_members_hang_for_a_while() throws Exception {
+    void each_task_has_exactly_one_result_even_if_members_hang_temporarily() throws Exception {
         assertAllSucceedDespite(disturbance -> {
             disturbance.pause();
             disturbance.cluster.hang("a");
@@ -106,7 +106,7 @@ class ClusterRacesTest {
     }
 
     @Test
-    void P1_no_task_runs_after_a_cancel_at_any_moment() throws Exception {
+    void P1_no_task_outlives_a_call_that_is_cancelled_at_a_random_time() throws Exception {
         for (Schedule schedule : VirtualTime.schedules(SCHEDULES)) {
             Journal.clear();
             schedule.run(() -> {

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A rate holds for the moments at which functions start on members, and no token is wasted for that. */
+/** A rate limit applies to the times at which tasks actually start on members, and enforcing this wastes no tokens. */
 @ExtendWith(Journal.class)
 class ClusterRateTest {
 
@@ -55,7 +55,7 @@ class ClusterRateTest {
         }
     }
 
-    /** Each allows 10 attempts per second. */
+    /** Different rate limits, each of which allows 10 attempts per second. */
     enum Pace {
         WINDOW, BUCKET, WEIGHTED, WITH_QUOTA;
 
@@ -96,12 +96,12 @@ class ClusterRateTest {
         return maxStarts;
     }
 
-    /** Allows for the 20 ms that count as network jitter. */
+    /** Returns the peak number of starts in any 980 ms, which is one second minus the 20 ms allowed for network jitter. */
     private static long maxStartsPerSecond() {
         return maxStartsIn(ofMillis(980));
     }
 
-    /** The service does not answer between seconds 2 and 15. */
+    /** Simulates a call to a service that stalls from 2 s to 15 s. */
     private static void callStallingService(Integer number) throws Exception {
         long now = VirtualTime.elapsed().toMillis();
         Journal.work(ofMillis(now >= 2_000 && now < 15_000 ? 15_000 - now : 20));
@@ -115,7 +115,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @MethodSource("policies")
     @InVirtualTime
-    void the_rate_holds_after_a_stall(Needs needs, Pace pace) throws Exception {
+    void the_rate_limit_prevents_a_burst_after_a_stall(Needs needs, Pace pace) throws Exception {
         needs.of(pace.policy(), cluster()).forEach(numbers(150), ClusterRateTest::callStallingService);
 
         assertThat(maxStartsPerSecond()).isEqualTo(10);
@@ -125,7 +125,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @MethodSource("policies")
     @InVirtualTime
-    void the_rate_holds_for_reruns(Needs needs, Pace pace) throws Exception {
+    void the_rate_limit_applies_to_reruns_after_a_member_crashes(Needs needs, Pace pace) throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
 
@@ -138,7 +138,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource
     @InVirtualTime
-    void the_rate_of_local_tasks_holds_for_the_reruns_of_their_remote_tasks(Pace pace) throws Exception {
+    void the_rate_limit_of_a_local_task_applies_to_reruns_of_its_nested_remote_task(Pace pace) throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
 
@@ -152,7 +152,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @CsvSource({"RESOURCE, WINDOW", "RESOURCE, BUCKET", "SHARED_LIMIT, WINDOW", "SHARED_LIMIT, BUCKET"})
     @InVirtualTime
-    void the_rate_holds_after_waiting_for_another_caller(Needs needs, Pace pace) throws Exception {
+    void the_rate_limit_prevents_a_burst_after_waiting_for_another_caller(Needs needs, Pace pace) throws Exception {
         TestCluster cluster = cluster();
         occupyAll(needs, cluster, ofSeconds(10));
 
@@ -165,7 +165,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @MethodSource("policies")
     @InVirtualTime
-    void the_rate_holds_for_tasks_that_are_in_transit_while_members_hang(Needs needs, Pace pace) throws Exception {
+    void the_rate_limit_prevents_a_burst_when_hung_members_resume(Needs needs, Pace pace) throws Exception {
         needs.of(pace.policy(), clusterThatHangs()).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
 
         assertThat(Journal.entries()).hasSize(100);
@@ -176,7 +176,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource
     @InVirtualTime
-    void the_rate_of_local_tasks_holds_for_remote_tasks_that_are_in_transit_while_members_hang(Pace pace) throws Exception {
+    void the_rate_limit_of_local_tasks_prevents_a_burst_of_nested_remote_tasks_when_hung_members_resume(Pace pace) throws Exception {
         TestCluster cluster = clusterThatHangs();
 
         pace.policy().forEach(numbers(100), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofMillis(20))));
@@ -210,7 +210,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource(names = {"RESOURCE", "SHARED_LIMIT"})
     @InVirtualTime
-    void a_task_that_waits_is_charged_to_a_quota_once_and_from_its_start(Needs needs) throws Exception {
+    void a_queued_task_is_charged_to_a_quota_only_once_at_its_actual_start_time(Needs needs) throws Exception {
         TestCluster cluster = cluster();
         occupyAll(needs, cluster, ofSeconds(10));
 
@@ -221,7 +221,7 @@ class ClusterRateTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void a_task_that_waits_respects_a_pause_and_leaves_its_resources_to_others() throws Exception {
+    void a_queued_task_obeys_a_paused_rate_limit_and_frees_its_resources_meanwhile() throws Exception {
         TestCluster cluster = cluster();
         Rate rate = Rate.slidingWindow(100, ofHours(1));
         occupyAll(Needs.RESOURCE, cluster, ofSeconds(5));
@@ -256,7 +256,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource(names = {"RESOURCE", "SHARED_LIMIT"})
     @InVirtualTime
-    void P9_the_deadline_ends_a_wait_for_new_tokens_and_frees_the_reservations(Needs needs) throws Exception {
+    void P9_the_deadline_aborts_a_wait_for_new_tokens_and_releases_the_reservations(Needs needs) throws Exception {
         TestCluster cluster = cluster();
         occupyAll(needs, cluster, ofSeconds(10));
         RemoteFanOut policy = needs.of(Pace.WINDOW.policy().withTimeout(ofMillis(10_400)), cluster);
@@ -271,12 +271,12 @@ class ClusterRateTest {
     void short_tasks_are_still_sent_in_advance_on_a_slow_network() throws Exception {
         CALLS.withRate(Rate.of(1_000, ofSeconds(1))).on(new LossyEngine(1, 0)).forEach(numbers(1_000), _ -> {});
 
-        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // one task per slot and round trip would take 10 s
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // sending one task per slot per round trip would take 10 s
         Context.sleep(ofSeconds(1));
     }
 
     @VirtualTimeTest(schedules = 5)
-    void a_daily_bucket_is_charged_once_if_tasks_overtake_each_other() throws Exception {
+    void each_task_consumes_only_one_token_of_a_daily_bucket_even_if_tasks_start_out_of_order() throws Exception {
         TestCluster cluster = Members.numbered(3, MemberProfile.ofSlots(8).withResource("gpu", 1));
         RemoteFanOut policy = Needs.RESOURCE.of(CALLS.withRate(Rate.of(100, ofHours(24)).burst(100)), cluster);
 
@@ -288,7 +288,8 @@ class ClusterRateTest {
     @ParameterizedTest
     @CsvSource({"PT1M, PT1S", "PT1H, PT0S"})
     @InVirtualTime
-    void a_rerun_does_not_wait_for_a_quota_that_the_local_task_may_need_for_other_work(Duration period, Duration before) throws Exception {
+    void a_rerun_takes_no_token_from_the_enclosing_task_if_the_quota_is_hourly_or_other_work_came_first(
+            Duration period, Duration before) throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofSeconds(2), () -> cluster.kill("m0"));
 
@@ -303,7 +304,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource(names = {"SLOT", "RESOURCE", "SHARED_LIMIT"})
     @InVirtualTime
-    void the_rate_of_local_tasks_holds_when_their_remote_tasks_have_waited_for_a_member(Needs needs) throws Exception {
+    void the_rate_limit_of_local_tasks_prevents_a_burst_of_nested_remote_tasks_when_a_member_joins(Needs needs) throws Exception {
         TestCluster cluster = TestCluster.of();
         BackgroundThread.startAfter(ofSeconds(5), () -> Members.start(cluster, "a", MemberProfile.ofSlots(16).withResource("gpu", 16)));
 
@@ -314,7 +315,7 @@ class ClusterRateTest {
     }
 
     @VirtualTimeTest
-    void a_very_high_rate_does_not_exempt_reruns_from_a_lower_one() throws Exception {
+    void reruns_obey_the_lower_of_two_rate_limits_even_if_the_other_is_very_high() throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
 

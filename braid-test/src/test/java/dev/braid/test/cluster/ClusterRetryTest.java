@@ -20,7 +20,7 @@ class ClusterRetryTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @VirtualTimeTest
-    void the_caller_discards_the_last_result_and_gets_it_in_the_failure() {
+    void when_retries_are_exhausted_the_last_result_is_discarded_and_included_in_the_exception() {
         FanOut policy = FanOut.limit(1).withRetry(ALWAYS_REJECTING).handlingDiscarded(String.class, events::add);
 
         var failure = catchThrowableOfType(
@@ -35,7 +35,7 @@ class ClusterRetryTest {
     }
 
     @VirtualTimeTest
-    void a_failure_at_a_member_arrives_without_its_unserializable_result() {
+    void a_remote_RetriesExhaustedException_arrives_without_its_unserializable_last_result() {
         var failure = catchThrowableOfType(
                 RetriesExhaustedException.class,
                 () -> FanOut.limit(1).on(TestCluster.of("a")).map(List.of(1), ClusterRetryTest::retryAtMember));
@@ -45,7 +45,7 @@ class ClusterRetryTest {
     }
 
     @VirtualTimeTest
-    void the_listener_runs_at_the_caller_with_the_values_that_the_task_sees() throws Exception {
+    void the_retry_listener_runs_on_the_caller_and_sees_the_propagated_scoped_values() throws Exception {
         Retry retry = Retry.times(1).onResult(_ -> true).onRetry((attempt, _, _) -> events.add(TENANT.get() + " " + attempt));
 
         ScopedValue.where(TENANT, "acme")

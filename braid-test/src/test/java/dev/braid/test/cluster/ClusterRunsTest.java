@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Several runs on one cluster, beside and inside of each other. */
+/** Tests concurrent and nested runs on one cluster. */
 @ExtendWith(Journal.class)
 class ClusterRunsTest {
 
     private static final FanOut OUTER = FanOut.unlimited().withName("outer");
     private static final FanOut INNER = FanOut.unlimited().withName("inner");
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the cluster. */
     private static TestCluster clusterOfTasks;
 
     private static Integer sumBelow(Integer number) throws InterruptedException {
@@ -64,7 +64,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest
-    void P2_the_deadline_of_a_nested_run_arrives_as_what_it_is() {
+    void P2_a_DeadlineExceededException_from_a_nested_run_reaches_the_caller_intact() {
         clusterOfTasks = TestCluster.of("a");
 
         assertThatThrownBy(() -> OUTER.on(clusterOfTasks).map(List.of(1), _ -> INNER.withTimeout(ofSeconds(1)).map(List.of(1), each -> {
@@ -75,7 +75,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void P9_a_nested_run_has_the_deadline_of_the_outer_one() {
+    void P9_a_nested_run_inherits_the_deadline_of_the_outer_run() {
         clusterOfTasks = Members.ofSlots(4, "a", "b");
 
         assertThatThrownBy(() -> OUTER.withTimeout(ofSeconds(2)).on(clusterOfTasks).map(List.of(1), _ -> INNER.on(clusterOfTasks)
@@ -112,7 +112,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest
-    void a_run_with_slow_tasks_leaves_slots_to_others() throws Exception {
+    void a_run_with_slow_tasks_does_not_starve_other_runs() throws Exception {
         clusterOfTasks = TestCluster.ofSlots(1, "a");
 
         FanOut.unlimited().all(
@@ -140,7 +140,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest
-    void no_run_is_left_soon_after_a_call() throws Exception {
+    void runs_on_members_are_cleaned_up_shortly_after_the_call() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(2, "a", "b");
 
         INNER.on(cluster).map(numbers(10), number -> number);
@@ -151,7 +151,7 @@ class ClusterRunsTest {
     }
 
     @VirtualTimeTest
-    void large_elements_and_results_arrive() throws Exception {
+    void large_elements_and_results_are_transferred_as_copies() throws Exception {
         TestCluster cluster = TestCluster.ofSlots(2, "a", "b");
         List<byte[]> pages = Collections.nCopies(10, new byte[700_000]);
 

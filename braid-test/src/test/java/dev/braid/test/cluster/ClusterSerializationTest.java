@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** What travels between a caller and the members, and what is rejected. */
+/** Tests which objects can be serialized between a caller and the members, and how the others are rejected. */
 class ClusterSerializationTest {
 
     private static final ScopedValue<Object> USER = ScopedValue.newInstance();
@@ -36,7 +36,7 @@ class ClusterSerializationTest {
 
     private record Job(String name, Connection connection) implements Serializable {}
 
-    /** A cluster to which nothing may be sent. */
+    /** An engine that throws if anything is sent through it. */
     private static final class NoEngine extends Engine {
 
         @Override
@@ -57,7 +57,7 @@ class ClusterSerializationTest {
     // Before anything is sent
 
     @VirtualTimeTest
-    void a_function_that_uses_an_object_that_cannot_travel_is_rejected() {
+    void a_function_that_captures_an_unserializable_object_is_rejected() {
         var connection = new Connection();
 
         assertRejected(() -> CALLS.on(new NoEngine()).map(List.of(1), _ -> connection.hashCode()))
@@ -66,7 +66,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_function_that_uses_this_is_rejected_with_the_class_of_this() {
+    void a_function_that_captures_an_unserializable_enclosing_instance_is_rejected_with_its_class_name() {
         assertRejected(() -> CALLS.on(new NoEngine()).forEach(List.of(1), number -> instanceMethod(number)))
                 .hasMessageContaining(getClass().getName() + " is not serializable");
     }
@@ -76,7 +76,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void an_element_is_rejected_with_the_field_that_cannot_travel() {
+    void the_error_for_an_unserializable_element_identifies_the_field() {
         List<Job> jobs = List.of(new Job("a", new Connection()));
 
         assertRejected(() -> CALLS.on(new NoEngine()).map(jobs, Job::name))
@@ -86,7 +86,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void an_element_inside_of_others_is_found() {
+    void an_unserializable_object_is_detected_inside_nested_collections() {
         List<Object> nested = List.of("a", List.of(Map.of("key", Optional.of(new Connection()))));
 
         assertRejected(() -> CALLS.on(new NoEngine()).outcomes(nested, Object::toString))
@@ -95,7 +95,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_value_of_a_map_is_rejected_but_its_key_may_be_anything() throws Exception {
+    void the_values_of_an_input_map_must_be_serializable_but_its_keys_need_not_be() throws Exception {
         var key = new Connection();
 
         assertRejected(() -> CALLS.on(new NoEngine()).map(Map.of("a", new Connection()), Object::hashCode))
@@ -104,26 +104,26 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_stream_is_rejected_where_it_is_made() {
+    void stream_rejects_an_unserializable_element_before_the_first_read() {
         assertRejected(() -> CALLS.on(new NoEngine()).stream(List.of(new Connection()), _ -> 1))
                 .hasMessageContaining(Connection.class.getName());
     }
 
     @VirtualTimeTest
-    void a_scoped_value_that_cannot_travel_is_rejected() {
+    void an_unserializable_scoped_value_is_rejected() {
         assertRejected(() -> ScopedValue.where(USER, new Connection())
                         .call(() -> CALLS.on(new NoEngine()).withScopedValue(() -> USER).map(List.of(1), number -> number)))
                 .hasMessageContaining(Connection.class.getName());
     }
 
     @VirtualTimeTest
-    void scoped_values_of_the_policy_are_rejected_with_the_way_to_name_them() {
+    void withScopedValues_is_rejected_with_advice_to_use_withScopedValue_on_the_remote_policy() {
         assertRejected(() -> CALLS.withScopedValues(USER).on(new NoEngine()).map(List.of(1), number -> number))
                 .hasMessageContaining("on(engine).withScopedValue(");
     }
 
     @VirtualTimeTest
-    void a_propagator_whose_state_cannot_travel_is_rejected_by_name() {
+    void the_error_for_an_unserializable_snapshot_identifies_the_propagator() {
         var propagator = new Propagator() {
             @Override
             public Snapshot capture() {
@@ -142,7 +142,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_propagator_that_captures_an_object_that_cannot_travel_is_rejected() {
+    void a_propagator_that_captures_an_unserializable_object_is_rejected() {
         var connection = new Connection();
         Propagator propagator = () -> (Propagator.Snapshot & Serializable) () -> {
             Objects.requireNonNull(connection);
@@ -156,7 +156,7 @@ class ClusterSerializationTest {
     // While tasks run
 
     @VirtualTimeTest
-    void an_element_of_an_iterator_that_cannot_travel_fails_alone() throws Exception {
+    void an_unserializable_element_from_an_iterator_fails_only_its_own_task() throws Exception {
         List<Object> elements = Arrays.asList(1, new Connection(), 3);
 
         List<Outcome<String>> outcomes = CALLS.on(TestCluster.of("a")).outcomes(elements.iterator(), Object::toString);
@@ -170,7 +170,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_result_that_cannot_travel_fails_its_task_alone() throws Exception {
+    void an_unserializable_result_fails_only_its_own_task() throws Exception {
         List<Outcome<Object>> outcomes =
                 CALLS.on(TestCluster.of("a")).outcomes(List.of(0, 1, 2), number -> number == 1 ? new Job("x", new Connection()) : number);
 
@@ -213,7 +213,7 @@ class ClusterSerializationTest {
 
         private static final long serialVersionUID = 1;
 
-        @SuppressWarnings({"serial", "UnusedVariable"}) // not serializable, and so not sent
+        @SuppressWarnings({"serial", "UnusedVariable"}) // this field makes the exception unserializable
         private final Connection connection = new Connection();
 
         ConnectionException(String message) {
@@ -230,7 +230,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void P2_the_exception_arrives_with_its_type_its_state_and_the_stack_of_the_member() {
+    void P2_a_remote_exception_keeps_its_type_fields_and_stack_trace() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(7), ClusterSerializationTest::failOnDisk))
                 .isInstanceOfSatisfying(DiskException.class, e -> assertThat(e.disk).isEqualTo(7))
                 .hasMessage("disk on fire")
@@ -240,7 +240,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void P2_an_exception_that_cannot_travel_is_replaced_by_one_that_says_so() {
+    void P2_an_unserializable_exception_is_replaced_by_an_EngineException_that_describes_it() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(7), ClusterSerializationTest::failOnConnection))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining(ConnectionException.class.getName() + ": connection 7 on fire")
@@ -250,7 +250,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void P2_an_error_arrives_as_an_error() {
+    void P2_a_remote_Error_is_rethrown_unwrapped() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(7), _ -> {
                     throw new StackOverflowError("deep");
                 }))
@@ -261,7 +261,7 @@ class ClusterSerializationTest {
     // Context
 
     @VirtualTimeTest
-    void P11_a_named_scoped_value_is_found_by_tasks() throws Exception {
+    void P11_a_declared_scoped_value_propagates_to_remote_tasks() throws Exception {
         List<String> found = ScopedValue.where(USER, "ann")
                 .call(() -> CALLS.on(TestCluster.of("a", "b")).withScopedValue(() -> USER).map(List.of(1, 2), number -> USER.get() + " " + number));
 
@@ -269,12 +269,12 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void P11_a_named_scoped_value_without_a_binding_is_unbound_in_tasks() throws Exception {
+    void P11_a_declared_scoped_value_that_is_unbound_stays_unbound_in_remote_tasks() throws Exception {
         assertThat(CALLS.on(TestCluster.of("a")).withScopedValue(() -> USER).map(List.of(1), _ -> USER.isBound())).containsExactly(false);
     }
 
     @VirtualTimeTest
-    void P11_a_propagator_sets_its_state_at_the_members() throws Exception {
+    void P11_a_propagator_applies_its_snapshot_on_the_members() throws Exception {
         Propagator language = () -> {
             String captured = LANGUAGE.get();
             return (Propagator.Snapshot & Serializable) () -> {
@@ -290,7 +290,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void P9_a_task_sees_the_time_that_remains() throws Exception {
+    void P9_a_remote_task_sees_the_time_remaining_until_the_deadline() throws Exception {
         List<Long> remaining = CALLS.withTimeout(ofSeconds(10)).withLimit(1).on(TestCluster.of("a")).map(List.of(1, 2), _ -> {
             Context.sleep(ofSeconds(3));
             return Context.current().remaining().orElseThrow().toMillis();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The engine's filter and the JVM's both apply, at members and at the caller. */
+/** Both the engine's deserialization filter and the JVM-wide filter apply, on members as well as on the caller. */
 @ExtendWith(Journal.class)
 class DeserializationFilterTest {
 
@@ -50,7 +50,7 @@ class DeserializationFilterTest {
         };
     }
 
-    /** Sends the value from {@code source} as an element, and then as a result. */
+    /** Asserts that the value returned by {@code source} is rejected both as an element and as a result. */
     private static void assertRejected(Engine engine, RemoteFunction<String, Object, Exception> source, String... words) {
         assertThatThrownBy(() -> CALLS.on(engine).map(List.of(source.apply("")), _ -> "ran"))
                 .isInstanceOf(EngineException.class)
@@ -76,7 +76,7 @@ class DeserializationFilterTest {
     }
 
     @VirtualTimeTest
-    void a_rejected_exception_is_replaced_by_its_text() {
+    void a_rejected_exception_is_replaced_by_an_EngineException_that_describes_it() {
         assertExceptionReplaced(engine("!java.lang.ArithmeticException"));
     }
 
@@ -96,7 +96,7 @@ class DeserializationFilterTest {
     }
 
     @VirtualTimeTest
-    void a_path_passes_an_allowlist_that_does_not_name_the_class_of_the_platform() throws Exception {
+    void a_Path_is_accepted_even_if_the_allowlist_omits_its_platform_specific_class() throws Exception {
         assertThat(CALLS.on(engine("dev.braid.**;java.**;!*")).map(List.of(Path.of("a")), path -> path)).containsExactly(Path.of("a"));
     }
 

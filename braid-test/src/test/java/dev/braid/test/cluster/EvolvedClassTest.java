@@ -25,17 +25,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Members with another version of the class of an element or a result, or without that class. Each such task failed its whole call. */
+/**
+ * Tests members on which the class of an element or result is missing or has a different version. One such task must not fail the whole
+ * call.
+ */
 @ExtendWith(Journal.class)
 class EvolvedClassTest {
 
-    /** Has another number at the members whose names begin with "new". */
+    /** A class that has a different {@code serialVersionUID} on members whose names start with "new". */
     public static final class Page implements Serializable {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** No member has it. */
+    /** A class that no member can load. */
     private record Stranger() implements Serializable {}
 
     private static final class MemberLoader extends ClassLoader {
@@ -79,7 +82,7 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void a_task_whose_result_cannot_be_read_runs_elsewhere_and_later_ones_avoid_that_member() throws Exception {
+    void a_task_with_an_unreadable_result_is_rerun_elsewhere_and_later_tasks_avoid_that_member() throws Exception {
         TestCluster cluster = clusterOf("old", "new");
 
         List<String> log = LogLines.record(
@@ -92,7 +95,7 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_result_that_cannot_be_read_from_any_member_fails_its_task_after_three() {
+    void a_task_fails_after_three_members_have_returned_unreadable_results() {
         assertThatThrownBy(() -> CALLS.on(clusterOf("new-1", "new-2", "new-3", "new-4")).map(numbers(1), EvolvedClassTest::newPage))
                 .isInstanceOf(EngineException.class)
                 .hasMessageStartingWith("the result of calls/0 cannot be read here")
@@ -112,7 +115,7 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void a_member_that_cannot_read_some_elements_runs_the_others() throws Exception {
+    void a_member_that_cannot_deserialize_some_elements_still_runs_the_others() throws Exception {
         List<Object> elements = numbers(20).stream().map(number -> number % 2 == 0 ? new Page() : (Object) number).toList();
 
         List<String> members = CALLS.on(clusterOf("old", "new")).map(elements, _ -> Journal.work(ofMillis(200)));
@@ -123,7 +126,7 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void an_element_that_no_member_can_read_fails_its_task_alone() throws Exception {
+    void an_element_that_no_member_can_deserialize_fails_only_its_own_task() throws Exception {
         List<Object> elements = new ArrayList<>(numbers(20));
         elements.set(5, new Stranger());
 

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The members answer their first requests at different times. All tasks went to the first. */
+/** Members respond to their first request at different times. The first member to respond must not receive all the tasks. */
 @ExtendWith(Journal.class)
 class FirstTasksTest {
 
@@ -30,7 +30,7 @@ class FirstTasksTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void the_share_of_a_member_that_never_responds_waits_for_2_seconds() throws Exception {
+    void tasks_reserved_for_a_member_that_never_responds_run_elsewhere_after_2_seconds() throws Exception {
         TestCluster cluster = Members.ofSlots(64, "a", "b");
         cluster.hang("b");
 
@@ -40,7 +40,7 @@ class FirstTasksTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void short_tasks_do_not_wait_for_it() throws Exception {
+    void short_tasks_do_not_wait_for_a_member_that_has_not_responded() throws Exception {
         TestCluster cluster = Members.ofSlots(64, "a", "b");
         cluster.hang("b");
 

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A call has its answer, and a member with one of its tasks hangs. */
+/** Tests how long a call that already has its result waits for a hung member that is running one of its tasks. */
 @ExtendWith(Journal.class)
 class JoinTimeoutTest {
 
-    /** The ways to have an answer after a second. */
+    /** The kinds of call that obtain their result after one second, while another task or attempt is still running. */
     enum Form {
         FIRST_SUCCESS,
         QUORUM,
@@ -38,7 +38,8 @@ class JoinTimeoutTest {
     }
 
     private static String call(Form form, TestCluster cluster, Function<RemoteFanOut, RemoteFanOut> option) throws Exception {
-        CALLS.on(cluster).forEach(numbers(9), _ -> Context.sleep(ofMillis(1))); // both members have answered, so the first task goes to a
+        // Warm up until both members have responded, so that the next task goes to member "a".
+        CALLS.on(cluster).forEach(numbers(9), _ -> Context.sleep(ofMillis(1)));
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
         RemoteFanOut calls = option.apply((form == Form.HEDGE ? CALLS.withHedge(Hedge.after(ofMillis(1))) : CALLS).on(cluster));
         return switch (form) {
@@ -50,7 +51,7 @@ class JoinTimeoutTest {
 
     @ParameterizedTest
     @EnumSource
-    void P1_by_default_the_call_waits_until_the_member_is_lost(Form form) throws Exception {
+    void P1_by_default_the_call_waits_for_the_member_timeout(Form form) throws Exception {
         VirtualTime.explore(5, () -> {
             List<String> log = LogLines.record(() -> assertThat(call(form, Members.ofSlots(2, "a", "b"), calls -> calls)).isEqualTo("b"));
 
@@ -62,7 +63,7 @@ class JoinTimeoutTest {
 
     @ParameterizedTest
     @EnumSource
-    void with_no_time_the_call_returns_at_once_and_the_log_names_the_task(Form form) throws Exception {
+    void with_a_zero_join_timeout_the_call_returns_immediately_and_logs_the_unfinished_task(Form form) throws Exception {
         VirtualTime.explore(20, () -> {
             TestCluster cluster = Members.ofSlots(2, "a", "b");
 
@@ -78,7 +79,7 @@ class JoinTimeoutTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void P1_tasks_that_end_in_time_are_joined_and_not_logged() throws Exception {
+    void P1_tasks_that_finish_within_the_join_timeout_are_joined_and_not_logged() throws Exception {
         RemoteFanOut calls = CALLS.on(Members.ofSlots(2, "a", "b")).withJoinTimeout(ofMillis(100));
 
         assertThat(LogLines.record(() -> calls.firstSuccess(numbers(4), JoinTimeoutTest::workSlowlyOnMemberA))).isEmpty();
@@ -86,7 +87,7 @@ class JoinTimeoutTest {
     }
 
     @Test
-    void a_negative_time_is_rejected() {
+    void a_negative_join_timeout_is_rejected() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of()).withJoinTimeout(ofSeconds(-1)))
                 .hasMessage("RemoteFanOut.withJoinTimeout(PT-1S): the timeout must not be negative; use zero to return without waiting");
     }

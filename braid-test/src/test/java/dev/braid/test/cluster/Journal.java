@@ -13,12 +13,12 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * What tasks have done at the members. Tasks work on copies of what they capture, so this is static. A test class that is extended with it
- * begins each test with an empty one.
+ * Records when and on which member each task attempt ran. The journal is static because tasks receive copies of everything that they
+ * capture. Registering this class as a JUnit extension clears the journal before each test.
  */
 final class Journal implements BeforeEachCallback {
 
-    /** One attempt of a task at a member; {@code end} is null while it runs. */
+    /** One attempt of a task on a member; {@code end} is null while the attempt is running. */
     record Entry(long index, int attempt, String member, Duration start, Duration end) {}
 
     private static final List<Entry> ENTRIES = new ArrayList<>();
@@ -38,7 +38,7 @@ final class Journal implements BeforeEachCallback {
         R run() throws Exception;
     }
 
-    /** Writes down when and where {@code work} runs in the calling task. */
+    /** Runs {@code work} in the calling task, and records its member and its start and end times. */
     static <R> R record(Work<R> work) throws Exception {
         RemoteTask task = RemoteTask.current().orElseThrow();
         int position = add(new Entry(task.index(), task.attempt(), Members.current(), VirtualTime.elapsed(), null));
@@ -49,7 +49,7 @@ final class Journal implements BeforeEachCallback {
         }
     }
 
-    /** Works for {@code time} in the calling task, and returns the name of its member. */
+    /** Records an attempt that sleeps for {@code time}, and returns the name of the member on which it ran. */
     static String work(Duration time) throws Exception {
         return record(() -> {
             Context.sleep(time);
@@ -67,7 +67,7 @@ final class Journal implements BeforeEachCallback {
         ENTRIES.set(position, new Entry(begun.index, begun.attempt, begun.member, begun.start, VirtualTime.elapsed()));
     }
 
-    /** Returns the attempts so far, in the order of their start. */
+    /** Returns the attempts recorded so far, in start order. */
     static synchronized List<Entry> entries() {
         return List.copyOf(ENTRIES);
     }
@@ -81,12 +81,12 @@ final class Journal implements BeforeEachCallback {
         return entries().stream().filter(entry -> entry.end == null).toList();
     }
 
-    /** Returns the largest number of tasks that ran at once. */
+    /** Returns the peak number of concurrently running tasks. */
     static long maxAtOnce() {
         return maxAtOnce(entries());
     }
 
-    /** Returns the largest number of tasks that ran at once among those with the same {@code key}. */
+    /** Returns the peak number of concurrently running tasks for each key. */
     static <K> Map<K, Long> maxAtOncePer(Function<Entry, K> key) {
         return entries().stream()
                 .collect(Collectors.groupingBy(key, Collectors.collectingAndThen(Collectors.toList(), Journal::maxAtOnce)));

@@ -32,14 +32,14 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Elements, results and functions that take long to arrive, or do not fit into a heap. */
+/** Tests elements, results and functions that are slow to transfer or too large for the heap. */
 class LargeObjectsTest {
 
     private static final int MEGABYTE = 1 << 20;
 
     private static final ScopedValue<byte[]> LOAD = ScopedValue.newInstance();
 
-    /** Where the large object is. */
+    /** The part of the call that contains the large object. */
     enum Place {
         ELEMENT,
         RESULT,
@@ -65,7 +65,7 @@ class LargeObjectsTest {
         }
     }
 
-    /** Sends an object of {@code size} bytes one way, and returns their hash on the other side. */
+    /** Transfers {@code size} bytes in one direction, and returns their hash as computed by the receiver. */
     private static int carry(Engine engine, Place place, int size) throws InterruptedException {
         byte[] bytes = bytes(size);
         RemoteFanOut calls = CALLS.on(engine);
@@ -88,10 +88,10 @@ class LargeObjectsTest {
         };
     }
 
-    /** On a slow link the time shows how many bytes were sent. A result that took over a second was sent again and again. */
+    /** The link is throttled, so the elapsed time reveals how many bytes were sent. A slow transfer must not trigger a resend. */
     @ParameterizedTest
     @EnumSource
-    void an_object_is_sent_once_however_long_it_takes(Place place) throws Exception {
+    void an_object_is_sent_only_once_even_if_the_transfer_is_slow(Place place) throws Exception {
         for (int bytesPerSecond : List.of(MEGABYTE, MEGABYTE / 8)) {
             VirtualTime.run(() -> {
                 TestCluster cluster = TestCluster.of("a");
@@ -102,27 +102,27 @@ class LargeObjectsTest {
 
                 assertThat(log).isEmpty();
                 assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(20), ofSeconds(21));
-                Context.sleep(ofSeconds(1)); // for late messages
+                Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
             });
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void an_object_arrives_whole_though_its_parts_are_lost_or_repeated(Place place) throws Exception {
+    void an_object_arrives_intact_even_if_chunks_are_lost_or_duplicated(Place place) throws Exception {
         for (Schedule schedule : VirtualTime.schedules(10)) {
             schedule.run(() -> {
-                int size = MEGABYTE + (int) (schedule.seed() % 3); // also a whole number of parts
+                int size = MEGABYTE + (int) (schedule.seed() % 3); // some seeds give an exact multiple of the chunk size
 
                 assertThat(carry(new LossyEngine(schedule.seed(), 10), place, size)).isEqualTo(Arrays.hashCode(bytes(size)));
-                Context.sleep(ofSeconds(2)); // for late messages
+                Context.sleep(ofSeconds(2)); // lets in-flight messages arrive
             });
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ELEMENT", "RESULT", "FUNCTION"})
-    void P4_a_cancel_ends_a_transfer_and_the_next_one_arrives_whole(Place place) throws Exception {
+    void P4_cancellation_aborts_a_transfer_without_corrupting_the_next_transfer(Place place) throws Exception {
         VirtualTime.explore(3, () -> {
             TestCluster cluster = TestCluster.of("a");
             cluster.slow("a", MEGABYTE);
@@ -133,7 +133,7 @@ class LargeObjectsTest {
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
             assertThat(carry(cluster, place, MEGABYTE)).isEqualTo(Arrays.hashCode(bytes(MEGABYTE)));
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
-            Context.sleep(ofSeconds(1)); // for late messages
+            Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
         });
     }
 
@@ -154,11 +154,11 @@ class LargeObjectsTest {
         }));
 
         assertThat(undone).containsExactlyInAnyOrder(3 * MEGABYTE, 3 * MEGABYTE + 2);
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest
-    void the_parts_of_an_object_do_not_nest_calls_of_an_engine_that_responds_at_once() throws Exception {
+    void a_chunked_transfer_does_not_recurse_if_the_engine_responds_synchronously() throws Exception {
         var server = new TaskServer(1, getClass().getClassLoader(), null);
         var depths = new IntSummaryStatistics();
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
@@ -171,7 +171,10 @@ class LargeObjectsTest {
         assertThat(depths.getMax()).isLessThan(200);
     }
 
-    /** Has 80 MB, for which there is room only in a stream that keeps nothing. */
+    /**
+     * Simulates an 80 MB object that is too large to buffer. Its first serialization runs out of memory, and the second, which only
+     * measures its size, succeeds.
+     */
     private static final class HugeObject implements Serializable {
 
         private static final long serialVersionUID = 1;
@@ -191,7 +194,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void a_result_that_the_member_has_no_room_for_fails_its_task_with_its_size() throws Exception {
+    void a_result_too_large_for_the_member_heap_fails_its_task_and_its_size_is_reported() throws Exception {
         List<Outcome<Object>> outcomes = new ArrayList<>();
 
         List<String> log = LogLines.record(
@@ -204,7 +207,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_element_that_the_caller_has_no_room_for_is_rejected_with_its_size() {
+    void an_element_too_large_for_the_caller_heap_is_rejected_and_its_size_is_reported() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(new HugeObject()), _ -> 0))
                 .isInstanceOf(EngineException.class)
                 .hasMessageStartingWith("calls/0 cannot be sent to other machines: there is no room for its 80 MB");
@@ -214,7 +217,7 @@ class LargeObjectsTest {
 
         private static final long serialVersionUID = 1;
 
-        @SuppressWarnings("UnusedVariable") // it is sent
+        @SuppressWarnings("UnusedVariable") // the field is read only by serialization
         private final byte[] load = new byte[2 * MEGABYTE];
 
         private void readObject(ObjectInputStream in) {
@@ -223,7 +226,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_object_that_its_receiver_has_no_room_for_fails_its_task_with_its_size() {
+    void an_object_too_large_for_the_receiver_heap_fails_its_task_and_its_size_is_reported() {
         RemoteFanOut calls = CALLS.on(TestCluster.of("a"));
 
         assertThatThrownBy(() -> calls.map(List.of(new UnreadableObject()), _ -> 0))

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A member that leaves in good order while it has tasks. */
+/** Tests members that shut down gracefully while they are running tasks. */
 @ExtendWith(Journal.class)
 class LeavingMemberTest {
 
@@ -31,7 +31,7 @@ class LeavingMemberTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_member_that_drains_ends_its_tasks_and_gets_no_more() throws Exception {
+    void a_draining_member_finishes_its_tasks_and_accepts_no_more() throws Exception {
         var engine = new LossyEngine(0, 0);
         Thread leaving = BackgroundThread.startAfter(ofMillis(300), () -> {
             engine.server("a").drain(ofSeconds(10));
@@ -42,7 +42,7 @@ class LeavingMemberTest {
 
         leaving.join();
         assertThat(Journal.entries()).hasSize(20);
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest
@@ -57,35 +57,35 @@ class LeavingMemberTest {
         assertThat(CALLS.on(engine).map(NUMBERS, LeavingMemberTest::work)).isEqualTo(NUMBERS);
 
         assertThat(returnedAt).isCompletedWithValue(ofMillis(300));
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_member_that_drains_does_not_wait_for_a_caller_that_has_gone() throws Exception {
+    void a_draining_member_does_not_wait_for_a_disconnected_caller() throws Exception {
         var engine = new LossyEngine(0, 0);
         BackgroundThread.startAfter(ofMillis(300), engine::cut);
         assertThatThrownBy(() -> CALLS.on(engine).forEach(NUMBERS, LeavingMemberTest::work)).isInstanceOf(EngineException.class);
         Duration start = VirtualTime.elapsed();
 
-        engine.server("a").drain(ofSeconds(100)); // it still has results
+        engine.server("a").drain(ofSeconds(100)); // the member still holds undelivered results
 
         assertThat(VirtualTime.elapsed().minus(start)).isLessThan(ofSeconds(10));
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_tasks_of_a_member_that_closes_run_elsewhere() throws Exception {
+    void tasks_are_rerun_elsewhere_when_their_member_is_closed() throws Exception {
         var engine = new LossyEngine(0, 0);
         BackgroundThread.startAfter(ofMillis(300), () -> engine.server("a").close());
 
         assertThat(CALLS.on(engine).map(NUMBERS, LeavingMemberTest::work)).isEqualTo(NUMBERS);
 
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_member_that_has_left_and_is_back_gets_tasks() throws Exception {
+    void a_member_that_rejoins_receives_tasks_again() throws Exception {
         var engine = new LossyEngine(0, 0);
         CALLS.on(engine).forEach(NUMBERS, LeavingMemberTest::work);
         engine.server("a").close();
@@ -99,11 +99,11 @@ class LeavingMemberTest {
 
         assertThat(members).contains("a", "b");
 
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_task_that_had_begun_at_a_member_that_closes_can_see_that() throws Exception {
+    void a_task_that_is_rerun_after_its_member_was_closed_sees_attempt_number_2() throws Exception {
         var engine = new LossyEngine(0, 0);
         BackgroundThread.startAfter(ofMillis(400), () -> engine.server("a").close());
 
@@ -113,6 +113,6 @@ class LeavingMemberTest {
         });
 
         assertThat(attempts).containsExactlyInAnyOrder(1, 2);
-        Context.sleep(ofSeconds(1)); // for late messages
+        Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
     }
 }

@@ -28,7 +28,7 @@ class LoadBalancingTest {
 
     @ParameterizedTest
     @CsvSource({"1, 100", "10, 40", "200, 1"})
-    void small_calls_give_no_member_more_than_1_3_times_the_mean(int callers, int calls) throws Exception {
+    void with_small_calls_no_member_gets_over_30_percent_more_tasks_than_the_mean(int callers, int calls) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(10, MemberProfile.ofSlots(64));
 
@@ -58,7 +58,7 @@ class LoadBalancingTest {
         Members.start(cluster, "idle", MemberProfile.ofSlots(2));
         BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withTag("busy").map(nCopies(8, 5_000), LoadBalancingTest::work));
         Context.sleep(ofSeconds(1));
-        callOneByOne(cluster, 1); // meets the members
+        callOneByOne(cluster, 1); // a warm-up call, in which this caller first contacts the members
 
         assertThat(callOneByOne(cluster, 10)).containsOnly("idle");
         assertThat(callOneByOne(cluster, 60).subList(50, 60)).containsOnly("m0", "m1", "m2", "m3", "idle");

@@ -6,7 +6,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** What Braid logs. */
+/** Captures Braid's log messages. */
 final class LogLines {
 
     private LogLines() {}

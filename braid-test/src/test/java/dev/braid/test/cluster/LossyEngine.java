@@ -10,7 +10,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Two members behind a bad network, which delays, loses and repeats messages, and says so in some cases only. */
+/**
+ * An engine with two members on an unreliable network that delays, loses and duplicates messages. Only some faults are reported to the
+ * sender.
+ */
 final class LossyEngine extends Engine {
 
     private static final int LONGEST_DELAY_MILLIS = 40;
@@ -28,7 +31,7 @@ final class LossyEngine extends Engine {
         start("b");
     }
 
-    /** Starts a member, in place of an earlier one with that name. */
+    /** Starts a member, replacing any existing member with the same name. */
     void start(String member) {
         servers.put(member, new TaskServer(2, new ClassLoader(member, getClass().getClassLoader()) {}, null));
     }
@@ -41,7 +44,7 @@ final class LossyEngine extends Engine {
         return requests;
     }
 
-    /** From now on no message arrives. */
+    /** Drops all further requests and responses. */
     void cut() {
         isCut = true;
     }
@@ -56,7 +59,8 @@ final class LossyEngine extends Engine {
         requests++;
         var response = new CompletableFuture<byte[]>();
         if (isFault()) {
-            deliver(() -> response.completeExceptionally(new IllegalStateException("connection reset"))); // the request may arrive all the same
+            // Report an error, although the request may still be delivered.
+            deliver(() -> response.completeExceptionally(new IllegalStateException("connection reset")));
         }
         int copies = isCut ? 0 : isFault() ? random.nextInt(3) : 1;
         for (int i = 0; i < copies; i++) {

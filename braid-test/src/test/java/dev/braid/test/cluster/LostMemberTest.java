@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Journal.class)
 class LostMemberTest {
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the cluster. */
     private static TestCluster clusterOfTasks;
 
     private static Integer work(Integer number, Duration time) throws Exception {
@@ -44,7 +44,7 @@ class LostMemberTest {
         return work(number, ofMinutes(1));
     }
 
-    // Some members
+    // Individual members fail or join
 
     @VirtualTimeTest(schedules = 50)
     void the_tasks_of_a_killed_member_run_elsewhere_within_2_seconds() throws Exception {
@@ -65,7 +65,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_tasks_of_a_member_that_restarts_at_once_run_again() throws Exception {
+    void tasks_are_rerun_if_their_member_crashes_and_restarts_immediately() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
         BackgroundThread.startAfter(ofMillis(500), () -> {
             cluster.kill("b");
@@ -87,7 +87,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void a_member_that_hangs_for_some_seconds_keeps_its_tasks() throws Exception {
+    void a_member_that_hangs_for_a_few_seconds_keeps_its_tasks() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("b"));
         BackgroundThread.startAfter(ofMillis(8_500), () -> cluster.resume("b"));
@@ -99,9 +99,9 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void a_member_that_comes_back_too_late_stops_the_tasks_that_reach_it_only_then() throws Exception {
+    void a_member_that_resumes_after_its_timeout_stops_the_stale_tasks_that_were_in_transit() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
-        BackgroundThread.startAfter(ofSeconds(1), () -> cluster.hang("b")); // when the next tasks are on their way
+        BackgroundThread.startAfter(ofSeconds(1), () -> cluster.hang("b")); // the next tasks are in transit at this time
         BackgroundThread.startAfter(ofMillis(13_500), () -> cluster.resume("b"));
 
         CALLS.on(cluster).map(numbers(16), number -> work(number, number < 8 ? ofSeconds(1) : ofMinutes(1)));
@@ -125,7 +125,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest
-    void tasks_wait_for_the_first_member() throws Exception {
+    void tasks_wait_for_the_first_member_to_join() throws Exception {
         TestCluster cluster = Members.ofSlots(1);
         BackgroundThread.startAfter(ofSeconds(5), () -> Members.start(cluster, "a"));
 
@@ -134,7 +134,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest
-    void a_task_can_read_how_often_it_has_begun() throws Exception {
+    void a_task_can_read_its_attempt_number() throws Exception {
         TestCluster cluster = Members.ofSlots(1, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> {
             cluster.kill("a");
@@ -167,17 +167,17 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void after_a_long_pause_members_run_tasks_as_before() throws Exception {
+    void no_task_is_rerun_after_the_caller_has_been_idle_for_an_hour() throws Exception {
         TestCluster cluster = TestCluster.of("a", "b", "c");
         CALLS.on(cluster).forEach(numbers(30), LostMemberTest::attempt);
 
-        Context.sleep(ofHours(1)); // longer than members remember a caller
+        Context.sleep(ofHours(1)); // long enough for the members to forget this caller
 
         assertThat(CALLS.on(cluster).map(numbers(30), LostMemberTest::attempt)).containsOnly(1);
     }
 
     @VirtualTimeTest(schedules = 20)
-    void members_that_were_restarted_between_two_calls_lose_no_task() throws Exception {
+    void restarting_members_between_two_calls_causes_no_reruns_or_warnings() throws Exception {
         TestCluster cluster = TestCluster.of("a", "b", "c");
         CALLS.on(cluster).forEach(numbers(30), LostMemberTest::attempt);
 
@@ -189,7 +189,7 @@ class LostMemberTest {
         assertThat(LogLines.record(() -> assertThat(CALLS.on(cluster).map(numbers(30), LostMemberTest::attempt)).containsOnly(1))).isEmpty();
     }
 
-    // A task that kills
+    // A task that crashes its member
 
     private static Integer killAtFive(Integer number) throws Exception {
         return Journal.record(() -> {
@@ -205,7 +205,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void a_task_that_kills_its_members_is_given_up_after_three_and_the_others_complete() throws Exception {
+    void a_task_that_crashes_its_member_is_abandoned_after_three_attempts_while_the_others_succeed() throws Exception {
         clusterOfTasks = Members.ofSlots(4, "a", "b", "c");
 
         List<Outcome<Integer>> outcomes = CALLS.on(clusterOfTasks).outcomes(numbers(40), LostMemberTest::killAtFive);
@@ -215,7 +215,7 @@ class LostMemberTest {
         assertThat(((Outcome.Failure<Integer>) outcomes.get(5)).exception()).hasMessageStartingWith("calls/5 was abandoned");
     }
 
-    // All members
+    // The whole cluster is unavailable
 
     @VirtualTimeTest
     void without_any_member_the_call_fails_within_12_seconds() {
@@ -243,7 +243,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest
-    void when_all_members_hang_the_call_fails_and_they_stop_their_tasks_by_themselves() {
+    void when_all_members_hang_the_call_fails_and_the_members_cancel_their_own_tasks() {
         TestCluster cluster = Members.ofSlots(2, "a", "b");
         BackgroundThread.startAfter(ofMillis(1_500), () -> {
             cluster.hang("a");
@@ -257,7 +257,7 @@ class LostMemberTest {
     }
 
     @VirtualTimeTest
-    void a_cluster_that_comes_back_serves_the_next_call() throws Exception {
+    void a_cluster_that_has_recovered_serves_the_next_call() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.kill("a"));
         assertThatThrownBy(() -> CALLS.on(cluster).map(numbers(2), LostMemberTest::workASecond)).isInstanceOf(EngineException.class);

@@ -24,16 +24,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Members with tags, and with resources that the tasks of all callers share. */
+/** Tests member tags, and member resources that are shared by the tasks of all callers. */
 @ExtendWith(Journal.class)
 class MemberResourcesTest {
 
     private static final MemberProfile PLAIN = MemberProfile.ofSlots(8);
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the cluster. */
     private static TestCluster clusterOfTasks;
 
-    /** "a" has two cards, "b" one, and "c" none. */
+    /** Returns a cluster in which member "a" has two GPUs, "b" has one, and "c" has none. */
     private static TestCluster cluster() {
         TestCluster cluster = TestCluster.of();
         Members.start(cluster, "a", PLAIN.withTag("eu").withTag("ssd").withResource("gpu", 2).withResource("memory", 8L << 30));
@@ -49,7 +49,7 @@ class MemberResourcesTest {
     // Tags
 
     @VirtualTimeTest(schedules = 10)
-    void tasks_run_only_at_members_with_all_their_tags() throws Exception {
+    void tasks_run_only_on_members_that_have_all_the_required_tags() throws Exception {
         RemoteFanOut calls = CALLS.on(cluster());
 
         assertThat(calls.withTag("eu").map(numbers(40), MemberResourcesTest::workASecond)).containsOnly("a", "b");
@@ -69,9 +69,9 @@ class MemberResourcesTest {
         assertThat(CALLS.on(cluster).withTag("ssd").map(numbers(4), MemberResourcesTest::workASecond)).containsOnly("a");
     }
 
-    /** Seen in a chaos run: a member had answered before it was given its tags, and was never asked again. */
+    /** A member may respond before it has been given its tags, so the caller must not rely on that response forever. */
     @VirtualTimeTest(schedules = 10)
-    void a_member_that_has_restarted_unseen_with_a_tag_gets_its_tasks() throws Exception {
+    void the_caller_discovers_the_new_tag_of_a_member_that_restarted_between_calls() throws Exception {
         TestCluster cluster = cluster();
         CALLS.on(cluster).map(numbers(40), MemberResourcesTest::workASecond);
         cluster.kill("c");
@@ -81,7 +81,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest
-    void the_failure_says_what_each_member_lacks() {
+    void the_error_lists_the_tag_or_resource_that_each_member_lacks() {
         assertThatThrownBy(() -> CALLS.on(cluster()).withTag("eu").withResource("gpu", 3).map(numbers(1), MemberResourcesTest::workASecond))
                 .isInstanceOf(EngineException.class)
                 .hasMessageEndingWith("a has 2 of the resource gpu, but a task needs 3; b has 1 of the resource gpu, but a task needs 3;"
@@ -91,7 +91,7 @@ class MemberResourcesTest {
     // Resources
 
     @VirtualTimeTest(schedules = 30)
-    void P8_the_tasks_of_all_callers_hold_no_more_than_a_member_has_and_leave_nothing_idle() throws Exception {
+    void P8_concurrent_callers_fully_use_member_resources_without_exceeding_them() throws Exception {
         TestCluster cluster = cluster();
 
         FanOut.unlimited().forEach(
@@ -102,7 +102,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_task_that_needs_much_is_not_starved_by_those_that_need_little() throws Exception {
+    void a_large_resource_request_is_not_starved_by_small_requests() throws Exception {
         TestCluster cluster = cluster();
         Thread small = BackgroundThread.start(() -> CALLS.on(cluster.newCaller())
                 .withResource("memory", 1L << 30)
@@ -117,7 +117,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_resources_of_cancelled_tasks_and_of_a_lost_caller_come_back() throws Exception {
+    void resources_are_released_when_tasks_are_cancelled_or_their_caller_is_lost() throws Exception {
         TestCluster cluster = cluster();
         RemoteFunction<Integer, String, Exception> endless = _ -> Journal.work(ofMinutes(60));
         assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).on(cluster).withResource("gpu", 1).map(numbers(9), endless))
@@ -133,14 +133,14 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_hedge_takes_its_resource_at_another_member() throws Exception {
+    void a_hedged_attempt_acquires_its_resource_on_another_member() throws Exception {
         CALLS.withHedge(Hedge.after(ofMillis(100))).on(cluster()).withResource("gpu", 1).map(numbers(1), MemberResourcesTest::workASecond);
 
         assertThat(Journal.entries()).extracting(Journal.Entry::member).containsExactlyInAnyOrder("a", "b");
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_task_takes_its_resource_at_the_owner_of_its_key_even_if_the_owner_responds_late() throws Exception {
+    void a_task_acquires_its_resource_on_the_owner_of_its_key_even_if_the_owner_responds_late() throws Exception {
         TestCluster cluster = cluster();
         List<Integer> keys = cluster.groupByOwner(numbers(10)).get("b");
         cluster.hang("b");
@@ -150,7 +150,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void P8_a_task_that_holds_a_resource_can_wait_for_a_call_that_needs_none() throws Exception {
+    void P8_a_task_that_holds_a_resource_can_make_a_nested_call_that_needs_no_resources() throws Exception {
         clusterOfTasks = cluster();
 
         List<Integer> sizes = CALLS.on(clusterOfTasks)
@@ -161,7 +161,7 @@ class MemberResourcesTest {
     }
 
     @VirtualTimeTest
-    void P8_a_call_that_could_wait_for_a_task_around_it_is_rejected_also_through_other_members() {
+    void P8_a_call_with_a_shared_limit_is_rejected_if_any_enclosing_remote_task_holds_a_resource() {
         clusterOfTasks = cluster();
         RemoteFunction<Integer, List<Integer>, Exception> inner =
                 _ -> CALLS.withName("inner").on(clusterOfTasks).withSharedLimit("api", 1).map(numbers(1), number -> number);

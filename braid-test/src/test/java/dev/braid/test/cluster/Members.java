@@ -3,7 +3,7 @@ package dev.braid.test.cluster;
 import dev.braid.engine.MemberProfile;
 import dev.braid.test.TestCluster;
 
-/** Clusters whose tasks can find out which member runs them. */
+/** Creates test clusters in which a task can find out which member is running it. */
 final class Members {
 
     private Members() {}
@@ -16,7 +16,7 @@ final class Members {
         return cluster;
     }
 
-    /** Returns a cluster of equal members, named m0, m1, and so on. */
+    /** Returns a cluster of identical members named m0, m1, and so on. */
     static TestCluster numbered(int count, MemberProfile profile) {
         TestCluster cluster = TestCluster.of();
         for (int i = 0; i < count; i++) {
@@ -25,7 +25,7 @@ final class Members {
         return cluster;
     }
 
-    /** Starts a member with a class loader that has its name; its tasks' threads have that loader. */
+    /** Starts a member with a class loader that is named after it. The member's tasks see that loader as their context class loader. */
     static void start(TestCluster cluster, String name) {
         withLoader(loaderOf(name), () -> cluster.start(name));
     }
@@ -38,7 +38,7 @@ final class Members {
         return new ClassLoader(name, Thread.currentThread().getContextClassLoader()) {};
     }
 
-    /** Members that {@code start} starts find their classes by {@code loader}. */
+    /** Runs {@code start} with {@code loader} as the context class loader, so that any member it starts uses that loader. */
     static void withLoader(ClassLoader loader, Runnable start) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();

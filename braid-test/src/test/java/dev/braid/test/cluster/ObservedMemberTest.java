@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Journal.class)
 class ObservedMemberTest {
 
-    /** The members that ran each task, by its index. */
+    /** The members that ran each task, keyed by task index. */
     private final ConcurrentMap<Long, Set<String>> members = new ConcurrentHashMap<>();
 
     private final Observer observer = new Observer() {
@@ -52,7 +52,7 @@ class ObservedMemberTest {
     }
 
     @VirtualTimeTest
-    void a_hedged_task_has_the_members_of_both_attempts() throws Exception {
+    void a_hedged_task_reports_the_members_of_both_attempts() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         CALLS.withObserver(observer).withHedge(ofSeconds(1)).on(cluster).map(numbers(1), number -> Journal.record(() -> {

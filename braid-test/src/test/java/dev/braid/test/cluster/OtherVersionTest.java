@@ -16,10 +16,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** The member "b" has another version of the class with the functions. */
+/** Tests a cluster in which member "b" has a different version of the class that defines the task functions. */
 class OtherVersionTest {
 
-    /** The functions. They can use only public classes, because the member "b" has them from another loader. */
+    /** Defines the task functions. They can use only public classes, because member "b" loads them with a different class loader. */
     private static final class Functions {
 
         static RemoteFunction<Integer, String, Exception> methodReference() {
@@ -39,14 +39,14 @@ class OtherVersionTest {
             };
         }
 
-        /** Returns the name of the member. */
+        /** Sleeps briefly and returns the name of the current member. */
         static String work(Integer number) throws Exception {
             Context.sleep(ofMillis(100));
             return Thread.currentThread().getContextClassLoader().getName();
         }
     }
 
-    /** Finds other class files for the functions. */
+    /** Simulates a different version of {@link Functions} by returning different bytes when its class file is read as a resource. */
     private static final class OtherVersionLoader extends ClassLoader {
 
         OtherVersionLoader(ClassLoader parent) {
@@ -94,17 +94,17 @@ class OtherVersionTest {
     }
 
     @VirtualTimeTest
-    void it_runs_method_references() throws Exception {
+    void a_member_with_a_different_class_version_runs_method_references() throws Exception {
         assertThat(membersThatRun(Functions.methodReference())).containsExactlyInAnyOrder("a", "b");
     }
 
     @VirtualTimeTest
-    void it_gets_no_lambdas() throws Exception {
+    void a_member_with_a_different_class_version_does_not_run_lambdas() throws Exception {
         assertThat(membersThatRun(Functions.lambda())).containsExactly("a");
     }
 
     @VirtualTimeTest
-    void it_gets_no_anonymous_classes() throws Exception {
+    void a_member_with_a_different_class_version_does_not_run_anonymous_classes() throws Exception {
         assertThat(membersThatRun(Functions.anonymousClass())).containsExactly("a");
     }
 }

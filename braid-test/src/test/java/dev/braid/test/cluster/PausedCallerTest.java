@@ -21,12 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A caller stands still, as after Ctrl-Z. It took that for the silence of its members, and failed the call. */
+/** A caller that is suspended, as by Ctrl-Z, must not mistake its own pause for unresponsive members and fail the call. */
 @ExtendWith(Journal.class)
 class PausedCallerTest {
 
     @VirtualTimeTest(schedules = 30)
-    void the_call_goes_on_after_any_number_of_pauses_and_no_member_is_blamed() throws Exception {
+    void the_call_survives_repeated_pauses_without_reporting_a_member_as_lost() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a", "b");
         Thread pauses = BackgroundThread.start(() -> {
             for (int i = 0; i < 5; i++) {
@@ -42,7 +42,7 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void results_that_were_ready_when_the_lease_ended_are_not_computed_again() throws Exception {
+    void tasks_that_finished_before_the_lease_expired_are_not_rerun() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
         BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
@@ -53,7 +53,7 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void P7_tasks_that_come_back_after_the_end_of_the_lease_begin_again_in_all_slots() throws Exception {
+    void P7_tasks_cancelled_by_an_expired_lease_are_rerun_concurrently_in_all_slots() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
         BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
@@ -64,7 +64,7 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void what_a_task_returns_after_the_end_of_the_lease_is_no_result() throws Exception {
+    void a_value_returned_after_the_lease_has_expired_is_ignored_and_the_task_is_rerun() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
         BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
@@ -82,7 +82,7 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 30)
-    void P3_a_task_that_reaches_its_member_after_the_call_has_given_up_never_begins() throws Exception {
+    void P3_a_task_that_reaches_its_member_after_the_call_has_failed_never_starts() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a");
         CALLS.on(cluster).map(List.of(1), number -> number);
         Context.sleep(ofSeconds(1));
@@ -96,7 +96,7 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void P1_a_member_whose_responses_alone_are_lost_cancels_its_tasks_before_the_call_gives_up() {
+    void P1_if_only_responses_are_lost_the_member_still_cancels_its_tasks_before_the_call_fails() {
         var server = new TaskServer(1, getClass().getClassLoader(), null);
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
             CompletionStage<byte[]> response = server.answer(request);

@@ -7,10 +7,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Placement on ordinary workloads, in virtual time. A rule that helps one of them can easily ruin another. */
+/** Tests task placement on many typical workloads in virtual time, because a rule that helps one workload can easily hurt another. */
 class PlacementGridTest {
 
-    /** Two rows need more than 1.5 times their ideal: hedges must use the small member, and 64+2+2+2 has no attempt to spare. */
+    /**
+     * Returns the workloads. Two of them need more than 1.5 times their ideal time. In the hedged 32+2 case, hedges must use the small
+     * member. In the 64+2+2+2 case, a task has only as many attempts as there are members, so its retries must wait for the small members.
+     */
     static Stream<Workload> workloads() {
         return Stream.of(
                 new Workload("equal 4x8", 8, 8, 8, 8),
@@ -46,14 +49,14 @@ class PlacementGridTest {
 
     @ParameterizedTest
     @MethodSource("workloads")
-    void no_task_fails_and_the_time_is_close_to_the_ideal(Workload workload) throws Exception {
+    void no_task_fails_and_the_total_time_is_close_to_the_ideal(Workload workload) throws Exception {
         Workload.Result result = workload.run();
 
         assertThat(result.failed()).isZero();
         assertThat(result.slowdown()).isLessThanOrEqualTo(workload.allowed);
     }
 
-    /** Each number is how many tasks fail if a task keeps its slot during its backoff. */
+    /** Pairs each workload with its baseline: the number of tasks that fail if every task keeps its slot during its backoff. */
     static Stream<Arguments> outages() {
         return Stream.of(
                 Arguments.of(new Workload("outage, backoff 2 s", 8, 8).outage(30).backoff(2), 198),
@@ -68,7 +71,7 @@ class PlacementGridTest {
 
     @ParameterizedTest
     @MethodSource("outages")
-    void an_outage_or_overload_of_the_called_service_fails_no_additional_tasks(Workload workload, int unavoidable) throws Exception {
+    void a_service_outage_or_overload_fails_no_more_tasks_than_the_baseline(Workload workload, int unavoidable) throws Exception {
         assertThat(workload.run().failed()).isBetween(1, unavoidable);
     }
 }

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tasks on members that pause or settle a rate. */
+/** Tests calls to {@code Rate.pause} and {@code Rate.settle} from tasks that run on members. */
 class RateOnMemberTest {
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the rate limit. */
     private static Rate rate;
 
     @BeforeEach
@@ -38,7 +38,7 @@ class RateOnMemberTest {
     @ParameterizedTest
     @EnumSource
     @InVirtualTime
-    void a_pause_that_callers_cannot_see_warns_once_and_keeps_its_local_effect(Mistake mistake) throws Exception {
+    void a_pause_on_a_member_applies_locally_and_warns_once_that_callers_cannot_see_it(Mistake mistake) throws Exception {
         TestCluster cluster = TestCluster.of("a", "b");
         RemoteFanOut remote = CALLS.on(cluster);
 
@@ -61,7 +61,7 @@ class RateOnMemberTest {
     @ParameterizedTest
     @EnumSource
     @InVirtualTime
-    void a_rate_for_the_members_own_calls_pauses_without_a_warning(OwnUse use) throws Exception {
+    void pausing_a_rate_limit_that_the_member_itself_uses_logs_no_warning(OwnUse use) throws Exception {
         TestCluster cluster = TestCluster.of("a");
         FanOut policy = use == OwnUse.ALSO_FOR_THE_CALL ? CALLS.withRate(rate) : CALLS;
         if (use == OwnUse.OUTSIDE_OF_TASKS) {
@@ -84,7 +84,7 @@ class RateOnMemberTest {
     }
 
     @VirtualTimeTest
-    void settling_the_callers_rate_names_the_cluster_and_the_remedy() {
+    void settling_the_rate_limit_of_the_caller_on_a_member_throws_with_advice() {
         assertThatThrownBy(() -> CALLS.withRate(rate).on(TestCluster.of("a")).forEach(numbers(1), _ -> rate.settle(1)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("cluster", "local task under the rate")

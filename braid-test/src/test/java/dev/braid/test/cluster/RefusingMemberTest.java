@@ -20,7 +20,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Members that do not have the classes of the tasks. */
+/** Tests members that cannot load the classes that a task needs. */
 @ExtendWith(Journal.class)
 class RefusingMemberTest {
 
@@ -33,7 +33,7 @@ class RefusingMemberTest {
         });
     }
 
-    /** Starts a member that has the classes of the JDK alone. */
+    /** Starts a member that can load only JDK classes. */
     private static void startWithoutClasses(TestCluster cluster, String name) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();
@@ -46,7 +46,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void other_members_run_the_tasks() throws Exception {
+    void tasks_run_on_other_members_if_one_member_lacks_their_classes() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a");
         startWithoutClasses(cluster, "b");
 
@@ -56,7 +56,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest(schedules = 50)
-    void without_others_the_call_fails_at_once_and_names_the_class() {
+    void if_every_member_lacks_a_class_the_call_fails_immediately_and_reports_the_class() {
         TestCluster cluster = TestCluster.of();
         startWithoutClasses(cluster, "a");
         startWithoutClasses(cluster, "b");
@@ -69,7 +69,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest
-    void a_class_that_the_filter_of_a_member_rejects_is_named() {
+    void the_error_identifies_a_class_rejected_by_the_deserialization_filter_of_a_member() {
         var server = new TaskServer(1, getClass().getClassLoader(), ObjectInputFilter.Config.createFilter("!java.util.BitSet"));
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> server.answer(request));
 
@@ -113,7 +113,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void tasks_that_had_begun_before_a_refusal_end_there_before_they_begin_elsewhere() throws Exception {
+    void a_task_never_runs_on_two_members_at_once_after_its_member_rejects_another_element() throws Exception {
         TestCluster cluster = Members.ofSlots(2, "a");
         startWithoutOnlyAtA(cluster);
         List<Object> elements = List.of(0, 1, 2, new OnlyAtA(3), new OnlyAtA(4), new OnlyAtA(5), new OnlyAtA(6));
@@ -130,7 +130,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest
-    void beside_a_member_that_does_not_respond_the_call_fails_within_12_seconds() {
+    void the_call_fails_within_12_seconds_if_one_member_hangs_and_the_other_lacks_the_classes() {
         TestCluster cluster = TestCluster.of("a");
         cluster.hang("a");
         startWithoutClasses(cluster, "b");
@@ -142,7 +142,7 @@ class RefusingMemberTest {
     }
 
     @VirtualTimeTest
-    void a_member_that_comes_with_the_classes_gets_tasks() throws Exception {
+    void a_member_that_restarts_with_the_missing_classes_receives_tasks() throws Exception {
         TestCluster cluster = Members.ofSlots(1, "a");
         startWithoutClasses(cluster, "b");
         BackgroundThread.start(() -> {

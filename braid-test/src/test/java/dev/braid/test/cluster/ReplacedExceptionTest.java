@@ -18,7 +18,7 @@ import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** An exception that cannot be sent is replaced, and the exceptions around it keep their types. */
+/** An unserializable exception is replaced, while the other exceptions in its cause and suppressed chains keep their types. */
 @SuppressWarnings({"serial", "UnusedVariable"}) // these exceptions are unserializable on purpose
 class ReplacedExceptionTest {
 
@@ -79,7 +79,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void an_io_exception_is_retried_wherever_the_unserializable_field_is() throws Exception {
+    void an_IOException_is_retried_even_if_it_or_its_cause_is_unserializable() throws Exception {
         var outcomes = CALLS.withRetry(Retry.times(2).on(IOException.class)).on(TestCluster.of("a")).outcomes(List.of(0, 1), number -> {
             throw number == 0 ? new HttpException() : new IOException(new ClientException());
         });
@@ -129,7 +129,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void a_typed_cause_keeps_its_type() {
+    void the_replaced_cause_of_an_UncheckedIOException_is_still_an_IOException() {
         Throwable thrown = received(_ -> new UncheckedIOException("wrapped", new HttpException()));
 
         assertThat(thrown).isExactlyInstanceOf(UncheckedIOException.class).hasMessage("wrapped");
@@ -174,7 +174,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void an_exception_that_a_replacement_would_break_is_replaced_too() {
+    void an_exception_that_depends_on_the_exact_type_of_a_replaced_exception_is_replaced_too() {
         assertThat(received(_ -> new QuotingException().initCause(new HttpException()))).hasMessage("caused by HttpException");
         assertIoStandIn(received(_ -> new CastingException().initCause(new HttpException())), "CastingException");
         assertIoStandIn(received(_ -> new BatchException()), "BatchException");
@@ -193,7 +193,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void a_typed_cause_keeps_its_type_where_a_cycle_is_cut() {
+    void the_cause_of_an_UncheckedIOException_is_still_an_IOException_where_a_cycle_is_cut() {
         Throwable thrown = received(_ -> {
             var failure = new HttpException();
             return failure.initCause(new UncheckedIOException(failure));
@@ -224,7 +224,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void a_cause_whose_class_the_caller_lacks_is_replaced() {
+    void a_cause_is_replaced_if_the_caller_cannot_load_its_class() {
         TestCluster cluster = TestCluster.of("a");
         var withoutDriver = new ClassLoader(getClass().getClassLoader()) {
             @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where tasks queue for resources and shared limits. */
+/** Tests how tasks queue on members for resources and shared limits. */
 @ExtendWith(Journal.class)
 class ReservationsTest {
 
@@ -34,7 +34,7 @@ class ReservationsTest {
     }
 
     @VirtualTimeTest(schedules = 3)
-    void a_task_that_needs_a_whole_member_blocks_only_one() throws Exception {
+    void a_task_that_needs_all_cores_of_a_member_does_not_stall_the_other_members() throws Exception {
         TestCluster cluster = Members.numbered(10, EIGHT_CORES);
         Thread small = BackgroundThread.start(
                 () -> CALLS.on(cluster.newCaller()).withResource("cores", 1).map(mixedDurations(400), ReservationsTest::work));
@@ -42,7 +42,8 @@ class ReservationsTest {
 
         List<Integer> othersRunning = CALLS.on(cluster).withResource("cores", 8).map(numbers(1), _ -> Journal.running().size());
 
-        assertThat(othersRunning.getFirst()).isBetween(66, 72); // nine members are full, except for cores that are being handed over
+        // The other nine members are full, except for cores that are passing from one task to the next.
+        assertThat(othersRunning.getFirst()).isBetween(66, 72);
         small.join();
     }
 
@@ -60,7 +61,7 @@ class ReservationsTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void a_task_that_is_queued_behind_a_very_long_one_eventually_queues_elsewhere() throws Exception {
+    void a_task_queued_behind_a_very_long_task_eventually_moves_to_another_member() throws Exception {
         TestCluster cluster = Members.numbered(1, EIGHT_CORES.withTag("long"));
         Members.start(cluster, "short", EIGHT_CORES.withTag("short"));
         RemoteFanOut small = CALLS.on(cluster.newCaller()).withResource("cores", 1);
@@ -75,7 +76,7 @@ class ReservationsTest {
     }
 
     @VirtualTimeTest(schedules = 2)
-    void a_run_keeps_the_resources_of_a_hundred_members_busy_and_claims_only_the_tasks_that_they_can_use() throws Exception {
+    void a_run_keeps_the_resources_of_a_hundred_members_busy_with_bounded_read_ahead() throws Exception {
         var claimed = new AtomicInteger();
         BackgroundThread.startAfter(ofMillis(500), () -> assertThat(claimed).hasValueBetween(100, 210));
 
@@ -87,7 +88,7 @@ class ReservationsTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void different_shared_limits_under_one_name_are_logged_and_the_smaller_applies() throws Exception {
+    void conflicting_values_for_a_shared_limit_are_logged_and_the_smaller_value_applies() throws Exception {
         TestCluster cluster = Members.numbered(3, EIGHT_CORES);
 
         List<String> log = LogLines.record(() -> {
@@ -103,7 +104,7 @@ class ReservationsTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void a_free_resource_is_found_at_the_member_with_the_highest_load() throws Exception {
+    void a_free_resource_is_found_even_on_the_member_with_the_highest_load() throws Exception {
         TestCluster cluster = Members.numbered(24, EIGHT_CORES.withTag("large"));
         Members.start(cluster, "small", MemberProfile.ofSlots(1).withResource("cores", 8));
         RemoteFanOut whole = CALLS.on(cluster).withResource("cores", 8);
@@ -116,13 +117,13 @@ class ReservationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c", "d"})
-    void P8_a_caller_that_notices_a_new_keeper_late_does_not_get_the_permit_of_a_running_task(String joining) throws Exception {
+    void P8_a_shared_limit_holds_even_if_one_caller_learns_late_that_a_new_member_enforces_it(String joining) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(1, EIGHT_CORES);
             BackgroundThread.start(
                     () -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(3_000), ReservationsTest::work));
             BackgroundThread.startAfter(ofMillis(1_080), () -> Members.start(cluster, joining));
-            Context.sleep(ofMillis(50)); // so that this caller lists the members 50 ms after the other
+            Context.sleep(ofMillis(50)); // makes this caller refresh its member list 50 ms after the other caller
 
             CALLS.on(cluster).withSharedLimit("api", 1).map(List.of(1_000), ReservationsTest::work);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to a task's slot and to its spare attempts between two attempts. */
+/** Tests when a task lends its slot to other tasks during its backoff, and how its remaining attempts affect where it is retried. */
 @ExtendWith(Journal.class)
 class RetrySlotsTest {
 
@@ -47,7 +47,8 @@ class RetrySlotsTest {
     @ParameterizedTest
     @CsvSource({"1000, 16", "6, 6", "4, 4"})
     @InVirtualTime
-    void P8_tasks_in_backoff_are_bounded_by_four_times_the_slots_and_by_the_limit(int limit, int inBackoff) throws Exception {
+    void P8_the_number_of_tasks_in_backoff_exceeds_neither_the_limit_nor_four_times_the_slot_count(
+            int limit, int inBackoff) throws Exception {
         FanOut.limit(limit).withRetry(AFTER_TEN_MINUTES).withTimeout(ofMinutes(13)).withPartialOnDeadline().on(Members.ofSlots(4, "a"))
                 .outcomes(numbers(100), RetrySlotsTest::failEveryFifthOnce);
 
@@ -56,7 +57,7 @@ class RetrySlotsTest {
     }
 
     @VirtualTimeTest
-    void lent_slots_do_not_widen_the_window() throws Exception {
+    void the_window_still_applies_when_tasks_in_backoff_lend_their_slots() throws Exception {
         FanOut.limit(12).withWindow(12).withRetry(AFTER_TEN_MINUTES).on(Members.ofSlots(4, "a"))
                 .collect(numbers(60), RetrySlotsTest::failEveryFifthOnce, Collectors.counting());
 
@@ -72,7 +73,7 @@ class RetrySlotsTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_quick_failure_at_one_member_does_not_waste_the_spare_attempts_there() throws Exception {
+    void a_task_that_fails_quickly_on_one_member_does_not_waste_its_retries_on_that_member() throws Exception {
         List<Outcome<String>> outcomes = CALLS.withRetry(Retry.times(3)).on(Members.ofSlots(8, "a", "b")).outcomes(numbers(200), number -> {
             if (number % 10 == 0 && Members.current().equals("a")) {
                 throw new IOException("no such file");
@@ -86,7 +87,7 @@ class RetrySlotsTest {
     @ParameterizedTest
     @CsvSource({"1, 61", "2, 3"})
     @InVirtualTime
-    void a_retry_waits_for_a_busy_member_only_if_it_has_no_attempt_to_spare(int retries, int finishedAt) throws Exception {
+    void a_retry_waits_for_a_busy_untried_member_only_if_it_is_the_last_attempt(int retries, int finishedAt) throws Exception {
         CALLS.withRetry(Retry.times(retries)).on(Members.ofSlots(1, "a", "b"))
                 .forEach(numbers(2), number -> {
                     if (number == 0) {
@@ -110,10 +111,10 @@ class RetrySlotsTest {
         return number;
     }
 
-    /** With the last two seeds, a dependent task lends its slot too. */
+    /** With the last two seeds, one of the tasks that depend on the failed task also lends its slot during its backoff. */
     @ParameterizedTest
     @ValueSource(longs = {1, 0xdc41e999748ab79L, 0xe7e652365f55a061L})
-    void a_task_that_has_lent_its_slot_is_retried_even_if_all_others_fail_without_it(long seed) throws Exception {
+    void a_task_that_lent_its_slot_is_retried_even_while_tasks_that_depend_on_it_keep_failing(long seed) throws Exception {
         List<Outcome<Integer>> outcomes = VirtualTime.withSeed(seed).call(() -> CALLS.withRetry(Retry.times(3).backoff(ofSeconds(5)))
                 .on(Members.ofSlots(4, "a", "b"))
                 .outcomes(numbers(200), RetrySlotsTest::failUntilParentIsRetried));

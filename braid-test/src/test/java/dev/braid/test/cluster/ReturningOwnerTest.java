@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** The owner of a key recovers while its caller is idle. The next call used to skip it, because of what the caller had last heard. */
+/** If the owner of a key recovers while the caller is idle, the next call must not skip it based on its last known status. */
 class ReturningOwnerTest {
 
     private static final MemberProfile PLAIN = MemberProfile.ofSlots(4);
     private static final Duration LATENCY = ofMillis(10);
 
     @VirtualTimeTest(schedules = 20)
-    void the_first_call_after_a_resume_runs_at_the_owner() throws Exception {
+    void the_first_call_after_a_drained_owner_restarts_runs_on_the_owner() throws Exception {
         try (var cluster = new TwoMembers()) {
             cluster.owner.drain(Duration.ZERO);
             assertThat(membersOf(cluster.calls())).containsOnly("other");
@@ -39,7 +39,7 @@ class ReturningOwnerTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_first_call_after_the_owner_has_got_the_tag_runs_there() throws Exception {
+    void the_first_call_after_the_owner_gains_the_required_tag_runs_on_the_owner() throws Exception {
         try (var cluster = new TwoMembers()) {
             assertThat(membersOf(cluster.calls().withTag("eu"))).containsOnly("other");
 
@@ -50,7 +50,7 @@ class ReturningOwnerTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_first_call_after_an_outage_runs_at_the_owner() throws Exception {
+    void the_first_call_after_an_outage_runs_on_the_owner() throws Exception {
         try (var cluster = new TwoMembers()) {
             cluster.toOwner = _ -> CompletableFuture.failedFuture(new IOException("connection refused"));
             assertThat(membersOf(cluster.calls())).containsOnly("other");
@@ -95,7 +95,10 @@ class ReturningOwnerTest {
         return VirtualTime.elapsed().minus(start);
     }
 
-    /** One member owns all keys. Unlike those of a {@code TestCluster}, it stays listed while it is drained, as in Hazelcast. */
+    /**
+     * An engine with two members, one of which owns all keys. As in Hazelcast, but unlike in a {@code TestCluster}, a drained member stays
+     * in the member list.
+     */
     private static final class TwoMembers extends Engine implements AutoCloseable {
 
         private final TaskServer other = start("other", PLAIN.withTag("eu"));
@@ -139,7 +142,7 @@ class ReturningOwnerTest {
         @Override
         public void close() {
             try {
-                Context.sleep(ofSeconds(1)); // for late messages
+                Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/** An engine whose test says what happens to each request. */
+/** An engine that handles each request with a function supplied by the test. */
 final class ScriptedEngine extends Engine {
 
     private final List<String> members;

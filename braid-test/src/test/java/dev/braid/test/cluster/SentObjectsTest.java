@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Elements and results arrive as equal objects. */
+/** Elements and results are equal to their originals after serialization. */
 class SentObjectsTest {
 
     private record File(Path path, Optional<String> owner) implements java.io.Serializable {}
@@ -57,7 +57,7 @@ class SentObjectsTest {
 
     @ParameterizedTest
     @MethodSource("objects")
-    void an_object_arrives_there_and_back(Object object) throws InterruptedException {
+    void an_object_survives_a_round_trip(Object object) throws InterruptedException {
         List<Object> results = FanOut.limit(1).on(TestCluster.of("a")).map(List.of(object), element -> element);
 
         assertThat(results).containsExactly(object);
@@ -66,7 +66,7 @@ class SentObjectsTest {
     }
 
     @Test
-    void the_values_of_a_map_arrive_in_a_list() throws InterruptedException {
+    void the_values_view_of_a_map_arrives_as_a_list() throws InterruptedException {
         List<Collection<Integer>> results =
                 FanOut.limit(1).on(TestCluster.of("a")).map(List.of(new HashMap<>(Map.of("a", 1))), HashMap::values);
 

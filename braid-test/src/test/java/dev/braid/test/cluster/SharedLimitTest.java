@@ -22,20 +22,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One limit for several callers. */
+/** Tests {@code withSharedLimit}, a concurrency limit that is shared by several callers. */
 @ExtendWith(Journal.class)
 class SharedLimitTest {
 
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 
-    /** Three callers run 10 tasks each, 5 at once in all. */
+    /** Runs 10 tasks from each of three concurrent callers, under a shared limit of 5. */
     private static void callTogether(TestCluster cluster, Duration work) throws Exception {
         FanOut.unlimited().forEach(
                 numbers(3), _ -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 5).map(numbers(10), _ -> Journal.work(work)));
     }
 
     @VirtualTimeTest(schedules = 30)
-    void P8_the_tasks_of_all_callers_keep_the_limit_and_use_it() throws Exception {
+    void P8_the_combined_concurrency_of_all_callers_reaches_the_limit_but_never_exceeds_it() throws Exception {
         callTogether(Members.ofSlots(8, "a", "b", "c"), ofSeconds(1));
 
         assertThat(Journal.maxAtOnce()).isEqualTo(5);
@@ -58,7 +58,7 @@ class SharedLimitTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_cancel_that_is_lost_at_the_end_of_the_call_is_repeated() throws Exception {
+    void a_lost_cancellation_message_is_resent_after_the_call_has_finished() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
         TestCluster first = cluster.newCaller();
         BackgroundThread.startAfter(ofMillis(500), () -> first.cut("a"));
@@ -73,7 +73,7 @@ class SharedLimitTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void members_that_join_without_becoming_the_keeper_delay_no_task() throws Exception {
+    void joining_members_do_not_delay_tasks_if_the_same_member_keeps_enforcing_the_limit() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
         List<String> others = numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::leavesLimitAtA).limit(5).toList();
         Thread joins = BackgroundThread.start(() -> {
@@ -90,13 +90,16 @@ class SharedLimitTest {
         joins.join();
     }
 
-    /** Limits have keepers as keys have owners. */
+    /**
+     * Returns whether "a" still enforces the shared limit after {@code member} joins. The member that enforces a limit is chosen by the
+     * same hashing as the owner of a key, so {@code groupByOwner} can predict it.
+     */
     private static boolean leavesLimitAtA(String member) {
         return TestCluster.of("a", member).groupByOwner(List.of("the shared limit api")).containsKey("a");
     }
 
     @VirtualTimeTest(schedules = 10)
-    void limits_with_other_names_are_separate() throws Exception {
+    void limits_with_different_names_are_independent() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
 
         FanOut.unlimited().forEach(
@@ -128,7 +131,7 @@ class SharedLimitTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void P4_the_calls_end_when_any_member_dies_or_hangs(int number) throws Exception {
+    void P4_the_calls_complete_regardless_of_which_member_crashes_or_hangs(int number) throws Exception {
         VirtualTime.explore(5, () -> {
             Journal.clear();
             TestCluster cluster = Members.ofSlots(8, "a", "b", "c");
@@ -139,12 +142,12 @@ class SharedLimitTest {
 
             assertThat(Journal.running()).isEmpty();
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(25));
-            Context.sleep(ofSeconds(10)); // the lease at the member that hangs
+            Context.sleep(ofSeconds(10)); // lets the lease expire on the hung member
         });
     }
 
     @VirtualTimeTest(schedules = 20)
-    void the_permits_of_a_lost_caller_come_back_with_the_cancel_of_its_tasks() throws Exception {
+    void the_permits_of_a_lost_caller_are_released_when_its_lease_expires() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a", "b", "c");
         TestCluster lost = cluster.newCaller();
         Thread failing = BackgroundThread.start(() -> assertThatThrownBy(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Affinity on input that is sorted by key. The tasks of one owner used to take up the capacity of the whole cluster. */
+/** Tests affinity on input that is sorted by key. Tasks that wait for one owner must not use up the capacity of the whole cluster. */
 @ExtendWith(Journal.class)
 class SortedKeysTest {
 
@@ -34,7 +34,7 @@ class SortedKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"list", "list with a limit", "iterator"})
-    void the_run_takes_as_long_as_its_busiest_owner_needs(String input) throws Exception {
+    void the_duration_of_the_run_is_determined_by_the_busiest_key_owner(String input) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(5, MemberProfile.ofSlots(4));
             RemoteFanOut calls = (input.endsWith("limit") ? CALLS.withLimit(20) : CALLS).on(cluster).withAffinity(key -> key);
@@ -49,7 +49,7 @@ class SortedKeysTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void the_deferred_tasks_of_a_lost_owner_use_all_other_members() throws Exception {
+    void the_deferred_tasks_of_a_lost_owner_are_spread_across_the_other_members() throws Exception {
         TestCluster cluster = Members.numbered(5, MemberProfile.ofSlots(4));
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang(Journal.entries().getFirst().member()));
 
@@ -59,7 +59,7 @@ class SortedKeysTest {
     }
 
     @VirtualTimeTest
-    void an_endless_iterator_of_large_elements_is_read_only_32_MB_ahead_for_each_member() {
+    void the_read_ahead_for_large_elements_is_limited_to_32_MB_per_member() {
         var read = new AtomicInteger();
         byte[] element = new byte[1 << 20];
         Stream<byte[]> endless = Stream.generate(() -> element).peek(_ -> read.incrementAndGet());

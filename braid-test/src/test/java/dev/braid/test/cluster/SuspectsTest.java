@@ -22,13 +22,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tasks that are lost several times, through their own fault or not. */
+/** Tests tasks that lose their member several times. Some are poison tasks, which crash the member, and the others are innocent. */
 @ExtendWith(Journal.class)
 class SuspectsTest {
 
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 
-    /** For tasks, which cannot capture it. */
+    /** Static because tasks are serialized and so cannot capture the cluster. */
     private static TestCluster cluster;
 
     private static void workAMinute(Integer number) throws InterruptedException {
@@ -52,7 +52,7 @@ class SuspectsTest {
     @ParameterizedTest
     @CsvSource({"64, 2", "64, 3", "64, 8", "4, 2", "4, 3", "1, 5"})
     @InVirtualTime
-    void a_member_that_keeps_crashing_fails_no_task_and_delays_them_little(int slots, int crashes) throws Exception {
+    void a_member_that_keeps_crashing_causes_only_a_bounded_delay_and_no_task_failures(int slots, int crashes) throws Exception {
         cluster = Members.ofSlots(slots, "a", "b", "c");
         BackgroundThread.start(() -> {
             for (int i = 0; i < crashes; i++) {
@@ -68,7 +68,7 @@ class SuspectsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 96})
     @InVirtualTime
-    void two_network_cuts_and_a_crash_fail_no_task_and_delay_them_little(int calls) throws Exception {
+    void two_network_partitions_and_a_crash_cause_only_a_bounded_delay_and_no_task_failures(int calls) throws Exception {
         cluster = Members.ofSlots(32, "a", "b", "c");
         BackgroundThread.start(() -> {
             cutCaller();
@@ -96,7 +96,8 @@ class SuspectsTest {
 
     @ParameterizedTest
     @CsvSource({"1, RESTARTS, 6", "2, RESTARTS, 6", "3, RESTARTS, 6", "4, STAYS_DOWN, 3", "8, STAYS_DOWN, 3"})
-    void a_poison_task_fails_alone_after_a_bounded_number_of_kills(int members, AfterCrash afterCrash, int maxKills) throws Exception {
+    void a_poison_task_causes_a_bounded_number_of_crashes_and_no_other_task_fails(
+            int members, AfterCrash afterCrash, int maxKills) throws Exception {
         for (int poison : List.of(0, 7, 19, 31, 50)) {
             Journal.clear();
             VirtualTime.withSeed(poison).run(() -> {
@@ -119,11 +120,11 @@ class SuspectsTest {
         }
     }
 
-    /** A fourth run for each poison task would kill all members. */
+    /** Allowing each poison task a fourth attempt would crash every member. */
     @ParameterizedTest
     @CsvSource({"7, 2", "8, 2", "10, 3"})
     @InVirtualTime
-    void several_poison_tasks_kill_three_members_each_at_most_if_none_is_replaced(int members, int poisonTasks) throws Exception {
+    void each_poison_task_crashes_at_most_three_members_if_members_are_not_replaced(int members, int poisonTasks) throws Exception {
         cluster = Members.numbered(members, MemberProfile.ofSlots(32));
 
         CALLS.on(cluster).outcomes(numbers(600), number -> {
@@ -141,7 +142,7 @@ class SuspectsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 19, 31, 50})
     @InVirtualTime
-    void a_poison_task_that_kills_the_whole_cluster_is_still_marked(int poison) throws Exception {
+    void a_poison_task_that_crashes_the_whole_cluster_is_still_reported_as_a_possible_cause(int poison) throws Exception {
         cluster = Members.ofSlots(32, "a", "b", "c");
 
         List<Outcome<String>> outcomes = CALLS.on(cluster).outcomes(numbers(1_000), number -> {

@@ -21,16 +21,19 @@ import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** A call with tasks of about one second, on members that may differ, and the time that it would take with perfect placement. */
+/**
+ * A simulated call whose tasks take about one second each, on members that may differ in size, speed and health. Its duration is compared
+ * with the ideal duration under perfect placement.
+ */
 final class Workload {
 
-    /** The outcome of a run; {@code slowdown} is its time divided by the ideal. */
+    /** The result of a run; {@code slowdown} is the actual duration divided by the ideal duration. */
     record Result(double slowdown, int failed) {}
 
-    /** The first {@code failures} attempts fail when they finish. The first attempt takes {@code firstMillis}. */
+    /** A task whose first {@code failures} attempts do their work and then fail. Its first attempt takes {@code firstMillis}. */
     private record Job(int id, int key, int millis, int firstMillis, int failures) implements Serializable {}
 
-    /** For tasks, which cannot capture it. */
+    /** The current workload. Static because tasks are serialized and so cannot capture it. */
     private static Workload running;
 
     private final String name;
@@ -39,23 +42,23 @@ final class Workload {
     private final Random service = new Random(2);
     private int tasks = 400;
     private int retries = 3;
-    private int backoff; // in seconds, like the next two
+    private int backoff; // backoff, hedge and joinAt are in seconds
     private int hedge;
-    private int joinAt; // for the last member
-    private int slowFactor = 1; // for the last member
-    private int broken; // how many of the first members fail all tasks
+    private int joinAt; // the time at which the last member joins
+    private int slowFactor = 1; // how many times slower the last member is
+    private int broken; // the number of members, starting with the first, that fail every task
     private int brokenMillis = 2;
     private int limit;
-    private double flaky; // the share of attempts that fail anywhere
+    private double flaky; // the fraction of attempts that fail regardless of the member
     private double stragglers;
-    private double missing; // the share of tasks that fail at the first members
+    private double missing; // the fraction of tasks that fail on the first missingAt members
     private int missingAt = 1;
-    private int outage; // for how many seconds attempts fail, from second 10
-    private double outageShare = 1; // the share of attempts that fail meanwhile
-    private int admitted = Integer.MAX_VALUE; // how many concurrent attempts the called service accepts, from second 2
+    private int outage; // the length in seconds of a service outage that starts at 10 s
+    private double outageShare = 1; // the fraction of attempts that fail during the outage
+    private int admitted = Integer.MAX_VALUE; // the number of concurrent attempts that the service accepts after the first 2 s
     private int inService;
     private IntUnaryOperator key;
-    double allowed = 1.5; // the time, divided by the ideal
+    double allowed = 1.5; // the maximum ratio of the actual duration to the ideal duration
 
     Workload(String name, int... slots) {
         this.name = name;
@@ -215,7 +218,7 @@ final class Workload {
         return member == slots.length - 1 ? slowFactor : 1;
     }
 
-    /** Returns the necessary work divided by the healthy slots; with keys, for the busiest owner. */
+    /** Returns the total work divided by the number of healthy slots. With affinity, only the busiest key owner counts. */
     private double idealSeconds(TestCluster cluster, List<Job> jobs) {
         if (key != null) {
             return cluster.groupByOwner(jobs.stream().map(Job::key).distinct().toList()).values().stream()

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 class DeterministicSchedulerTest {
 
-    /** At the end of its sleep, a thread is no longer in a timed wait some microseconds before the JDK hands it to the scheduler. */
+    /** When a sleep expires, the thread leaves {@code TIMED_WAITING} a few microseconds before the JDK hands it to the scheduler. */
     @Test
-    void a_thread_whose_sleep_is_just_over_is_awaited() {
+    void the_scheduler_waits_for_a_thread_whose_sleep_has_just_expired() {
         var scheduler = new DeterministicScheduler(1);
         scheduler.unstarted("sleeper", () -> sleepShortly(2_000)).start();
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class VirtualThreadsTest {
 
     @Test
-    void without_access_the_message_names_the_missing_option() {
+    void if_access_is_denied_the_message_shows_the_missing_JVM_flag() {
         assertThat(VirtualThreads.explanation(new IllegalAccessException(), getClass().getClassLoader().getUnnamedModule()))
                 .isEqualTo(
                         """
@@ -19,13 +19,13 @@ class VirtualThreadsTest {
     }
 
     @Test
-    void the_option_names_the_module_of_the_caller() {
+    void the_suggested_JVM_flag_includes_the_name_of_the_calling_module() {
         assertThat(VirtualThreads.explanation(new IllegalAccessException(), Object.class.getModule()))
                 .contains("    --add-opens java.base/java.lang=java.base\n");
     }
 
     @Test
-    void on_another_jdk_the_message_names_the_supported_version() {
+    void on_an_unsupported_JDK_the_message_gives_the_supported_version() {
         assertThat(VirtualThreads.explanation(new NoSuchMethodException(), Object.class.getModule()))
                 .startsWith("virtual time: JDK " + Runtime.version() + " has no ThreadBuilders.newVirtualThread(")
                 .endsWith("use JDK 25, which this version of Braid is tested with");

@@ -35,7 +35,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** JUnit's results of test classes in virtual time, some of which fail. */
+/** Runs sample test classes that use the JUnit extensions, and checks the results. Some of the samples fail on purpose. */
 class ExtensionTest {
 
     private static final Pattern SEED = Pattern.compile("-Dbraid\\.seed=(0x[0-9a-f]+)");
@@ -64,13 +64,13 @@ class ExtensionTest {
 
         @ParameterizedTest
         @ValueSource(ints = {1, 2, 3})
-        void for_each_parameter_time_begins_anew(int hours) throws InterruptedException {
+        void the_virtual_clock_starts_at_zero_for_each_parameter(int hours) throws InterruptedException {
             Context.sleep(Duration.ofHours(hours));
             assertThat(VirtualTime.elapsed()).isEqualTo(Duration.ofHours(hours));
         }
 
         @VirtualTimeTest(schedules = 5)
-        void both_annotations_are_one_virtual_time(TestInfo info) {
+        void VirtualTimeTest_works_in_a_class_annotated_with_InVirtualTime(TestInfo info) {
             assertThat(info.getDisplayName()).startsWith("seed 0x");
             assertThat(VirtualTime.elapsed()).isZero();
         }
@@ -87,7 +87,7 @@ class ExtensionTest {
         }
 
         @VirtualTimeTest(schedules = 20)
-        void each_order_has_its_own_instance() throws InterruptedException {
+        void each_schedule_gets_a_new_test_instance() throws InterruptedException {
             assertThat(calls).isEqualTo(1);
             FanOut.unlimited().forEach(List.of(1, 2), task -> Context.sleep(Duration.ofHours(task)));
             assertThat(VirtualTime.elapsed()).isEqualTo(Duration.ofHours(2));
@@ -163,13 +163,13 @@ class ExtensionTest {
     static class InTestThread {
 
         @Test
-        void tasks_run_here() throws InterruptedException {
+        void tasks_run_on_the_test_thread() throws InterruptedException {
             assertThat(FanOut.unlimited().map(List.of(1, 2), task -> Thread.currentThread())).containsOnly(Thread.currentThread());
         }
 
         @ParameterizedTest
         @ValueSource(ints = {1, 2})
-        void for_each_parameter_too(int tasks) throws InterruptedException {
+        void the_tasks_of_a_parameterized_test_run_on_the_test_thread(int tasks) throws InterruptedException {
             assertThat(FanOut.limit(tasks).map(List.of(1, 2), task -> Thread.currentThread())).containsOnly(Thread.currentThread());
         }
     }
@@ -209,17 +209,17 @@ class ExtensionTest {
     }
 
     @Test
-    void tasks_run_in_the_thread_of_the_test() {
+    void InCallerThread_runs_tasks_on_the_test_thread() {
         run(selectClass(InTestThread.class)).testEvents().assertStatistics(tests -> tests.started(3).succeeded(3));
     }
 
     @Test
-    void a_test_runs_in_the_given_number_of_orders_each_with_a_new_instance() {
+    void a_test_runs_once_per_schedule_with_a_new_instance_each_time() {
         run(selectClass(Schedules.class)).testEvents().assertStatistics(tests -> tests.started(20).succeeded(20));
     }
 
     @Test
-    void exceptions_of_a_test_are_reported_unchanged_with_the_seed() {
+    void an_exception_from_a_test_is_reported_unwrapped_with_the_seed() {
         assertThat(failure("throws_its_own")).isInstanceOf(IOException.class).hasMessage("broken");
         assertThat(seed(failure("throws_its_own"))).isNotEmpty();
         assertThat(failure("breaks_an_assertion")).isInstanceOf(AssertionError.class).hasMessageContaining("2");
@@ -234,14 +234,14 @@ class ExtensionTest {
     }
 
     @Test
-    void a_timeout_of_junit_reaches_the_test() {
+    void a_JUnit_timeout_interrupts_a_test_in_virtual_time() {
         Throwable failure = failure("takes_too_long_in_real_time");
 
         assertThat(failure).isInstanceOf(TimeoutException.class);
     }
 
     @Test
-    void a_test_stops_at_the_first_order_that_fails_and_its_seed_fails_again() {
+    void a_test_stops_at_the_first_failing_schedule_and_its_seed_reproduces_the_failure() {
         Events tests = run(selectMethod(Bad.class, "one_order_in_many_fails")).testEvents();
         Throwable failure = thrown(tests);
         String seed = seed(failure);
@@ -260,12 +260,12 @@ class ExtensionTest {
     }
 
     @Test
-    void an_unmet_assumption_skips_no_order() {
+    void an_unmet_assumption_does_not_skip_the_remaining_schedules() {
         run(selectClass(Aborted.class)).testEvents().assertStatistics(tests -> tests.started(3).aborted(3).skipped(0));
     }
 
     @Test
-    void zero_orders_are_rejected() {
+    void zero_schedules_are_rejected() {
         Events containers = run(selectClass(None.class)).containerEvents();
 
         assertThat(thrown(containers)).hasMessageContaining("VirtualTime.schedules(0): the number of schedules must be at least 1");

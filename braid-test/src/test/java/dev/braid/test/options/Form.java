@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * A way to run the items of a {@link Trial} under a policy.
  *
- * @param name the method, as the table of options and forms names it
+ * @param name the method name, as it appears in the table that {@link OptionsAndFormsTest} checks
  */
 record Form(String name, TaskConsumer<FanOut, Exception> call) {
 
@@ -99,7 +99,10 @@ record Form(String name, TaskConsumer<FanOut, Exception> call) {
         }
     }
 
-    /** Runs the items in the sink. The caller already has its own values, so a stage on another thread shows what is propagated. */
+    /**
+     * Runs the items in the sink. The sink always sees the caller's scoped values, so propagation is checked in a stage that runs on
+     * another thread.
+     */
     private static void forEachOnCaller(FanOut policy) throws InterruptedException {
         Pipeline<Item> items = Pipeline.from(ITEMS).peek(_ -> Trial.note("read as " + Trial.USER.orElse("none"))).buffer(ITEMS.size());
         afterDroppedResult(items).under(policy).forEachOnCaller(Item::call);
@@ -129,7 +132,7 @@ record Form(String name, TaskConsumer<FanOut, Exception> call) {
             try {
                 future.get();
             } catch (ExecutionException | CancellationException _) {
-                // thrown again once the executor is closed
+                // the caller gets this exception again from future.get() after closing the executor
             }
         }
     }

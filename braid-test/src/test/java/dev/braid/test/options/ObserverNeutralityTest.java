@@ -25,17 +25,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs every form with every option, with and without an observer, and compares the calls of user code and the results. */
+/** Runs every form with every option, with and without an observer, and compares the results and the calls to user code. */
 class ObserverNeutralityTest {
 
     private static final Observer OBSERVER = new Observer() {};
 
-    /** The first result of task 2. All other tasks run out of retries. */
+    /** The only result that the retry rule accepts, which comes from the first attempt of task 2. All other tasks exhaust their retries. */
     private static final Result ACCEPTED = new Result(21);
 
     private static final Retry RETRY = retry(1);
 
-    /** The options whose own probes already have an observer. */
+    /** The options whose standard probes are skipped here, because they already include an observer. */
     private static final Set<String> OBSERVED = Set.of("withObserver", "withTaskNames", "withGrace");
 
     private static final List<Probe> MORE_PROBES = List.of(
@@ -74,7 +74,7 @@ class ObserverNeutralityTest {
         return new Probe(name, Workload.FLAKY, FanOut.unlimited(), setOption);
     }
 
-    /** Adds the retry rule and the discard action last, unless the probe has its own variant of them. */
+    /** Builds the probe's policy and then adds the retry rule and the discard action, unless the probe sets its own. */
     private static FanOut policy(Probe probe) throws Exception {
         FanOut policy = probe.setOption().apply(probe.base().withRetry(RETRY));
         FanOut retrying = MORE_PROBES.contains(probe) ? policy : policy.withRetry(RETRY);
@@ -91,7 +91,7 @@ class ObserverNeutralityTest {
 
     @ParameterizedTest(name = "{0} in {1}")
     @MethodSource("cells")
-    void an_observer_changes_neither_the_calls_of_user_code_nor_the_result(Probe probe, Form form) throws Exception {
+    void an_observer_changes_neither_the_calls_to_user_code_nor_the_result(Probe probe, Form form) throws Exception {
         List<String> without = Trial.callsOf(form, probe, () -> policy(probe));
         List<String> with = Trial.callsOf(form, probe, () -> policy(probe).withObserver(OBSERVER));
 

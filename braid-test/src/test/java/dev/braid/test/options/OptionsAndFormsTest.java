@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the table of options and forms in the reference. Each cell is a test that runs the form with and without the option, and compares
- * what happened.
+ * Verifies the table of options and forms in {@code reference.md}. For each cell, a test runs the form with and without the option and
+ * compares the recorded events.
  */
 class OptionsAndFormsTest {
 
@@ -44,10 +44,10 @@ class OptionsAndFormsTest {
     /** The methods of {@code FanOut} that are neither options nor forms. */
     private static final Set<String> QUERIES = Set.of("running", "joinRuns", "keyed");
 
-    /** The same as {@code limit} and {@code forComputing}, with a limit that depends on the machine. */
+    /** An option that needs no probe, because it is shorthand for {@code forComputing} plus a machine-dependent {@code limit}. */
     private static final String SHORTHAND = "perCore";
 
-    /** The exceptions that the text above the table lists for {@code forEachOnCaller}. */
+    /** The options that have no effect on {@code forEachOnCaller}, as noted in the text above the table. */
     private static final Set<String> NOT_FOR_THE_CALLER = Set.of("forComputing", "withCleanUpTime", "withGrace");
 
     private static Map<Cell, Effect> readTable() {
@@ -83,7 +83,7 @@ class OptionsAndFormsTest {
     }
 
     @Test
-    void every_option_has_a_row_and_a_probe() {
+    void every_option_has_a_table_row_and_a_probe() {
         Set<String> options = methodsOfFanOut(method -> method.getReturnType() == FanOut.class);
 
         assertThat(TABLE.keySet()).extracting(Cell::option).hasSameElementsAs(options);
@@ -91,7 +91,7 @@ class OptionsAndFormsTest {
     }
 
     @Test
-    void every_form_has_a_column_and_a_way_to_run_it() {
+    void every_form_has_a_table_column_and_a_test_driver() {
         Set<String> forms = methodsOfFanOut(method -> method.getReturnType() != FanOut.class && !QUERIES.contains(method.getName()));
         forms.addAll(List.of("under", "forEachOnCaller", "parallel", "Pipeline.forEach"));
 

@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A situation in which an option makes a difference. An option may need several to show its effect in every form.
+ * A scenario in which an option has an observable effect. An option may need several scenarios to show its effect in every form.
  *
- * @param option the method of {@link FanOut} that sets it
+ * @param option the name of the {@link FanOut} method that sets the option
  * @param base the policy without the option
- * @param setOption adds the option to that policy
- * @param caller runs the form, in a context if the option needs one
+ * @param setOption adds the option to the base policy
+ * @param caller runs the form, inside a context if the option requires it
  */
 record Probe(
         String option,

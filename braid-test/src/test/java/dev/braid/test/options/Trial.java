@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One call of a form in virtual time. It records everything by which an option could show its effect. */
+/** Runs one form once in virtual time, and records every event that an option could affect. */
 final class Trial {
 
     /** What the tasks of a trial do. */
@@ -39,11 +39,14 @@ final class Trial {
         ALL_FAIL,
         /** Each task survives two interrupts before it returns a result. */
         STUBBORN,
-        /** Each task takes about a second, but no two finish together. Odd tasks fail at first, and a result identifies its attempt. */
+        /**
+         * Each task takes about a second, and no two finish at the same time. Odd-numbered tasks fail on their first attempt, and each
+         * result encodes its attempt number.
+         */
         FLAKY
     }
 
-    /** The user's type of element. It is a {@link Callable}, so that it can be submitted to an executor. */
+    /** An input element. It implements {@link Callable} so that it can also be submitted to an executor. */
     record Item(int number) implements Callable<Result>, Serializable {
 
         @Override
@@ -66,7 +69,7 @@ final class Trial {
 
     private static final List<Integer> FLAKY_MILLIS = List.of(431, 613, 937, 1_129);
 
-    /** Static, because the members of a cluster get copies of everything else. Trials run one after the other. */
+    /** The current trial. Static because cluster members receive copies of captured objects. Trials never run concurrently. */
     private static final AtomicReference<@Nullable Trial> CURRENT = new AtomicReference<>();
 
     private final Workload workload;
@@ -79,12 +82,14 @@ final class Trial {
         this.workload = workload;
     }
 
-    /** Runs a form under the policy that {@code policy} creates, and returns what happened. */
+    /** Runs a form under the policy that {@code policy} creates, and returns the recorded events. */
     static Set<String> run(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
         return play(probe.workload(), form, probe, policy).notes;
     }
 
-    /** Runs flaky tasks in a form, and returns the calls of user code and what the caller received. They are sorted, with duplicates. */
+    /**
+     * Runs flaky tasks in a form. Returns the calls to user code and the values that the caller received, sorted and including duplicates.
+     */
     static List<String> callsOf(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
         return play(Workload.FLAKY, form, probe, policy).calls.stream().sorted().toList();
     }
@@ -112,7 +117,7 @@ final class Trial {
         return Objects.requireNonNull(CURRENT.get());
     }
 
-    /** A member queues tasks only once it has seen how short they are, which takes more than a few. */
+    /** Returns more items for the short workload, because tasks are queued on a member only after enough of them have proved short. */
     static List<Item> itemsForCluster() {
         return current().workload == Workload.SHORT ? IntStream.range(0, 100).mapToObj(Item::new).toList() : ITEMS;
     }
@@ -135,7 +140,7 @@ final class Trial {
         note(event + " " + failure.getClass().getSimpleName() + (isNamed ? " with a name" : ""));
     }
 
-    /** What the block of a scope does after forking: a wait that only an interrupt, or the time, ends. */
+    /** Called by a scope's block after forking. For the stubborn workload, waits until it is interrupted or {@code time} has passed. */
     static void waitInBlock(Duration time) {
         if (current().workload == Workload.STUBBORN) {
             waitForInterrupt(time);
@@ -187,7 +192,7 @@ final class Trial {
                 Context.sleep(time);
                 over.countDown();
             } catch (InterruptedException _) {
-                // the wait has ended earlier
+                // the waiting thread was interrupted first, and has cancelled this timer
             }
         });
         timer.start();
