@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Outcomes {
 
     /** The maximum number of failures that an exception message lists. */
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED_FAILURES = 3;
 
     private Outcomes() {}
 
@@ -116,7 +116,7 @@ public final class Outcomes {
                 case Outcome.Success<?> _ -> {}
                 case Outcome.Failure<?>(var exception, _) -> {
                     failures.add(exception);
-                    if (failures.size() <= NAMED) {
+                    if (failures.size() <= MAX_LISTED_FAILURES) {
                         named.add("task " + name + " (" + SafeText.brief(exception) + ")");
                     }
                 }
@@ -125,7 +125,7 @@ public final class Outcomes {
         }
         String ofAll = " of " + outcomes.size() + " tasks ";
         if (!failures.isEmpty()) {
-            String more = failures.size() > NAMED ? " and " + (failures.size() - NAMED) + " more" : "";
+            String more = failures.size() > MAX_LISTED_FAILURES ? " and " + (failures.size() - MAX_LISTED_FAILURES) + " more" : "";
             String cancelled = cancels.isEmpty() ? "" : "; " + cancels.size() + " cancelled";
             throw new TasksFailedException(failures.size() + ofAll + "failed: " + named + more + cancelled, failures);
         }

@@ -26,7 +26,7 @@ abstract class Buffer {
     abstract boolean hasElements(int count);
 
     /** Returns the number of free slots that a sender initially waits for when it spins on a full buffer. Needs no lock. */
-    int roomToAwait() {
+    int freeSlotsToAwait() {
         return 1;
     }
 

@@ -13,7 +13,7 @@ final class BufferFastPath implements FastPath {
      * A spinning thread initially waits for a batch of elements or free slots. Once its pause between checks exceeds this many nanoseconds,
      * it settles for a single element or slot.
      */
-    private static final int LONGEST_PAUSE_FOR_SEVERAL = 32 * Buffer.NANOS_PER_ELEMENT;
+    private static final int MAX_BATCH_PAUSE_NANOS = 32 * Buffer.NANOS_PER_ELEMENT;
 
     private final Exchange exchange;
     private final Buffer buffer;
@@ -45,14 +45,14 @@ final class BufferFastPath implements FastPath {
         Exchange.SendResult sent = trySend(element);
         int budget = sent == Exchange.SendResult.FULL ? spin.budgetNanos() : 0;
         if (budget > 0) {
-            int room = buffer.roomToAwait();
+            int room = buffer.freeSlotsToAwait();
             long deadline = Spinner.deadline(budget);
             for (int pause = buffer.pauseNanos(); sent == Exchange.SendResult.FULL && Spinner.pause(deadline, pause); pause *= 2) {
-                if (buffer.hasRoom(pause <= LONGEST_PAUSE_FOR_SEVERAL ? room : 1)) {
+                if (buffer.hasRoom(pause <= MAX_BATCH_PAUSE_NANOS ? room : 1)) {
                     sent = trySend(element);
                 }
             }
-            spin.learn(sent != Exchange.SendResult.FULL);
+            spin.recordOutcome(sent != Exchange.SendResult.FULL);
         }
         return sent == Exchange.SendResult.SENT ? sent : null;
     }
@@ -81,11 +81,11 @@ final class BufferFastPath implements FastPath {
             int elements = buffer.elementsToAwait();
             long deadline = Spinner.deadline(budget);
             for (int pause = buffer.pauseNanos(); element == Exchange.NOTHING && Spinner.pause(deadline, pause); pause *= 2) {
-                if (buffer.hasElements(pause <= LONGEST_PAUSE_FOR_SEVERAL ? elements : 1)) {
+                if (buffer.hasElements(pause <= MAX_BATCH_PAUSE_NANOS ? elements : 1)) {
                     element = tryReceive();
                 }
             }
-            spin.learn(element != Exchange.NOTHING);
+            spin.recordOutcome(element != Exchange.NOTHING);
         }
         return element == Exchange.NOTHING ? null : element;
     }

@@ -35,10 +35,10 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     /** The maximum buffer size. Some JVMs may be unable to allocate a larger array. */
     private static final int MAX_CAPACITY = 1 << 30;
 
-    /** The text that follows the channel's description in an exception message. {@link #HAS_NO_MORE} is used in the same way. */
+    /** The text that follows the channel's description in an exception message. {@link #DRAINED_TEXT} is used in the same way. */
     static final String CLOSED_TEXT = " does not accept any more elements";
 
-    static final String HAS_NO_MORE = " has no more elements";
+    static final String DRAINED_TEXT = " has no more elements";
 
     private final Exchange exchange;
 
@@ -216,7 +216,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
 
     private Optional<T> toOptional(Object element) {
         if (element == Exchange.DRAINED) {
-            throw closedException(HAS_NO_MORE).unlessCancelled();
+            throw closedException(DRAINED_TEXT).unlessCancelled();
         }
         return element == Exchange.NOTHING ? Optional.empty() : Optional.of(element(element));
     }

@@ -74,7 +74,7 @@ record ReceiveCase<T, R extends @Nullable Object, X extends Exception>(
     @Override
     public R callFunction(Object outcome) throws X, InterruptedException {
         return outcome == Exchange.DRAINED
-                ? whenDrained.apply(channel.closedException(Channel.HAS_NO_MORE))
+                ? whenDrained.apply(channel.closedException(Channel.DRAINED_TEXT))
                 : function.apply(channel.element(outcome));
     }
 }

@@ -44,7 +44,7 @@ final class ReceivingIterator<T> implements Iterator<T> {
     @Override
     public T next() {
         if (!hasNext()) {
-            throw new NoSuchElementException(channel + Channel.HAS_NO_MORE);
+            throw new NoSuchElementException(channel + Channel.DRAINED_TEXT);
         }
         T element = next;
         assert element != null;

@@ -78,7 +78,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
     @Override
     public Exchange.@Nullable SendResult trySend(Object element) {
-        return isTurnOf(receivers) ? null : deliver(claimParty(false), element);
+        return mustYieldTo(receivers) ? null : deliver(claimParty(false), element);
     }
 
     /** Sends to a receiver that spins here, or that arrives while this thread spins. Does not spin while receivers wait in the queue. */
@@ -98,7 +98,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
     @Override
     public @Nullable Object tryReceive() {
-        return isTurnOf(senders) ? null : takeElement(claimParty(true));
+        return mustYieldTo(senders) ? null : takeElement(claimParty(true));
     }
 
     /** Receives from a sender that spins here, or that arrives while this thread spins. Does not spin while senders wait in the queue. */
@@ -133,7 +133,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     }
 
     /** Returns whether the queued threads must be served before a thread that is spinning in the slot. */
-    private boolean isTurnOf(ChannelWaitQueue waiting) {
+    private boolean mustYieldTo(ChannelWaitQueue waiting) {
         return !waiting.isEmpty() && !bargingLimit.tryBarge();
     }
 
@@ -177,13 +177,13 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         for (int checks = 0; ELEMENT.getAcquire(self) == initialElement; checks++) {
             if (!waiting.isEmpty() || (checks >= CHECKS_WITHOUT_PAUSE && !Spinner.pause(deadline, 0))) {
                 if (PARTY.compareAndSet(this, self, null)) {
-                    spin.learn(false);
+                    spin.recordOutcome(false);
                     return false;
                 }
                 break; // claimed at the last moment
             }
         }
-        spin.learn(true);
+        spin.recordOutcome(true);
         return true;
     }
 

@@ -14,7 +14,7 @@ final class RingBuffer extends Buffer {
      * The minimum capacity at which spinning threads wait for a batch of slots. In a smaller buffer, the slots are already available by the
      * first check.
      */
-    private static final int MIN_CAPACITY_FOR_SEVERAL = 8;
+    private static final int MIN_CAPACITY_FOR_BATCHING = 8;
 
     /** The next slot to write, or to read. */
     private static final class Index extends CacheLinePadding {
@@ -38,7 +38,7 @@ final class RingBuffer extends Buffer {
          * because the other thread may then be waiting for a response.
          */
         int slotsToAwait(int length) {
-            if (length < MIN_CAPACITY_FOR_SEVERAL) {
+            if (length < MIN_CAPACITY_FOR_BATCHING) {
                 return 1;
             }
             int moved = Math.floorMod(value - valueAtWait, length);
@@ -104,7 +104,7 @@ final class RingBuffer extends Buffer {
     }
 
     @Override
-    int roomToAwait() {
+    int freeSlotsToAwait() {
         return tail.slotsToAwait(slots.length);
     }
 

@@ -124,7 +124,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
                 Object outcome = cases.get(index).tryNow();
                 if (outcome != null) {
                     if (budget > 0) {
-                        spinner().learn(true);
+                        spinner().recordOutcome(true);
                     }
                     return cases.get(index).callFunction(outcome);
                 }
@@ -135,7 +135,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
             }
         } while (budget > 0 && Spinner.pause(deadline, 0));
         if (budget > 0) {
-            spinner().learn(false);
+            spinner().recordOutcome(false);
         }
         return awaitCase(order, nanos, start);
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 /** Receives with randomly chosen methods until both channels are drained, and counts how often each element arrives. */
 final class RandomReceiver {
 
-    private static final int LATE = -1;
+    private static final int NO_ELEMENT = -1;
 
     private final Channel<Integer> one;
     private final Channel<Integer> two;
@@ -38,7 +38,7 @@ final class RandomReceiver {
         while (!oneIsDrained || !twoIsDrained) {
             try {
                 int element = next();
-                if (element == LATE) {
+                if (element == NO_ELEMENT) {
                     cutShort++;
                 } else {
                     received.incrementAndGet(element);
@@ -52,12 +52,12 @@ final class RandomReceiver {
 
     private int next() throws InterruptedException {
         if (oneIsDrained || twoIsDrained || random.nextBoolean()) {
-            return oneIsDrained || (!twoIsDrained && random.nextBoolean()) ? of(two) : of(one);
+            return oneIsDrained || (!twoIsDrained && random.nextBoolean()) ? receiveFrom(two) : receiveFrom(one);
         }
         return switch (random.nextInt(3)) {
             case 0 -> Select.<Integer, RuntimeException>select(case1(), case2());
-            case 1 -> Select.<Integer, RuntimeException>select(case2(), case1(), after(moment(), () -> LATE));
-            default -> Select.<Integer, RuntimeException>select(case2(), otherwise(() -> LATE), case1());
+            case 1 -> Select.<Integer, RuntimeException>select(case2(), case1(), after(moment(), () -> NO_ELEMENT));
+            default -> Select.<Integer, RuntimeException>select(case2(), otherwise(() -> NO_ELEMENT), case1());
         };
     }
 
@@ -69,16 +69,16 @@ final class RandomReceiver {
         return receive(two, element -> element, closed -> markDrained(two));
     }
 
-    private int of(Channel<Integer> channel) throws InterruptedException {
+    private int receiveFrom(Channel<Integer> channel) throws InterruptedException {
         try {
             return switch (random.nextInt(6)) {
                 case 0 -> channel.receive();
                 case 1 -> elementOrMarkDrained(channel, channel.receiveOrEmpty());
-                case 2 -> channel.tryReceive().orElse(LATE);
-                case 3 -> channel.tryReceive(moment()).orElse(LATE);
+                case 2 -> channel.tryReceive().orElse(NO_ELEMENT);
+                case 3 -> channel.tryReceive(moment()).orElse(NO_ELEMENT);
                 case 4 -> receiveByIterator(channel);
                 default -> Select.<Integer, RuntimeException>select(
-                        receive(channel, element -> element, closed -> markDrained(channel)), after(moment(), () -> LATE));
+                        receive(channel, element -> element, closed -> markDrained(channel)), after(moment(), () -> NO_ELEMENT));
             };
         } catch (ChannelClosedException e) {
             return markDrained(channel);
@@ -107,7 +107,7 @@ final class RandomReceiver {
         } else {
             twoIsDrained = true;
         }
-        return LATE;
+        return NO_ELEMENT;
     }
 
     private Duration moment() {

@@ -15,7 +15,7 @@ class RingBufferTest {
             pass(16);
 
             assertThat(buffer.elementsToAwait()).isEqualTo(16);
-            assertThat(buffer.roomToAwait()).isEqualTo(16);
+            assertThat(buffer.freeSlotsToAwait()).isEqualTo(16);
         }
     }
 
@@ -24,11 +24,11 @@ class RingBufferTest {
     void spinning_threads_wait_for_a_single_slot_when_elements_arrive_one_at_a_time() {
         for (int i = 0; i < 20; i++) {
             buffer.elementsToAwait();
-            buffer.roomToAwait();
+            buffer.freeSlotsToAwait();
             pass(1);
 
             assertThat(buffer.elementsToAwait()).isEqualTo(1);
-            assertThat(buffer.roomToAwait()).isEqualTo(1);
+            assertThat(buffer.freeSlotsToAwait()).isEqualTo(1);
             pass(1);
         }
     }

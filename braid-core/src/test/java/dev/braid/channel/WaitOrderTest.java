@@ -21,7 +21,7 @@ class WaitOrderTest {
      * The number of times that each busy thread may overtake a waiting thread on an unbuffered channel. This leaves a margin above the
      * documented limit of 32.
      */
-    private static final int DOZENS = 100;
+    private static final int MAX_OVERTAKES_PER_THREAD = 100;
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
@@ -128,7 +128,7 @@ class WaitOrderTest {
                     waits |= patient.isWaiting();
                     since += waits ? 1 : 0;
                 }
-                assertThat(since).isLessThanOrEqualTo(kind.capacity + before(kind, busy));
+                assertThat(since).isLessThanOrEqualTo(kind.capacity + maxServedAhead(kind, busy));
                 patient.join();
             }
 
@@ -165,7 +165,7 @@ class WaitOrderTest {
                 }
                 // Any number of elements may be sent before the receiver is seen waiting. After that, only a bounded number may go to other
                 // receivers.
-                assertThat(patient.result() - Math.min(waitedAt, patient.result())).isLessThanOrEqualTo(before(kind, busy));
+                assertThat(patient.result() - Math.min(waitedAt, patient.result())).isLessThanOrEqualTo(maxServedAhead(kind, busy));
             }
 
             channel.close();
@@ -174,7 +174,7 @@ class WaitOrderTest {
     }
 
     /** Returns how many operations may complete ahead of a waiting thread while {@code busy} other threads send or receive continuously. */
-    private static int before(ChannelKind kind, int busy) {
-        return kind == ChannelKind.RENDEZVOUS ? (busy + 1) * DOZENS : busy + 1;
+    private static int maxServedAhead(ChannelKind kind, int busy) {
+        return kind == ChannelKind.RENDEZVOUS ? (busy + 1) * MAX_OVERTAKES_PER_THREAD : busy + 1;
     }
 }

@@ -119,7 +119,7 @@ class DetachedContextTest {
     void a_detached_context_remembers_the_context_it_was_created_in() {
         ContextNode here = CurrentContext.node();
 
-        assertThat(here.detach().around()).isSameAs(here);
+        assertThat(here.detach().enclosingContext()).isSameAs(here);
     }
 
     // Shields with a deadline

@@ -8,7 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import dev.braid.support.ManualHost;
 import dev.braid.support.Polling;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class SleepTest {
 
     @Test
     void a_sleep_of_zero_or_less_returns_immediately() throws InterruptedException {
-        var leaping = new LeapingHost();
+        var leaping = new AutoAdvancingHost();
 
         leaping.run(() -> {
             for (Duration none : List.of(Duration.ZERO, Duration.ofNanos(-1), Duration.ofSeconds(Long.MIN_VALUE))) {

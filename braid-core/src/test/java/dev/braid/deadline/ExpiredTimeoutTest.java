@@ -68,7 +68,7 @@ class ExpiredTimeoutTest {
     @ParameterizedTest
     @MethodSource("timeouts")
     void P4_sleep_does_not_wait(Duration timeout) {
-        Simulation.inOrder(0, simulation -> {
+        Simulation.withSchedule(0, simulation -> {
             Context.sleep(timeout);
 
             assertThat(simulation.nanos()).isZero();

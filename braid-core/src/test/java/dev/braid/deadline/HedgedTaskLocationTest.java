@@ -63,7 +63,7 @@ class HedgedTaskLocationTest {
 
     @Test
     void P5_the_warning_about_a_stuck_hedged_task_refers_to_its_attempts() {
-        Simulation.inOrder(0, simulation -> assertThatThrownBy(() -> TIMED.run(() -> simulation.sleepUninterruptibly(60)))
+        Simulation.withSchedule(0, simulation -> assertThatThrownBy(() -> TIMED.run(() -> simulation.sleepUninterruptibly(60)))
                 .hasMessageContaining("deadline of 5 s"));
 
         assertThat(log.messages()).satisfiesExactlyInAnyOrder(

@@ -35,7 +35,7 @@ class CleanupFailureTest {
     private static final FanOut FOR_A_SECOND = FanOut.unlimited().withTimeout(ofSeconds(1));
 
     /** Runs {@code cancelled} copies of {@code task}, plus one task that fails once they have started. Returns the call's exception. */
-    private static Throwable failBeside(int cancelled, TaskConsumer<Integer, Exception> task) {
+    private static Throwable failWhileOthersRun(int cancelled, TaskConsumer<Integer, Exception> task) {
         var started = new CountDownLatch(cancelled);
         return catchThrowable(() -> FanOut.unlimited().forEach(IntStream.rangeClosed(0, cancelled).boxed().toList(), i -> {
             if (i == cancelled) {
@@ -73,7 +73,7 @@ class CleanupFailureTest {
 
     @Test
     void P2_a_failure_to_close_is_reported_with_its_task() {
-        Throwable thrown = failBeside(1, _ -> failToClose());
+        Throwable thrown = failWhileOthersRun(1, _ -> failToClose());
 
         assertThat(reported(thrown)).containsExactly("disk full");
         assertThat(thrown).hasStackTraceContaining("task 0 (0) failed");
@@ -102,7 +102,7 @@ class CleanupFailureTest {
 
     @Test
     void P2_a_failure_suppressed_in_a_wrapped_InterruptedException_is_reported() {
-        Throwable thrown = failBeside(1, _ -> {
+        Throwable thrown = failWhileOthersRun(1, _ -> {
             try {
                 failToClose();
             } catch (InterruptedException e) {
@@ -126,7 +126,7 @@ class CleanupFailureTest {
     @ParameterizedTest
     @MethodSource("realFailures")
     void P2_a_real_failure_that_resembles_a_cancellation_is_reported(Exception failure) {
-        assertThat(failBeside(1, _ -> throwWhenInterrupted(failure)).getSuppressed()).contains(failure);
+        assertThat(failWhileOthersRun(1, _ -> throwWhenInterrupted(failure)).getSuppressed()).contains(failure);
     }
 
     static Stream<Exception> reportsOfCancellation() {
@@ -146,7 +146,7 @@ class CleanupFailureTest {
     @ParameterizedTest
     @MethodSource("reportsOfCancellation")
     void P2_an_exception_that_only_signals_the_cancellation_is_omitted(Exception report) {
-        assertThat(reported(failBeside(1, _ -> throwWhenInterrupted(report)))).isEmpty();
+        assertThat(reported(failWhileOthersRun(1, _ -> throwWhenInterrupted(report)))).isEmpty();
     }
 
     @Test
@@ -154,7 +154,7 @@ class CleanupFailureTest {
         int others = 100;
         var othersEnded = new CountDownLatch(others);
 
-        Throwable thrown = failBeside(others + 1, i -> {
+        Throwable thrown = failWhileOthersRun(others + 1, i -> {
             try {
                 throwWhenInterrupted(new IOException(i == 0 ? "disk full" : "connection " + i + " is closed"));
             } finally {

@@ -75,7 +75,7 @@ class OmittedErrorsTest {
     @ParameterizedTest
     @MethodSource("omittingCalls")
     void P2_the_first_error_is_logged_and_the_result_is_unchanged(TaskCallable<Object, Exception> call) {
-        Simulation.inOrder(0, _ -> assertThat(call.call()).isEqualTo(30));
+        Simulation.withSchedule(0, _ -> assertThat(call.call()).isEqualTo(30));
 
         assertThat(log.messages()).singleElement().asString().startsWith("rows").contains("a task threw an error");
     }

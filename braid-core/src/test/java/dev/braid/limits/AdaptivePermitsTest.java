@@ -33,7 +33,7 @@ class AdaptivePermitsTest {
 
     @Test
     void the_number_of_permits_follows_the_capacity_of_the_service() {
-        Simulation.inOrder(1, simulation -> {
+        Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 3_000).boxed(), this::request);
             assertThat(simulation.seconds()).as("at best 15").isLessThan(18);
             assertThat(permits.total()).isBetween(15, 40);
@@ -50,7 +50,7 @@ class AdaptivePermitsTest {
 
     @Test
     void attempts_that_exceed_their_timeout_reduce_the_permits() {
-        Simulation.inOrder(1, simulation -> {
+        Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 2_000).boxed(), this::request);
             int before = permits.total();
 
@@ -62,7 +62,7 @@ class AdaptivePermitsTest {
 
     @Test
     void cancelled_attempts_do_not_affect_the_number_of_permits() {
-        Simulation.inOrder(1, simulation -> {
+        Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 500).boxed(), this::request);
             int before = permits.total();
 
@@ -83,7 +83,7 @@ class AdaptivePermitsTest {
 
     @Test
     void an_outage_shrinks_even_an_underused_pool_until_a_call_succeeds_at_the_usual_speed() {
-        Simulation.inOrder(1, simulation -> {
+        Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 500).boxed(), this::request);
             int before = permits.total();
 
@@ -100,7 +100,7 @@ class AdaptivePermitsTest {
 
     @Test
     void quick_failures_do_not_shrink_an_underused_pool() {
-        Simulation.inOrder(1, simulation -> {
+        Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 500).boxed(), this::request);
             int before = permits.total();
 

@@ -1,8 +1,8 @@
 package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -51,7 +51,7 @@ class CostTest {
     @Test
     void P4_an_enormous_cost_neither_overflows_nor_hangs() {
         for (Rate rate : List.of(bucket(), window(), Rate.slidingWindow(1, ofMillis(1)))) {
-            inOrder(0, _ -> {
+            withSchedule(0, _ -> {
                 rate.weighing(_ -> Long.MAX_VALUE).run(() -> {});
                 FanOut next = FanOut.unlimited().withRate(rate).withTimeout(ofDays(1_000));
 
@@ -64,7 +64,7 @@ class CostTest {
 
     @Test
     void the_cost_function_receives_the_element_in_every_form() {
-        inOrder(0, _ -> {
+        withSchedule(0, _ -> {
             List<String> seen = new ArrayList<>();
             ToLongFunction<String> cost = element -> seen.add(element) ? 1 : 0;
             FanOut policy = FanOut.limit(1).withPermits(Permits.of(1).weighing(cost)).withRate(bucket().weighing(cost));
@@ -82,7 +82,7 @@ class CostTest {
 
     @Test
     void an_invalid_cost_fails_the_task_before_its_function_runs_and_leaks_no_permits() {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             Permits pool = Permits.of(1);
             FanOut policy = FanOut.limit(1).withPermits(pool).withRate(bucket());
 

@@ -1,6 +1,6 @@
 package dev.braid.limits;
 
-import static dev.braid.support.Simulation.inOrder;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
@@ -174,7 +174,7 @@ class GoodputTest {
     }
 
     private static void assertGoodput(double target, int capacity, double load, TaskRunnable<Exception> request) {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             Traffic traffic = Traffic.send(simulation, capacity * load, SECONDS, request);
 
             assertThat(traffic.servedPerSecond()).isGreaterThan(target * capacity);

@@ -2,8 +2,8 @@ package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inFewSchedules;
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
@@ -85,7 +85,7 @@ class JointLimitsTest {
 
     @Test
     void a_rate_limited_batch_keeps_most_of_its_throughput_while_sharing_a_pool_with_long_tasks() {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             Permits pool = Permits.of(10);
             var random = new Random(1);
             startAt(simulation, 1, () -> FanOut.limit(12).withPermits(pool).forEach(nCopies(150, 10_000), mean -> work(random, mean)));

@@ -1,8 +1,8 @@
 package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
@@ -41,7 +41,7 @@ class LimitInteractionTest {
                 }
             });
 
-            inOrder(0, _ -> observed.forEach(nCopies(200, ofMillis(10)), Context::sleep));
+            withSchedule(0, _ -> observed.forEach(nCopies(200, ofMillis(10)), Context::sleep));
 
             assertThat(hedges).hasValue(0);
         }
@@ -66,7 +66,7 @@ class LimitInteractionTest {
     void the_hedge_percentile_excludes_time_spent_waiting_for_permits() {
         Hedge hedge = Hedge.afterP95(ofSeconds(5));
 
-        inOrder(0, _ -> FanOut.unlimited().withPermits(Permits.of(1)).withHedge(hedge).forEach(nCopies(32, 1), Simulation::sleep));
+        withSchedule(0, _ -> FanOut.unlimited().withPermits(Permits.of(1)).withHedge(hedge).forEach(nCopies(32, 1), Simulation::sleep));
 
         assertThat(hedge.delay()).isEqualTo(ofSeconds(1));
     }
@@ -81,7 +81,7 @@ class LimitInteractionTest {
         Retry retry = Retry.times(retries).onResult(status -> verdicts.incrementAndGet() > 0 && Objects.equals(status, 429));
         FanOut policy = FanOut.limit(200).withPermits(pool).withRetry(retry);
 
-        inOrder(0, _ -> (hedged ? policy.withHedge(ofSeconds(1)) : policy).map(nCopies(2_000, "request"), _ -> {
+        withSchedule(0, _ -> (hedged ? policy.withHedge(ofSeconds(1)) : policy).map(nCopies(2_000, "request"), _ -> {
             attempts.incrementAndGet();
             boolean accepted = capacity.tryAcquire();
             Context.sleep(ofMillis(50));

@@ -1,8 +1,8 @@
 package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
@@ -188,7 +188,7 @@ class LimitIsolationTest {
             List<Permits> pools = random.ints(3, 2, 5).mapToObj(Permits::of).toList();
             Rate rate = Rate.of(4, ofSeconds(1)).burst(1 + random.nextInt(2));
 
-            inOrder(seed, _ -> ALL.forEach(nCopies(30, "user"), _ -> useRandomly(pools, rate, random)));
+            withSchedule(seed, _ -> ALL.forEach(nCopies(30, "user"), _ -> useRandomly(pools, rate, random)));
 
             assertThat(pools).as("seed %d", seed).allMatch(pool -> pool.inUse() == 0 && pool.waiting() == 0);
         }

@@ -81,7 +81,7 @@ class LostElementsTest {
     @MethodSource("formsAndStops")
     void the_dropped_count_equals_elements_taken_minus_elements_started(Form form, Stop stop) {
         for (Limit limit : Limit.values()) {
-            Simulation.inOrder(Seeds.ofSchedule(form + " " + stop + " " + limit), simulation -> {
+            Simulation.withSchedule(Seeds.ofSchedule(form + " " + stop + " " + limit), simulation -> {
                 var ledger = new Ledger();
 
                 Throwable thrown = stopped(simulation, stop, () -> run(form, policy(limit).withName(limit.name()), ledger));

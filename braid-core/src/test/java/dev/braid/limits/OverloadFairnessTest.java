@@ -1,6 +1,6 @@
 package dev.braid.limits;
 
-import static dev.braid.support.Simulation.inOrder;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
@@ -35,7 +35,7 @@ class OverloadFairnessTest {
     void all_short_calls_are_served_even_if_long_calls_overload_the_pool(int longCallsPerSecond) {
         FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but a different instance
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             List<Traffic> traffic = FanOut.unlimited().all(
                     () -> Traffic.send(simulation, 50, () -> work(shortCalls, 10)),
                     () -> Traffic.send(simulation, longCallsPerSecond, () -> work(calls, 400)),
@@ -48,7 +48,7 @@ class OverloadFairnessTest {
 
     @Test
     void nothing_overtakes_a_waiter_without_a_deadline() {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             var latestArrivalServed = new AtomicLong();
             simulation.runConcurrently(() -> Traffic.send(simulation, 400, () -> {
                 long arrived = simulation.nanos();
@@ -70,7 +70,7 @@ class OverloadFairnessTest {
 
     @Test
     void a_skipped_attempt_times_out_at_its_deadline_and_is_counted() {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             var neverStarted = new AtomicLong();
             Traffic.send(simulation, 400, () -> {
                 long arrived = simulation.nanos();
@@ -89,7 +89,7 @@ class OverloadFairnessTest {
 
     @Test
     void waiters_are_served_in_arrival_order_before_an_overload_and_again_five_seconds_after_it() {
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             assertThat(firstServed()).isEqualTo("hurried");
             Traffic.send(simulation, 400, () -> work(calls, 100));
             assertThat(firstServed()).isEqualTo("patient");
@@ -105,7 +105,7 @@ class OverloadFairnessTest {
     void small_attempts_do_not_starve_large_ones() {
         FanOut large = calls.withPermits(pool.weighing(10));
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             simulation.runConcurrently(() -> Traffic.send(simulation, 300, () -> work(calls, 100)));
 
             assertThat(Traffic.send(simulation, 10, () -> work(large, 100)).servedFraction()).isGreaterThan(0.25);
@@ -117,7 +117,7 @@ class OverloadFairnessTest {
     void a_policy_with_some_hanging_calls_is_not_starved_by_a_batch_that_keeps_a_short_queue() {
         var sent = new AtomicInteger();
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             simulation.runConcurrently(
                     () -> FanOut.limit(40).withPermits(pool).forEach(nCopies(3_000, ofMillis(100)), Context::sleep));
 
@@ -132,7 +132,7 @@ class OverloadFairnessTest {
     void a_spare_token_admits_only_one_of_the_waiters_that_cannot_finish_in_time() {
         FanOut limited = FanOut.unlimited().withRate(Rate.of(100, ofSeconds(1))).withTimeout(ofSeconds(1));
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             Traffic.send(simulation, 200, () -> work(limited, 400));
             for (int i = 0; i < 200; i++) {
                 simulation.runConcurrently(() -> FanOut.limit(1).toleratingAll().forEach(List.of(400), time -> work(limited, time)));
@@ -150,7 +150,7 @@ class OverloadFairnessTest {
     void a_policy_derived_for_each_call_uses_the_duration_estimate_of_its_base_policy() {
         FanOut shortCalls = calls.withLimit(1);
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             simulation.runConcurrently(() -> Traffic.send(simulation, 100, () -> work(calls.withTimeout(ofSeconds(1)), 400)));
 
             assertThat(Traffic.send(simulation, 50, () -> work(shortCalls.withTimeout(ofSeconds(1)), 10)).servedFraction()).isEqualTo(1);
@@ -163,7 +163,7 @@ class OverloadFairnessTest {
         var random = new Random(1);
         pool.resize(5);
 
-        inOrder(0, _ -> {
+        withSchedule(0, _ -> {
             var outcomes = FanOut.limit(20).outcomes(nCopies(2_000, 120), mean -> {
                 work(calls, (int) (mean * random.nextExponential()));
                 return mean;
@@ -178,7 +178,7 @@ class OverloadFairnessTest {
     void calls_that_will_probably_finish_are_not_skipped_in_favor_of_a_batch_without_a_deadline() {
         var sent = new AtomicInteger();
 
-        inOrder(0, simulation -> {
+        withSchedule(0, simulation -> {
             simulation.runConcurrently(() -> FanOut.limit(100).withPermits(pool).forEach(nCopies(2_500, ofMillis(100)), Context::sleep));
 
             Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 4 == 0 ? 900 : 50));

@@ -18,7 +18,7 @@ import dev.braid.Rate;
 import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import dev.braid.support.ManualHost;
 import dev.braid.support.Polling;
 import dev.braid.support.SkewedHost;
@@ -92,7 +92,7 @@ class RateTest {
 
     @Test
     void a_direct_call_outside_a_run_also_waits_for_a_token() throws Exception {
-        var leaping = new LeapingHost();
+        var leaping = new AutoAdvancingHost();
         Rate rate = Rate.of(100, ofSeconds(1));
 
         leaping.run(() -> {

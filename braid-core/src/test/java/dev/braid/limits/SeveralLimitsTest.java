@@ -1,8 +1,8 @@
 package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
@@ -96,7 +96,7 @@ class SeveralLimitsTest {
         var random = new Random(seed);
         List<CheckedLimits> limits = Stream.generate(() -> new CheckedLimits(random)).limit(3).toList();
 
-        inOrder(seed, simulation -> ALL.forEach(nCopies(40, "caller"), _ -> {
+        withSchedule(seed, simulation -> ALL.forEach(nCopies(40, "caller"), _ -> {
             Context.sleep(ofMillis(random.nextInt(5_000)));
             List<CheckedLimits> shuffled = new ArrayList<>(limits);
             Collections.shuffle(shuffled, random);

@@ -47,7 +47,7 @@ class SlidingWindowRateTest {
         List<Long> begun = new ArrayList<>(); // not synchronized: only one thread of the simulation runs at a time
         Rate rate = Rate.slidingWindow(permits, ofNanos(period));
 
-        Simulation.inOrder(seed, simulation -> FanOut.unlimited().forEach(attempts, attempt -> {
+        Simulation.withSchedule(seed, simulation -> FanOut.unlimited().forEach(attempts, attempt -> {
             Context.sleep(ofNanos(attempt.arrives));
             FanOut.limit(1)
                     .withRate(rate)
@@ -89,7 +89,7 @@ class SlidingWindowRateTest {
     void a_quota_of_17_in_30_seconds_allows_17_at_once_and_17_more_30_seconds_later() {
         Rate quota = Rate.slidingWindow(17, ofSeconds(30));
 
-        Simulation.inOrder(0, simulation -> {
+        Simulation.withSchedule(0, simulation -> {
             List<Long> begun = FanOut.unlimited().withRate(quota).map(Collections.nCopies(40, "request"), _ -> simulation.seconds());
 
             assertThat(begun).filteredOn(start -> start == 0).hasSize(17);

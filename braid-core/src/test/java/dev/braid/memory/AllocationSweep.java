@@ -29,7 +29,7 @@ final class AllocationSweep {
      * A class that the warmup may miss, so it is initialized explicitly. Braid uses it only when a task exceeds its time slice, which can
      * happen at any time on a busy machine.
      */
-    private static final String ONLY_IF_SLOW = "dev.braid.internal.host.CarrierTurns";
+    private static final String LAZILY_LOADED_CLASS = "dev.braid.internal.host.CarrierTurns";
 
     /**
      * The sweep stops once this many consecutive calls finish before they reach the failing allocation. One call is not enough, because the
@@ -46,7 +46,7 @@ final class AllocationSweep {
     private @Nullable Class<?> expectedFailure;
 
     AllocationSweep(Enum<?> what) throws ReflectiveOperationException {
-        Class.forName(ONLY_IF_SLOW, true, LOADER);
+        Class.forName(LAZILY_LOADED_CLASS, true, LOADER);
         Class<?> runs = LOADER.loadClass(what.getDeclaringClass().getName());
         var findLeftovers = LOADER.loadClass(SmallRun.class.getName()).getMethod("findLeftovers");
         this.call = (Callable<?>) runs.getMethod("valueOf", String.class).invoke(null, what.name());

@@ -28,7 +28,7 @@ class DeadlockTest {
     private static final long LATE = 50_000;
 
     /** Drops the first {@link #LATE} elements, so this branch lags behind a branch that keeps every element. */
-    private static Pipeline<Long> late(Pipeline<Long> branch) {
+    private static Pipeline<Long> lagging(Pipeline<Long> branch) {
         return branch.filter(x -> x >= LATE);
     }
 
@@ -39,20 +39,20 @@ class DeadlockTest {
 
     static Stream<Arguments> stuck() {
         return Stream.of(
-                Arguments.of("fused", zipped(branch -> branch, DeadlockTest::late), "broadcast → zip (branch 0) is full with 256 elements"),
+                Arguments.of("fused", zipped(branch -> branch, DeadlockTest::lagging), "broadcast → zip (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "behind a buffer that is too small",
-                        zipped(branch -> branch.buffer(1000), DeadlockTest::late),
+                        zipped(branch -> branch.buffer(1000), DeadlockTest::lagging),
                         "broadcast → buffer 1000 (branch 0) is full with 1256 elements"),
                 Arguments.of(
                         "behind parallel stages",
                         zipped(
                                 branch -> branch.parallel(FanOut.limit(4), x -> x),
-                                branch -> late(branch.parallelUnordered(FanOut.limit(4), x -> x))),
+                                branch -> lagging(branch.parallelUnordered(FanOut.limit(4), x -> x))),
                         "broadcast → parallel limit 4 (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "pulled by a parallel stage",
-                        zipped(branch -> branch, DeadlockTest::late).parallel(FanOut.limit(2), x -> x),
+                        zipped(branch -> branch, DeadlockTest::lagging).parallel(FanOut.limit(2), x -> x),
                         "broadcast → zip (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "interleaved",
@@ -61,13 +61,13 @@ class DeadlockTest {
                         "partition → interleave (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "balanced in a branch",
-                        zipped(branch -> branch.balance(3, one -> one), DeadlockTest::late),
+                        zipped(branch -> branch.balance(3, one -> one), DeadlockTest::lagging),
                         "broadcast → balance 3 (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "groupBy at its bound",
                         zipped(
                                 branch -> branch.groupBy(x -> x, 1, (_, group) -> group.flatMapAll(x -> Collections.nCopies(500, x))),
-                                DeadlockTest::late),
+                                DeadlockTest::lagging),
                         "broadcast → groupBy (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "one after the other",
@@ -113,7 +113,7 @@ class DeadlockTest {
 
     static Stream<Arguments> notStuck() {
         return Stream.of(
-                Arguments.of("with the recommended buffer", zipped(branch -> branch.buffer((int) LATE), DeadlockTest::late), LATE),
+                Arguments.of("with the recommended buffer", zipped(branch -> branch.buffer((int) LATE), DeadlockTest::lagging), LATE),
                 Arguments.of("merged", Pipeline.range(0, LATE).<Long>broadcast(b -> b, b -> b.filter(x -> false)), LATE),
                 Arguments.of("a branch that ends early", zipped(branch -> branch, branch -> branch.take(10)), 10L),
                 Arguments.of("tasks of one key, with a slow observer", oneTaskAtATime(), 300L),

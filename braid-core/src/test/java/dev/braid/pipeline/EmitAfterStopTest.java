@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.internal.host.Host;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import dev.braid.support.Simulation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -136,7 +136,7 @@ class EmitAfterStopTest {
     @Test
     void a_producer_that_does_not_use_the_pipelines_clock_is_not_paused() {
         Simulation.inManySchedules(simulation -> {
-            var otherClock = new LeapingHost();
+            var otherClock = new AutoAdvancingHost();
             var delivered = new CompletableFuture<Throwable>();
 
             takeFirst(out -> {

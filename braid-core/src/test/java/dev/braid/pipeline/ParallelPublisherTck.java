@@ -20,11 +20,11 @@ public class ParallelPublisherTck extends FlowPublisherVerification<Long> {
 
     @Override
     public Flow.Publisher<Long> createFailedFlowPublisher() {
-        return Subscribers.failedPublisher();
+        return TckFixtures.failedPublisher();
     }
 
     @Override
     public void required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber() throws Throwable {
-        Subscribers.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
+        TckFixtures.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
     }
 }

@@ -88,7 +88,7 @@ class PipelineDeadlineTest {
     void P9_a_named_stage_inside_a_resource_is_reported_under_its_name() {
         Pipeline<Long> pages = Pipeline.using(Object::new, _ -> fetched().named("download"), _ -> {});
 
-        Simulation.inOrder(0, _ -> assertThatThrownBy(() -> pages.filter(_ -> false).under(TIMED).count())
+        Simulation.withSchedule(0, _ -> assertThatThrownBy(() -> pages.filter(_ -> false).under(TIMED).count())
                 .hasMessageContaining("10 elements read and 0 results delivered; stage download had 9 tasks done"));
     }
 
@@ -98,7 +98,7 @@ class PipelineDeadlineTest {
                 .map(page -> Long.valueOf(page < 5 ? "malformed" : page.toString()))
                 .parallel(FETCH.withTimeout(ofSeconds(5)), PipelineDeadlineTest::hangAtSeven);
 
-        Simulation.inOrder(0, _ -> assertThatThrownBy(() -> pages.dropFailed(_ -> {}).count())
+        Simulation.withSchedule(0, _ -> assertThatThrownBy(() -> pages.dropFailed(_ -> {}).count())
                 .hasMessageStartingWith("fetch: deadline of 5 s passed with 4 of 5 tasks done"));
     }
 
@@ -136,7 +136,7 @@ class PipelineDeadlineTest {
     void P9_only_a_few_of_many_busy_stages_are_listed() {
         Pipeline<Long> five = fetched().merge(fetched(), fetched(), fetched(), fetched());
 
-        Simulation.inOrder(0, _ -> assertThatThrownBy(() -> five.under(TIMED).count())
+        Simulation.withSchedule(0, _ -> assertThatThrownBy(() -> five.under(TIMED).count())
                 .hasMessageContaining("50 elements read and 45 results delivered")
                 .hasMessageEndingWith("; 2 more stages were busy"));
     }

@@ -29,7 +29,7 @@ public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
 
     @Override
     protected Flow.Publisher<Integer> createFailedFlowPublisher() {
-        return Subscribers.failedPublisher();
+        return TckFixtures.failedPublisher();
     }
 
     @Override
@@ -49,6 +49,6 @@ public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
 
     @Override
     public void required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber() throws Throwable {
-        Subscribers.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
+        TckFixtures.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
     }
 }

@@ -18,7 +18,7 @@ class ReopenedGroupTest {
     void P7_a_reopened_group_starts_only_after_the_previous_group_with_its_key_has_finished() {
         List<Integer> keys = List.of(1, 2, 3, 1, 2, 3, 1, 4, 2, 1, 3, 1);
         for (int seed = 1; seed <= 300; seed++) {
-            Simulation.inOrder(seed, _ -> {
+            Simulation.withSchedule(seed, _ -> {
                 Set<Integer> open = new HashSet<>();
                 long count = Pipeline.from(keys)
                         .groupBy(key -> key, 2, (key, group) -> Pipeline.using(

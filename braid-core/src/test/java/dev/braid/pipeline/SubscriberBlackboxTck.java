@@ -19,6 +19,6 @@ public class SubscriberBlackboxTck extends FlowSubscriberBlackboxVerification<In
 
     @Override
     public Flow.Subscriber<Integer> createFlowSubscriber() {
-        return Subscribers.<Integer>subscribePipeline().subscriber();
+        return TckFixtures.<Integer>subscribePipeline().subscriber();
     }
 }

@@ -21,7 +21,7 @@ public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<In
 
     @Override
     protected Flow.Subscriber<Integer> createFlowSubscriber(WhiteboxSubscriberProbe<Integer> probe) {
-        Subscribers.SubscribedPipeline<Integer> pipeline = Subscribers.subscribePipeline();
+        TckFixtures.SubscribedPipeline<Integer> pipeline = TckFixtures.subscribePipeline();
         return new ProbedSubscriber(pipeline.subscriber(), pipeline.thread(), probe);
     }
 

@@ -95,7 +95,7 @@ class ThrowingKeysTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("keyed")
     void P4_an_exception_thrown_by_a_key_is_thrown_by_the_sink(String how, Function<Calls, Pipeline<Integer>> pipeline) {
-        assertThat(throwingInEach(calls -> {
+        assertThat(failEachCallInTurn(calls -> {
             Throwable thrown = catchThrowable(pipeline.apply(calls)::toList);
 
             if (thrown != null) {
@@ -109,7 +109,7 @@ class ThrowingKeysTest {
     @MethodSource("keyed")
     void with_a_handler_downstream_only_the_element_whose_key_throws_fails(
             String how, Function<Calls, Pipeline<Integer>> pipeline) {
-        assertThat(throwingInEach(calls -> {
+        assertThat(failEachCallInTurn(calls -> {
             List<Outcome<Integer>> outcomes = pipeline.apply(calls).outcomes().toList();
 
             List<Outcome<Integer>> failed = outcomes.stream().filter(outcome -> outcome instanceof Outcome.Failure).toList();
@@ -133,7 +133,7 @@ class ThrowingKeysTest {
      * Makes the first call throw, then the second, and so on, until a run finishes without reaching the chosen call. Returns the position,
      * counting from 1, of the last call whose exception was reported.
      */
-    private static int throwingInEach(Round round) {
+    private static int failEachCallInTurn(Round round) {
         var observed = new AtomicInteger();
         var last = new AtomicInteger(-1);
         for (int i = 0; last.get() < 0; i++) {

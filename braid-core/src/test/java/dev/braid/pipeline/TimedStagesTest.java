@@ -29,7 +29,7 @@ class TimedStagesTest {
     private static final Duration HUGE = ofSeconds(Long.MAX_VALUE);
 
     /** Emits 0, 1, 2 and so on at the given times, in seconds. At the last of these times, the source completes instead of emitting. */
-    private static Pipeline<Integer> at(Simulation simulation, int... seconds) {
+    private static Pipeline<Integer> emittingAt(Simulation simulation, int... seconds) {
         return Pipeline.generate(emitter -> {
             for (int i = 0; i < seconds.length; i++) {
                 Simulation.sleep((int) (seconds[i] - simulation.seconds()));
@@ -88,7 +88,7 @@ class TimedStagesTest {
     @Test
     void a_timed_batch_is_emitted_when_it_is_full_or_times_out() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 0, 1, 4, 4, 4, 10, 11).batch(3, ofSeconds(2)).forEach(simulation::note);
+            emittingAt(simulation, 0, 1, 4, 4, 4, 10, 11).batch(3, ofSeconds(2)).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1] at 2", "[2, 3, 4] at 4", "[5] at 11");
         });
@@ -99,7 +99,7 @@ class TimedStagesTest {
         Simulation.inManySchedules(simulation -> {
             // Element i weighs i. Element 3 does not fit into the second batch, so it starts a third batch, whose timer starts when the
             // second batch is emitted.
-            at(simulation, 0, 1, 4, 5, 9, 10, 30).batchByWeight(4, ofSeconds(2), i -> (long) i).forEach(simulation::note);
+            emittingAt(simulation, 0, 1, 4, 5, 9, 10, 30).batchByWeight(4, ofSeconds(2), i -> (long) i).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1] at 2", "[2] at 5", "[3] at 7", "[4] at 9", "[5] at 10");
         });
@@ -108,7 +108,7 @@ class TimedStagesTest {
     @Test
     void batchByWeight_emits_a_batch_of_the_maximum_size_without_waiting_for_the_timeout() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 0, 1, 2, 30).batchByWeight(100, 2, ofSeconds(5), _ -> 1L).forEach(simulation::note);
+            emittingAt(simulation, 0, 1, 2, 30).batchByWeight(100, 2, ofSeconds(5), _ -> 1L).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1] at 1", "[2] at 7");
         });
@@ -117,7 +117,7 @@ class TimedStagesTest {
     @Test
     void the_batch_timer_starts_when_the_first_element_arrives() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 5, 6, 7, 20).batch(100, ofSeconds(3)).forEach(simulation::note);
+            emittingAt(simulation, 5, 6, 7, 20).batch(100, ofSeconds(3)).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1, 2] at 8");
         });
@@ -126,7 +126,7 @@ class TimedStagesTest {
     @Test
     void the_next_batch_fills_while_the_consumer_is_busy() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 0, 1, 2, 3, 30).batch(2, ofSeconds(5)).forEach(list -> {
+            emittingAt(simulation, 0, 1, 2, 3, 30).batch(2, ofSeconds(5)).forEach(list -> {
                 simulation.note(list);
                 Simulation.sleep(10);
             });
@@ -186,7 +186,7 @@ class TimedStagesTest {
         Simulation.inManySchedules(simulation -> {
             List<Long> times = Collections.synchronizedList(new ArrayList<>());
 
-            at(simulation, 0, 9, 9, 9, 9, 9, 40).throttle(2, ofSeconds(10)).forEach(_ -> times.add(simulation.seconds()));
+            emittingAt(simulation, 0, 9, 9, 9, 9, 9, 40).throttle(2, ofSeconds(10)).forEach(_ -> times.add(simulation.seconds()));
 
             assertThat(times).hasSize(6);
             for (int i = 2; i < 6; i++) {
@@ -198,7 +198,7 @@ class TimedStagesTest {
     @Test
     void throttle_does_not_delay_a_slow_source() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 1, 4, 7, 9).throttle(1, ofSeconds(3)).forEach(simulation::note);
+            emittingAt(simulation, 1, 4, 7, 9).throttle(1, ofSeconds(3)).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("0 at 1", "1 at 4", "2 at 7");
         });
@@ -218,7 +218,7 @@ class TimedStagesTest {
     @Test
     void idleTimeout_fails_if_no_element_arrives_within_the_timeout() {
         Simulation.inManySchedules(simulation -> {
-            Throwable thrown = failureOf(at(simulation, 2, 5, 9, 99).idleTimeout(ofSeconds(5)), simulation);
+            Throwable thrown = failureOf(emittingAt(simulation, 2, 5, 9, 99).idleTimeout(ofSeconds(5)), simulation);
 
             assertThat(simulation.notes()).containsExactly("0 at 2", "1 at 5", "2 at 9");
             assertThat(simulation.seconds()).as("the source was interrupted").isEqualTo(14);
@@ -232,10 +232,10 @@ class TimedStagesTest {
     @Test
     void idleTimeout_also_applies_while_waiting_for_the_first_element_or_for_completion() {
         Simulation.inManySchedules(simulation -> {
-            assertThat(failureOf(at(simulation, 6, 7).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 0 elements");
+            assertThat(failureOf(emittingAt(simulation, 6, 7).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 0 elements");
             assertThat(simulation.seconds()).isEqualTo(5);
 
-            assertThat(failureOf(at(simulation, 6, 99).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 1 element;");
+            assertThat(failureOf(emittingAt(simulation, 6, 99).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 1 element;");
             assertThat(simulation.seconds()).isEqualTo(11);
         });
     }
@@ -243,7 +243,7 @@ class TimedStagesTest {
     @Test
     void idleTimeout_does_not_count_time_without_downstream_demand() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 0, 20, 21).idleTimeout(ofSeconds(5)).forEach(element -> {
+            emittingAt(simulation, 0, 20, 21).idleTimeout(ofSeconds(5)).forEach(element -> {
                 simulation.note(element);
                 Simulation.sleep(17);
             });
@@ -377,7 +377,7 @@ class TimedStagesTest {
     void a_partial_batch_is_emitted_before_an_idle_timeout_is_thrown() {
         Simulation.inManySchedules(simulation -> {
             Throwable thrown = catchThrowable(
-                    () -> at(simulation, 0, 1, 99).idleTimeout(ofSeconds(5)).batch(10).forEach(simulation::note));
+                    () -> emittingAt(simulation, 0, 1, 99).idleTimeout(ofSeconds(5)).batch(10).forEach(simulation::note));
 
             assertThat(thrown).isInstanceOf(TaskTimeoutException.class);
             assertThat(simulation.notes()).containsExactly("[0, 1] at 6");
@@ -389,7 +389,7 @@ class TimedStagesTest {
     @Test
     void debounce_emits_an_element_after_a_quiet_period_or_when_the_source_completes() {
         Simulation.inManySchedules(simulation -> {
-            at(simulation, 0, 1, 2, 7, 20, 21, 22).debounce(ofSeconds(3)).forEach(simulation::note);
+            emittingAt(simulation, 0, 1, 2, 7, 20, 21, 22).debounce(ofSeconds(3)).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("2 at 5", "3 at 10", "5 at 22");
         });
@@ -419,8 +419,8 @@ class TimedStagesTest {
     @Test
     void an_early_stop_does_not_wait_for_timers() {
         Simulation.inManySchedules(simulation -> {
-            assertThat(at(simulation, 0, 1, 100).batch(1, ofSeconds(50)).first()).contains(List.of(0));
-            assertThat(at(simulation, 0, 1, 100).throttle(1, ofSeconds(50)).first()).contains(0);
+            assertThat(emittingAt(simulation, 0, 1, 100).batch(1, ofSeconds(50)).first()).contains(List.of(0));
+            assertThat(emittingAt(simulation, 0, 1, 100).throttle(1, ofSeconds(50)).first()).contains(0);
             assertThat(Pipeline.ticks(ofSeconds(50)).merge(Pipeline.of(Instant.EPOCH)).first()).contains(Instant.EPOCH);
 
             assertThat(simulation.seconds()).isZero();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stages upstream of a parallel stage run on that stage's threads, but the pipeline's policy controls how they are interrupted. */
 class UpstreamInterruptsTest {
 
-    private static final FanOut SPARING = FanOut.unlimited().withoutInterrupts();
+    private static final FanOut NO_INTERRUPTS = FanOut.unlimited().withoutInterrupts();
 
     /** The source is busy with its second element for 10 seconds. Task 0 fails after 1 second. */
     private static Pipeline<Long> failingWhileUpstreamIsBusy(Simulation simulation, FanOut stage) {
@@ -43,7 +43,7 @@ class UpstreamInterruptsTest {
     @Test
     void P5_upstream_is_not_interrupted_if_the_pipeline_forbids_it() {
         Simulation.inManySchedules(simulation -> {
-            Pipeline<Long> rows = failingWhileUpstreamIsBusy(simulation, FanOut.limit(2)).under(SPARING);
+            Pipeline<Long> rows = failingWhileUpstreamIsBusy(simulation, FanOut.limit(2)).under(NO_INTERRUPTS);
 
             assertThatThrownBy(rows::toList).hasMessage("bad row");
 
@@ -99,7 +99,7 @@ class UpstreamInterruptsTest {
                 throw new IllegalStateException("bad row");
             });
 
-            assertThatThrownBy(rows.under(SPARING)::toList).hasMessage("bad row");
+            assertThatThrownBy(rows.under(NO_INTERRUPTS)::toList).hasMessage("bad row");
 
             assertThat(simulation.seconds()).isEqualTo(1);
         });
@@ -126,7 +126,7 @@ class UpstreamInterruptsTest {
                         throw new IllegalStateException("bad row");
                     });
 
-            assertThatThrownBy(rows.under(SPARING)::toList).hasMessage("bad row");
+            assertThatThrownBy(rows.under(NO_INTERRUPTS)::toList).hasMessage("bad row");
 
             assertThat(database.isOpen()).isTrue();
         }

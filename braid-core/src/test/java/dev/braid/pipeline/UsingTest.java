@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@code Pipeline.using}, which opens a resource for each run and always closes it. {@link EndingSpecTest} covers more ways in which
+ * Tests {@code Pipeline.using}, which opens a resource for each run and always closes it. {@link PipelineTerminationSpecTest} covers more ways in which
  * a run can terminate.
  */
 class UsingTest {

@@ -17,7 +17,7 @@ import dev.braid.Retry;
 import dev.braid.RetryBudget;
 import dev.braid.Scope;
 import dev.braid.internal.text.Durations;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -126,11 +126,11 @@ class BadPolicyInputTest {
         }
     }
 
-    /** The task always fails, so it goes through every backoff. {@code LeapingHost} fires each timer immediately. */
+    /** The task always fails, so it goes through every backoff. {@code AutoAdvancingHost} fires each timer immediately. */
     @Test
     void P4_the_longest_backoffs_do_not_overflow() {
         for (Duration huge : HUGE) {
-            var host = new LeapingHost();
+            var host = new AutoAdvancingHost();
             FanOut policy = ONE.withRetry(Retry.times(3).backoff(huge, 10).jitter(1)).withPermits(Permits.of(1));
 
             List<Outcome<Integer>> outcomes = outcomes(host, policy);
@@ -139,7 +139,7 @@ class BadPolicyInputTest {
         }
     }
 
-    private static List<Outcome<Integer>> outcomes(LeapingHost host, FanOut policy) {
+    private static List<Outcome<Integer>> outcomes(AutoAdvancingHost host, FanOut policy) {
         try {
             return host.call(() -> policy.outcomes(List.of(1), task -> {
                 throw new IllegalStateException("no");

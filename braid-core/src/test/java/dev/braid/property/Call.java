@@ -249,9 +249,9 @@ final class Call {
         sourceChecks.requireMayBegin(task);
         // A task whose result is in the collector no longer counts toward the limit, but the observer learns only afterwards that the task
         // has finished.
-        long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayBeOver).count() : 0);
+        long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayHaveFinished).count() : 0);
         require(policy.limit() == 0 || running < policy.limit(), "P8 no more tasks run at once than the limit", running);
-        require(keyChecks.hasRoom(task), "P8 no more tasks of a key run at once than the limit per key", task);
+        require(keyChecks.hasFreeSlot(task), "P8 no more tasks of a key run at once than the limit per key", task);
         require(policy.bounds().perKey() > 1 || keyChecks.isNext(task), "P8 tasks of the same key start in order", task);
         state.startedAt = host.time();
         if (run.form().hasWindow() && policy.limit() != 0) {

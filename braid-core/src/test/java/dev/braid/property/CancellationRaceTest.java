@@ -1,10 +1,10 @@
 package dev.braid.property;
 
-import static dev.braid.property.Samples.COLLECTION;
-import static dev.braid.property.Samples.UNLIMITED;
-import static dev.braid.property.Samples.map;
-import static dev.braid.property.Samples.task;
-import static dev.braid.property.Samples.tree;
+import static dev.braid.property.TreeFixtures.COLLECTION;
+import static dev.braid.property.TreeFixtures.UNLIMITED;
+import static dev.braid.property.TreeFixtures.map;
+import static dev.braid.property.TreeFixtures.task;
+import static dev.braid.property.TreeFixtures.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.property.Tree.Form;

@@ -129,7 +129,7 @@ final class Completions {
 
     /** Returns the number of tasks that may have finished but have not been reported to the observer yet. */
     long unreported() {
-        return call.hasAttemptPolicy() ? call.attempts().filter(TaskAttempts::mayBeOver).count() : 0;
+        return call.hasAttemptPolicy() ? call.attempts().filter(TaskAttempts::mayHaveFinished).count() : 0;
     }
 
     /** Returns whether completions that have not been reported yet may have stopped the run. */
@@ -137,7 +137,7 @@ final class Completions {
         if (!call.hasAttemptPolicy()) {
             return false;
         }
-        List<TaskAttempts> unreported = call.attempts().filter(TaskAttempts::mayBeOver).toList();
+        List<TaskAttempts> unreported = call.attempts().filter(TaskAttempts::mayHaveFinished).toList();
         long succeeding = unreported.stream().filter(TaskAttempts::hasSucceeded).count();
         long failing = unreported.size() - succeeding;
         if (run.form().isQuorum()) {

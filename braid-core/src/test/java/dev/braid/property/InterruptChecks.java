@@ -76,16 +76,16 @@ final class InterruptChecks {
 
     /** Returns whether the caller may legitimately have been interrupted. */
     boolean mayBeInterrupted() {
-        return wasInterruptedBefore() || userInterrupts() > 0 || mayComeFromParent();
+        return wasInterruptedBefore() || userInterrupts() > 0 || mayBeInterruptedByParent();
     }
 
     /** Returns whether Braid may have interrupted the caller, because the caller is a task that may be cancelled. */
-    boolean mayComeFromParent() {
+    boolean mayBeInterruptedByParent() {
         if (parent == null || parentAttempt == null || call.isShielded()) {
             return false;
         }
         boolean cancelled = parent.mayBeCancelled() || parent.mayBeCancelledAlone(parentAttempt);
-        return parentAttempt.isBlock() ? parent.interruptChecks().mayComeFromParent() : parent.run().policy().interrupts() && cancelled;
+        return parentAttempt.isBlock() ? parent.interruptChecks().mayBeInterruptedByParent() : parent.run().policy().interrupts() && cancelled;
     }
 
     // Interrupts of tasks and blocks
@@ -102,7 +102,7 @@ final class InterruptChecks {
     boolean checkInterrupt(Attempt attempt, boolean inShield) {
         boolean fromUser = attempt.wasInterruptedByUser() || (attempt.isBlock() && userInterrupts() > 0);
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
-        boolean fromBraid = attempt.isBlock() ? mayComeFromParent() : call.run().policy().interrupts() && cancelled;
+        boolean fromBraid = attempt.isBlock() ? mayBeInterruptedByParent() : call.run().policy().interrupts() && cancelled;
         call.require((fromBraid && !inShield) || fromUser, "P5 an interrupt reaches cancelled tasks only", attempt.task(), inShield);
         return !fromUser;
     }

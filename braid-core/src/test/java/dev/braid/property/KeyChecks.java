@@ -46,7 +46,7 @@ final class KeyChecks {
     }
 
     /** Returns whether the limit per key allows another task with the key of {@code task}. */
-    boolean hasRoom(int task) {
+    boolean hasFreeSlot(int task) {
         return bounds.keys() == 0
                 || tasksWithKeyOf(task).filter(other -> call.hasStarted(other) && !call.hasEnded(other)).count() < bounds.perKey();
     }

@@ -30,7 +30,7 @@ final class ProgressChecks {
         }
         int skipped = 0;
         for (int task = 0; task < call.size(); task++) {
-            if (!call.hasStarted(task) && call.keyChecks().hasRoom(task)) {
+            if (!call.hasStarted(task) && call.keyChecks().hasFreeSlot(task)) {
                 return task < call.keyChecks().requestedKeys()
                         || (skipped < call.run().maxDeferred() && isWindowOpen(call, skipped));
             }

@@ -20,7 +20,7 @@ final class SharedLimits {
     private static final double BUDGET_FRACTION = 0.5;
 
     /** The start time of a rate-limited attempt, and the total CPU time that threads had used by then, both in nanoseconds. */
-    private record Turn(long at, long spent) {}
+    private record RateLimitedStart(long at, long spent) {}
 
     private final VirtualTimeHost host;
     private final int total;
@@ -28,7 +28,7 @@ final class SharedLimits {
     private final Permits permits;
     private final Rate rate;
     private final RetryBudget budget = RetryBudget.of(BUDGET_FRACTION, BUDGET);
-    private final List<Turn> turns = new ArrayList<>();
+    private final List<RateLimitedStart> turns = new ArrayList<>();
 
     /** How many permits the running attempts hold. */
     private int held;
@@ -72,8 +72,8 @@ final class SharedLimits {
     }
 
     /** Records the start of a rate-limited attempt, and checks that the rate has not been exceeded. */
-    void recordRateTurn(Call call) {
-        turns.add(new Turn(now(), host.spent()));
+    void recordRateLimitedStart(Call call) {
+        turns.add(new RateLimitedStart(now(), host.spent()));
         double interval = (double) RATE_PERIOD.toNanos() / RATE_PERMITS;
         for (int i = 0; i < turns.size(); i++) {
             // Allow for CPU time: a busy thread delays attempts that already have their tokens, so they may start closer together.

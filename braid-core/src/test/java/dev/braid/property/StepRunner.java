@@ -43,7 +43,7 @@ final class StepRunner {
 
     /** Executes one attempt of a task, and records it in {@code call}. */
     @Nullable Integer runTask(Call call, int task) throws Exception {
-        TestInternals.settlePace(call.run().policy().batchSize());
+        TestInternals.pinBatchSize(call.run().policy().batchSize());
         Attempt attempt = call.attemptStarts(task);
         Integer value;
         try {

@@ -66,7 +66,7 @@ final class TaskAttempts {
             call.requireOpen(task);
         }
         if (policy.rateLimited()) {
-            shared.recordRateTurn(call);
+            shared.recordRateLimitedStart(call);
         }
         shared.recordPermitsTaken(call, policy.weight());
         Attempt attempt = new Attempt(call, task, round, shared.now());
@@ -89,7 +89,7 @@ final class TaskAttempts {
      * Returns whether the task may have finished even though the observer has not reported it. That is possible if no attempt is running
      * and a retry is not guaranteed.
      */
-    boolean mayBeOver() {
+    boolean mayHaveFinished() {
         return !ended && attemptsInRound() > 0 && !isAnyRunning() && !isCertainlyRetried(attempts.getLast());
     }
 

@@ -16,7 +16,7 @@ final class TaskIterator implements Iterator<Integer> {
     private int next;
 
     /** Whether the source has already slept, thrown or blocked. It does so only once. */
-    private boolean hasBehaved;
+    private boolean behaviorApplied;
 
     TaskIterator(VirtualTimeHost host, Call call) {
         this.host = host;
@@ -28,7 +28,7 @@ final class TaskIterator implements Iterator<Integer> {
     public boolean hasNext() {
         call.sourceChecks().pullStarted();
         try {
-            behave();
+            applyBehavior();
         } catch (RuntimeException e) {
             call.sourceChecks().pullFailed(e);
             throw e;
@@ -46,14 +46,14 @@ final class TaskIterator implements Iterator<Integer> {
         return next++;
     }
 
-    private void behave() {
+    private void applyBehavior() {
         if (run.source().behavior() == Tree.Source.Behavior.YIELDS) {
             host.mayYield();
         }
-        if (hasBehaved || next < run.source().at()) {
+        if (behaviorApplied || next < run.source().at()) {
             return;
         }
-        hasBehaved = true;
+        behaviorApplied = true;
         try {
             switch (run.source().behavior()) {
                 case PLAIN, YIELDS -> {}

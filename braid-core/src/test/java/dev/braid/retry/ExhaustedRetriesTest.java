@@ -153,7 +153,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void retries_count_as_exhausted_when_the_backoff_would_outlast_the_deadline() {
-        Simulation.inOrder(0, _ -> FanOut.limit(1)
+        Simulation.withSchedule(0, _ -> FanOut.limit(1)
                 .withTimeout(ofSeconds(5))
                 .withRetry(WHILE_BUSY.backoff(ofSeconds(10)))
                 .withObserver(observer)
@@ -185,7 +185,7 @@ class ExhaustedRetriesTest {
         var attempts = new AtomicInteger();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(15)).withRetry(WHILE_BUSY.backoff(ofSeconds(10)).failWhenExhausted());
 
-        Simulation.inOrder(0, _ -> {
+        Simulation.withSchedule(0, _ -> {
             var failure = catchThrowableOfType(RetriesExhaustedException.class, () -> policy.call(() -> {
                 if (attempts.incrementAndGet() == 1) {
                     throw refused;
@@ -254,7 +254,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void the_discard_handler_can_use_the_permits_of_the_attempt() {
-        Simulation.inOrder(0, _ -> {
+        Simulation.withSchedule(0, _ -> {
             Permits connection = Permits.of(1);
             FanOut policy = FanOut.limit(1)
                     .withPermits(connection)

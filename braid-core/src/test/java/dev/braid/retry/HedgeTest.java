@@ -18,7 +18,7 @@ import dev.braid.Outcome;
 import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.FailureNote;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import dev.braid.support.ManualHost;
 import dev.braid.support.Observers;
 import dev.braid.support.Polling;
@@ -335,7 +335,7 @@ class HedgeTest {
      */
     @Test
     void the_hedge_delay_starts_only_when_the_first_attempt_is_running() throws Exception {
-        String result = new LeapingHost().call(() -> HEDGED.map(
+        String result = new AutoAdvancingHost().call(() -> HEDGED.map(
                         List.of(1),
                         attempts(
                                 () -> {

@@ -1,6 +1,6 @@
 package dev.braid.retry;
 
-import static dev.braid.support.Simulation.inOrder;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
@@ -37,7 +37,7 @@ class RetryJitterTest {
 
     private static List<Duration> delays(Retry retry) {
         List<Long> starts = new ArrayList<>();
-        inOrder(0, simulation -> FanOut.limit(1).withRetry(retry).call(() -> starts.add(simulation.nanos())));
+        withSchedule(0, simulation -> FanOut.limit(1).withRetry(retry).call(() -> starts.add(simulation.nanos())));
         return IntStream.range(1, starts.size()).mapToObj(i -> ofNanos(starts.get(i) - starts.get(i - 1))).toList();
     }
 }

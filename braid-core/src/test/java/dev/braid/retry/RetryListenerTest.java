@@ -40,7 +40,7 @@ class RetryListenerTest {
         var refused = new IOException("refused");
         var attempts = new AtomicInteger();
 
-        Simulation.inOrder(0, simulation -> {
+        Simulation.withSchedule(0, simulation -> {
             Retry retry = Retry.times(2)
                     .backoff(ofSeconds(1), 2)
                     .onResult(_ -> true)

@@ -18,7 +18,7 @@ import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.Timer;
-import dev.braid.support.LeapingHost;
+import dev.braid.support.AutoAdvancingHost;
 import dev.braid.support.ManualHost;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how often a task is retried, which outcomes trigger a retry, and how long each retry is delayed. */
 class RetryTest {
 
-    private final LeapingHost host = new LeapingHost();
+    private final AutoAdvancingHost host = new AutoAdvancingHost();
     private final AtomicInteger attempts = new AtomicInteger();
 
     /** Returns a function that fails the first {@code times} times and then returns the number of the attempt. */
@@ -149,7 +149,7 @@ class RetryTest {
 
     @Test
     void random_delays_come_from_the_host_so_they_are_reproducible() throws Exception {
-        var other = new LeapingHost();
+        var other = new AutoAdvancingHost();
         FanOut policy = with(Retry.times(9).decorrelated(ofMillis(50), ofSeconds(9)).jitter(0.5));
 
         host.call(() -> policy.map(List.of(1), failing(9)));
@@ -166,7 +166,7 @@ class RetryTest {
                 Retry.times(3).backoff(huge, 1e300).jitter(1),
                 Retry.times(3).decorrelated(huge, huge),
                 Retry.times(Integer.MAX_VALUE).backoff(ofMillis(1), Double.MAX_VALUE))) {
-            var machine = new LeapingHost();
+            var machine = new AutoAdvancingHost();
             attempts.set(0);
 
             assertThat(machine.call(() -> with(retry).map(List.of(1), failing(1)))).containsExactly(2);
@@ -239,7 +239,7 @@ class RetryTest {
                         new BusyException(ofSeconds(Long.MIN_VALUE)),
                         "done"))
                 .isEmpty();
-        assertThat(new LeapingHost().call(() -> with(retry).call(() -> {
+        assertThat(new AutoAdvancingHost().call(() -> with(retry).call(() -> {
             if (attempts.getAndIncrement() == 4) {
                 throw new BusyException(ofSeconds(Long.MAX_VALUE));
             }

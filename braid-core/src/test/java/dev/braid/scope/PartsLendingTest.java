@@ -1,8 +1,8 @@
 package dev.braid.scope;
 
 import static dev.braid.support.Simulation.inManySchedules;
-import static dev.braid.support.Simulation.inOrder;
 import static dev.braid.support.Simulation.sleep;
+import static dev.braid.support.Simulation.withSchedule;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
@@ -58,7 +58,7 @@ class PartsLendingTest {
         FanOut pooled = random.nextBoolean() ? PAGES.withPermits(pool) : PAGES.withPermits(pool, Permits.of(1 + random.nextInt(3)));
         FanOut pages = random.nextBoolean() ? pooled : pooled.withHedge(ofMillis(700));
 
-        inOrder(seed, _ -> FanOut.unlimited().forEach(nCopies(4, "page"), _ -> pages.parts(page -> {
+        withSchedule(seed, _ -> FanOut.unlimited().forEach(nCopies(4, "page"), _ -> pages.parts(page -> {
             List<Parts.Required<String>> parts = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 var needed = parts.stream().filter(_ -> random.nextBoolean()).toList();

@@ -35,7 +35,7 @@ class CancelSpecTest {
         var started = new CountDownLatch(4);
         var swallowed = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
-        Thread canceller = cancelOnce(started, parent);
+        Thread canceller = cancelWhenStarted(started, parent);
 
         FanOut policy = combination.policy().withCleanUpTime(Duration.ofMillis(1));
 
@@ -58,7 +58,7 @@ class CancelSpecTest {
         var started = new CountDownLatch(1);
         var interrupted = new AtomicBoolean();
         CancellableContext parent = Context.current().withCancel();
-        Thread canceller = cancelOnce(started, parent);
+        Thread canceller = cancelWhenStarted(started, parent);
 
         Throwable thrown =
                 catchThrowable(() -> parent.run(() -> combination.run(combination.policy().withoutInterrupts(), 8, task -> {
@@ -85,12 +85,12 @@ class CancelSpecTest {
         var inShield = new AtomicInteger();
         var after = new AtomicInteger();
         CancellableContext parent = Context.current().withCancel();
-        Thread canceller = cancelOnce(started, parent);
+        Thread canceller = cancelWhenStarted(started, parent);
 
         Throwable thrown = catchThrowable(() -> parent.run(() -> combination.run(8, task -> {
             started.countDown();
             try {
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
             } finally {
                 Context.shielded().run(() -> {
                     inShield.addAndGet(FanOut.limit(2).map(List.of(1, 2), i -> i).size() / 2);
@@ -116,7 +116,7 @@ class CancelSpecTest {
         var seen = new AtomicReference<Boolean>();
         CancellableContext parent = Context.current().withCancel();
         Thread canceller = Thread.ofVirtual().start(() -> {
-            Bodies.awaitOrFail(shielded);
+            TaskBodies.awaitOrFail(shielded);
             parent.cancel();
             cancelled.countDown();
         });
@@ -180,14 +180,14 @@ class CancelSpecTest {
         var reason = new IllegalStateException("enough");
         CancellableContext parent = Context.current().withCancel();
         Thread canceller = Thread.ofVirtual().start(() -> {
-            Bodies.awaitOrFail(started);
+            TaskBodies.awaitOrFail(started);
             parent.cancel(reason);
         });
 
         Throwable ended = catchThrowable(() -> parent.run(() -> combination.run(combination.policy().withObserver(observer), 4, task -> {
             started.countDown();
             try {
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
             } catch (InterruptedException e) {
                 if (task == 0) {
                     return 0;
@@ -229,7 +229,7 @@ class CancelSpecTest {
         int winner = FanOut.unlimited().withObserver(observer).firstSuccess(List.of(0, 1), task -> {
             if (task == 1) {
                 loserStarted.countDown();
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
             }
             loserStarted.await();
             return task;
@@ -239,16 +239,16 @@ class CancelSpecTest {
         assertThat(loser.get()).isInstanceOf(Outcome.Cancelled.class);
     }
 
-    private static Thread cancelOnce(CountDownLatch started, CancellableContext parent) {
+    private static Thread cancelWhenStarted(CountDownLatch started, CancellableContext parent) {
         return Thread.ofVirtual().start(() -> {
-            Bodies.awaitOrFail(started);
+            TaskBodies.awaitOrFail(started);
             parent.cancel();
         });
     }
 
     private static int swallowAnInterrupt() {
         try {
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return 0;
         } catch (InterruptedException e) {
             return 1;

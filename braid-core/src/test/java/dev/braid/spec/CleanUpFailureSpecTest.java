@@ -49,7 +49,7 @@ class CleanUpFailureSpecTest {
     private static void waitAndFail(CountDownLatch waiting, Throwable cleanUp) throws Exception {
         waiting.countDown();
         try {
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
         } finally {
             cleanUp(cleanUp);
         }

@@ -72,7 +72,7 @@ class EndingSpecTest {
         }
         FanOut underTest = policy;
         Thread ender = Thread.ofVirtual().start(() -> {
-            Bodies.awaitOrFail(allThere);
+            TaskBodies.awaitOrFail(allThere);
             if (ending == Ending.INTERRUPT) {
                 caller.interrupt();
             } else if (ending == Ending.PARENT) {
@@ -89,10 +89,10 @@ class EndingSpecTest {
                     allThere.await();
                     throw new IOException("disk on fire");
                 }
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
                 return task;
             } finally {
-                Bodies.linger();
+                TaskBodies.linger();
                 running.decrementAndGet();
             }
         })));
@@ -146,7 +146,7 @@ class EndingSpecTest {
             if (task == 0) {
                 throw new IOException("disk on fire");
             }
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         }));
 

@@ -62,7 +62,7 @@ class FailureSpecTest {
                 throw failure;
             }
             try {
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
             } catch (InterruptedException e) {
                 causes.add(Context.current().cause().orElse(e));
             }
@@ -203,7 +203,7 @@ class FailureSpecTest {
 
     @Test
     void P2_an_exception_with_suppression_disabled_is_thrown_unchanged() {
-        var closed = new ClosedException();
+        var closed = new NoSuppressionException();
 
         assertThat(catchThrowable(() -> FanOut.limit(2).map(TASKS, task -> {
                     throw closed;
@@ -286,10 +286,10 @@ class FailureSpecTest {
                 .isSameAs(wrapped);
     }
 
-    private static final class ClosedException extends RuntimeException {
+    private static final class NoSuppressionException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        ClosedException() {
+        NoSuppressionException() {
             super("takes no suppressed exceptions", null, false, true);
         }
     }

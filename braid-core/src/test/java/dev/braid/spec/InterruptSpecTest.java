@@ -73,7 +73,7 @@ class InterruptSpecTest {
                     if (task == 0) {
                         throw new IOException("disk on fire");
                     }
-                    Bodies.untilCancelled();
+                    TaskBodies.untilCancelled();
                     return task;
                 });
                 throw new AssertionError("no failure");

@@ -106,7 +106,7 @@ class LimitPerSpecTest {
                 parent.cancel();
             }
             others.countDown();
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         })));
 

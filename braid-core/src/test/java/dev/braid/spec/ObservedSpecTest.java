@@ -46,7 +46,7 @@ class ObservedSpecTest {
                     case DEADLINE -> {}
                 }
             }
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         })));
         boolean kept = Thread.interrupted();

@@ -85,10 +85,10 @@ class OneTaskSpecTest {
                     case PARENT -> parent.cancel(new IllegalStateException("enough"));
                     case DEADLINE -> {}
                 }
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
                 return task;
             } finally {
-                Bodies.linger();
+                TaskBodies.linger();
                 running.decrementAndGet();
             }
         })));

@@ -39,7 +39,7 @@ class PermitsSpecTest {
     private final Permits one = Permits.of(1);
     private final FanOut policy = FanOut.unlimited().withPermits(one);
 
-    private void useOne() {
+    private void acquireAndReleasePermit() {
         try {
             one.run(() -> {});
         } catch (InterruptedException e) {
@@ -133,12 +133,12 @@ class PermitsSpecTest {
         var observer = new Observer() {
             @Override
             public void taskEnded(Task task, Outcome<?> outcome, Duration took) {
-                useOne();
+                acquireAndReleasePermit();
                 used.incrementAndGet();
             }
         };
         Collector<Integer, AtomicInteger, Integer> sum = Collector.of(AtomicInteger::new, (total, result) -> {
-            useOne();
+            acquireAndReleasePermit();
             total.addAndGet(result);
         }, (left, _) -> left, AtomicInteger::get);
 
@@ -151,11 +151,11 @@ class PermitsSpecTest {
         var asked = new AtomicInteger();
         Retry retry = Retry.times(1)
                 .onResult(result -> {
-                    useOne();
+                    acquireAndReleasePermit();
                     return asked.incrementAndGet() == 1;
                 })
                 .delayFrom(Integer.class, _ -> {
-                    useOne();
+                    acquireAndReleasePermit();
                     return Optional.empty();
                 });
         var observer = new Observer() {
@@ -170,7 +170,7 @@ class PermitsSpecTest {
                                 return new OfAttempt() {
                                     @Override
                                     public void ended(Outcome<?> outcome) {
-                                        useOne();
+                                        acquireAndReleasePermit();
                                         asked.addAndGet(10);
                                     }
                                 };
@@ -194,7 +194,7 @@ class PermitsSpecTest {
 
         assertThatThrownBy(() -> discarding.scopeRun((Scope<IOException> scope) -> {
             Context.current().onCancel(_ -> {
-                useOne();
+                acquireAndReleasePermit();
                 used.incrementAndGet();
             });
             scope.fork(() -> 1);

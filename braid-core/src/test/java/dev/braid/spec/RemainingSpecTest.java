@@ -64,7 +64,7 @@ class RemainingSpecTest {
 
         Throwable thrown = catchThrowable(() -> combination.run(policy, TASKS, task -> {
             started.add("crawl/" + task);
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         }));
 

@@ -40,7 +40,7 @@ class ShortTasksSpecTest {
             }
             if (task > SHORT) {
                 startedAfter.incrementAndGet();
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
             }
             return task;
         }));

@@ -112,10 +112,10 @@ class SourceSpecTest {
         Throwable thrown = catchThrowable(() -> run(combination, tasks, task -> {
             running.incrementAndGet();
             try {
-                Bodies.untilCancelled();
+                TaskBodies.untilCancelled();
                 return task;
             } finally {
-                Bodies.linger();
+                TaskBodies.linger();
                 running.decrementAndGet();
             }
         }));
@@ -151,9 +151,9 @@ class SourceSpecTest {
                 reading.set(true);
                 parent.cancel();
                 try {
-                    Bodies.untilCancelled();
+                    TaskBodies.untilCancelled();
                 } catch (InterruptedException e) {
-                    Bodies.linger();
+                    TaskBodies.linger();
                     throw new IllegalStateException("no more", e);
                 } finally {
                     reading.set(false);
@@ -162,7 +162,7 @@ class SourceSpecTest {
         });
 
         Throwable thrown = catchThrowable(() -> parent.run(() -> run(combination, tasks, task -> {
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         })));
 

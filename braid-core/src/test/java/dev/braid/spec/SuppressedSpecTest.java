@@ -95,7 +95,7 @@ class SuppressedSpecTest {
             }
             failed.await();
             parent.cancel();
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         })));
 
@@ -170,7 +170,7 @@ class SuppressedSpecTest {
         FanOut inner = FanOut.limit(1).withName("inner").withTimeout(Duration.ofMillis(1));
 
         Throwable thrown = catchThrowable(() -> combination.run(3, task -> {
-            inner.forEach(List.of(1), innerTask -> Bodies.untilCancelled());
+            inner.forEach(List.of(1), innerTask -> TaskBodies.untilCancelled());
             return task;
         }));
 

@@ -44,7 +44,7 @@ class ThreadStateSpecTest {
 
     private final Set<ThreadState> found = ConcurrentHashMap.newKeySet();
 
-    private <R> R leaveChanges(R result) {
+    private <R> R recordAndChangeThreadState(R result) {
         found.add(ThreadState.current());
         return change(result);
     }
@@ -68,7 +68,7 @@ class ThreadStateSpecTest {
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
     void P11_each_task_starts_with_the_original_thread_state(Combination combination) throws Exception {
-        combination.run(combination.policy().withName("crawl"), TASKS, this::leaveChanges);
+        combination.run(combination.policy().withName("crawl"), TASKS, this::recordAndChangeThreadState);
 
         assertThat(found).containsExactly(EXPECTED);
     }
@@ -78,7 +78,7 @@ class ThreadStateSpecTest {
         FanOut policy = FanOut.limit(1).withName("crawl").withRetry(Retry.times(1));
 
         List<Outcome<Integer>> outcomes = policy.outcomes(List.of(1, 2, 3), i -> {
-            throw new IllegalStateException("task " + leaveChanges(i));
+            throw new IllegalStateException("task " + recordAndChangeThreadState(i));
         });
 
         assertThat(outcomes).hasSize(3).allMatch(Outcome.Failure.class::isInstance);
@@ -110,9 +110,9 @@ class ThreadStateSpecTest {
     @Test
     void P11_executor_tasks_do_not_leak_thread_state_to_each_other() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withName("crawl").executor()) {
-            List<Future<Integer>> futures = IntStream.range(0, TASKS).mapToObj(i -> executor.submit(() -> leaveChanges(i))).toList();
-            executor.execute(() -> leaveChanges(0));
-            executor.execute(() -> leaveChanges(0));
+            List<Future<Integer>> futures = IntStream.range(0, TASKS).mapToObj(i -> executor.submit(() -> recordAndChangeThreadState(i))).toList();
+            executor.execute(() -> recordAndChangeThreadState(0));
+            executor.execute(() -> recordAndChangeThreadState(0));
             assertThat(futures.getLast().get()).isEqualTo(TASKS - 1);
         }
 

@@ -62,7 +62,7 @@ class ToleratingSpecTest {
             if (task < 3) {
                 throw (IOException) failures[task];
             }
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         }));
 

@@ -65,7 +65,7 @@ class UnstartedSpecTest {
             if (task == 0) {
                 throw failure();
             }
-            Bodies.untilCancelled();
+            TaskBodies.untilCancelled();
             return task;
         }));
 
@@ -144,7 +144,7 @@ class UnstartedSpecTest {
         Iterator<Integer> tasks = Stream.iterate(0, n -> n + 1).peek(n -> {
             if (n == 1) {
                 asked.countDown();
-                var _ = catchThrowable(Bodies::untilCancelled);
+                var _ = catchThrowable(TaskBodies::untilCancelled);
             }
         }).iterator();
 

@@ -38,7 +38,7 @@ public final class Simulation {
     /** Runs {@code body} repeatedly, each time with a different thread schedule. */
     public static void inManySchedules(Body body) {
         for (long seed = 0; seed < SCHEDULES; seed++) {
-            inOrder(seed, body);
+            withSchedule(seed, body);
         }
     }
 
@@ -48,12 +48,12 @@ public final class Simulation {
      */
     public static void inFewSchedules(Body body) {
         for (long seed : Seeds.ofSchedules("few", FEW_SCHEDULES)) {
-            inOrder(seed, body);
+            withSchedule(seed, body);
         }
     }
 
     /** Runs {@code body} with the schedule that {@code seed} determines. */
-    public static void inOrder(long seed, Body body) {
+    public static void withSchedule(long seed, Body body) {
         try {
             new Simulation(seed).run(body);
         } catch (Throwable t) {

@@ -27,10 +27,10 @@ public final class TestInternals {
     }
 
     /** Fixes the batch size of the current task's worker at {@code batchSize}, so that it no longer depends on the real clock. */
-    public static void settlePace(int batchSize) {
+    public static void pinBatchSize(int batchSize) {
         TaskWorker worker = TaskWorker.current();
         if (worker != null) {
-            Crews.settlePace(worker, batchSize);
+            Crews.pinBatchSize(worker, batchSize);
         }
     }
 }

@@ -69,7 +69,7 @@ class IdleWorkersTest {
 
     @Test
     void P8_a_run_keeps_only_1024_idle_threads_after_a_larger_burst() {
-        Simulation.inOrder(0, _ -> {
+        Simulation.withSchedule(0, _ -> {
             Set<Thread> threads = ConcurrentHashMap.newKeySet();
             try (var results = FanOut.limit(1_500).stream(Stream.generate(() -> 1), seconds -> {
                 threads.add(Thread.currentThread());
@@ -220,7 +220,7 @@ class IdleWorkersTest {
 
     @Test
     void an_executor_with_per_task_options_starts_a_thread_for_each_task() {
-        Simulation.inOrder(0, _ -> {
+        Simulation.withSchedule(0, _ -> {
             FanOut one = FanOut.limit(1);
 
             assertThat(threadsOfBusyExecutor(one)).isOne();

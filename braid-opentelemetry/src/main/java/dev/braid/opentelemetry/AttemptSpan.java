@@ -62,7 +62,7 @@ final class AttemptSpan implements Observer.OfAttempt {
     public void ended(Outcome<?> outcome) {
         long now = run.clock().now();
         span.close();
-        if (!span.isStarted() && !isWanted(outcome)) {
+        if (!span.isStarted() && !tryReserveSpan(outcome)) {
             return;
         }
         Span started = span.getOrStart();
@@ -83,7 +83,7 @@ final class AttemptSpan implements Observer.OfAttempt {
      * Returns whether this attempt gets its own span, and if so charges that span to the run's budget. An attempt qualifies if its task has
      * a span, and it either failed or is one of several attempts.
      */
-    private boolean isWanted(Outcome<?> outcome) {
+    private boolean tryReserveSpan(Outcome<?> outcome) {
         boolean differsFromTask = !isFirst() || task.isHedged() || outcome instanceof Outcome.Failure<?>;
         return differsFromTask && task.span().isStarted() && run.budget().takeAttemptSpan();
     }

@@ -25,7 +25,7 @@ final class CallSiteFinder {
     private CallSiteFinder() {}
 
     /** Adds the call site's attributes to {@code span}. Does nothing if the current thread's stack contains no user code. */
-    static void describe(SpanBuilder span) {
+    static void addCallSiteTo(SpanBuilder span) {
         WALKER.walk(frames -> frames.filter(CallSiteFinder::isUserCode).findFirst()).ifPresent(frame -> {
             span.setAttribute(SpanNames.CODE_FUNCTION, frame.getClassName() + "." + frame.getMethodName());
             if (frame.getFileName() != null) {

@@ -27,7 +27,7 @@ record Events(Logger logger, ExceptionSignal signal) {
     }
 
     private void exception(String name, Severity severity, Context context, Span span, Throwable thrown, Attributes more, long epochNanos) {
-        if (!RecordedFailures.isNew(context, thrown, severity)) {
+        if (!RecordedFailures.markRecorded(context, thrown, severity)) {
             return;
         }
         if (logger != DISCARDING) { // formatting a stack trace takes microseconds, so skip it if the record would be discarded

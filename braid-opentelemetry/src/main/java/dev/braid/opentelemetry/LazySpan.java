@@ -51,7 +51,7 @@ final class LazySpan implements Span {
      * Returns whether a span can be stored in a context without being started. Under the Java agent it cannot, because the agent converts
      * each span in a context to its own type and requests the span's ID.
      */
-    static boolean worksInContexts() {
+    static boolean staysLazyInContexts() {
         AtomicBoolean idRequested = new AtomicBoolean();
         LazySpan probe = new LazySpan(Span.getInvalid(), () -> {
             idRequested.set(true);
@@ -73,7 +73,7 @@ final class LazySpan implements Span {
 
     /** Returns the IDs of any span without starting it. */
     static SpanContext idsOf(Span span) {
-        return span instanceof LazySpan lazy ? lazy.startedContext() : span.getSpanContext();
+        return span instanceof LazySpan lazy ? lazy.idsWithoutStarting() : span.getSpanContext();
     }
 
     /** Returns the underlying span, starting it if necessary, even after {@link #close()}. */
@@ -97,7 +97,7 @@ final class LazySpan implements Span {
     }
 
     /** Returns the IDs of this span, or of its parent if this one has not started. */
-    synchronized SpanContext startedContext() {
+    synchronized SpanContext idsWithoutStarting() {
         return (span == null ? parent : span).getSpanContext();
     }
 

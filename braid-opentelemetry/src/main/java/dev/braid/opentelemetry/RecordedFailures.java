@@ -35,7 +35,7 @@ final class RecordedFailures {
     }
 
     /** Returns {@code caller} with a new {@code RecordedFailures} added, unless it already has one. Nested runs thus share an instance. */
-    static Context in(Context caller) {
+    static Context addToContext(Context caller) {
         return caller.get(KEY) == null ? caller.with(KEY, new RecordedFailures()) : caller;
     }
 
@@ -43,7 +43,7 @@ final class RecordedFailures {
      * Marks {@code failure} as recorded. Returns false if the runs that enclose {@code context} have already recorded it at this severity
      * or above.
      */
-    static boolean isNew(Context context, Throwable failure, Severity severity) {
+    static boolean markRecorded(Context context, Throwable failure, Severity severity) {
         RecordedFailures recorded = context.get(KEY);
         return recorded == null || recorded.add(failure, severity);
     }

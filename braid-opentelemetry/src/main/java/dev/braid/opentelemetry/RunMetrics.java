@@ -54,7 +54,7 @@ final class RunMetrics implements OfRun {
 
     static RunMetrics begin(Instruments instruments, Run run, Function<Throwable, String> errorTypes) {
         RunMetrics metrics = new RunMetrics(instruments, run, errorTypes);
-        metrics.addZeros();
+        metrics.initializeCounters();
         instruments.runsActive().add(1, metrics.attributes);
         run.tasks().ifPresent(metrics::addWaiting);
         return metrics;
@@ -63,7 +63,7 @@ final class RunMetrics implements OfRun {
     /**
      * Initializes the counters to zero. If a series first appeared with the value 1, that first increment would not show as an increase.
      */
-    private void addZeros() {
+    private void initializeCounters() {
         instruments.retries().add(0, attributes);
         instruments.hedges().add(0, hedgeAttributes(true));
         instruments.hedges().add(0, hedgeAttributes(false));

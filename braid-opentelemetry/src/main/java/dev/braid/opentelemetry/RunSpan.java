@@ -54,10 +54,10 @@ final class RunSpan implements Observer.OfRun {
         SpanBuilder builder = builder(run.name(), caller, clock.now()).setAttribute(SpanNames.RUN_NAME, run.name());
         run.limit().ifPresent(limit -> builder.setAttribute(SpanNames.RUN_LIMIT, (long) limit));
         run.tasks().ifPresent(tasks -> builder.setAttribute(SpanNames.TASKS, tasks));
-        CallSiteFinder.describe(builder);
+        CallSiteFinder.addCallSiteTo(builder);
         this.span = builder.startSpan();
         this.nested = RecordedFailures.isInRun(caller);
-        this.context = RecordedFailures.in(caller).with(span);
+        this.context = RecordedFailures.addToContext(caller).with(span);
         this.tasksWithoutSpans = new TasksWithoutSpans(tracing, context, exhausted);
     }
 
@@ -133,13 +133,13 @@ final class RunSpan implements Observer.OfRun {
         long now = clock.now();
         try {
             budget.slowest().forEach(TaskSpan::recordSlow);
-            describe(summary, now);
+            recordSummary(summary, now);
         } finally {
             span.end(now, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void describe(Summary summary, long now) {
+    private void recordSummary(Summary summary, long now) {
         span.setAttribute(SpanNames.SUCCEEDED, summary.succeeded());
         if (exhausted.get() > 0) {
             span.setAttribute(SpanNames.EXHAUSTED, exhausted.get());
@@ -155,7 +155,7 @@ final class RunSpan implements Observer.OfRun {
                     SpanOutcome.recordFailure(this, span, cause);
                     tracing.events().exception(SpanNames.RUN_EXCEPTION, severity(summary), context, span, cause, now);
                 }
-                case INTERRUPTED, CANCELLED -> SpanOutcome.recordCancel(this, SpanNames.RUN_CANCELLED, context, span, cause, now);
+                case INTERRUPTED, CANCELLED -> SpanOutcome.recordCancellation(this, SpanNames.RUN_CANCELLED, context, span, cause, now);
                 case COMPLETED, SATISFIED -> {}
             }
         });

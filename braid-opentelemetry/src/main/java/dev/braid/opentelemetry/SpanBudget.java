@@ -14,7 +14,7 @@ final class SpanBudget {
     /** The number of tasks sampled each time the task index doubles. */
     private static final int SAMPLES_PER_DOUBLING = 32;
 
-    private final int first;
+    private final int initialTaskSpans;
     private final AtomicInteger failuresLeft;
     private final AtomicInteger attemptsLeft;
 
@@ -25,14 +25,14 @@ final class SpanBudget {
     private volatile long slowThreshold = -1;
 
     SpanBudget(int first) {
-        this.first = first;
+        this.initialTaskSpans = first;
         this.failuresLeft = new AtomicInteger(first / 2);
         this.attemptsLeft = new AtomicInteger(first / 5);
     }
 
     /** Returns whether the task with this index gets a span as soon as it starts. */
     boolean hasSpan(long index) {
-        return index < first || isSample(index);
+        return index < initialTaskSpans || isSample(index);
     }
 
     private static boolean isSample(long index) {

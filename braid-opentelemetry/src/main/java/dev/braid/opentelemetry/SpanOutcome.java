@@ -20,7 +20,7 @@ final class SpanOutcome {
         switch (outcome) {
             case Outcome.Success<?> _ -> {}
             case Outcome.Failure<?>(var failure, _) -> recordFailure(run, span, failure);
-            case Outcome.Cancelled<?>(var cause, _, _) -> recordCancel(run, SpanNames.TASK_CANCELLED, context, span, cause, epochNanos);
+            case Outcome.Cancelled<?>(var cause, _, _) -> recordCancellation(run, SpanNames.TASK_CANCELLED, context, span, cause, epochNanos);
         }
     }
 
@@ -39,7 +39,7 @@ final class SpanOutcome {
     }
 
     /** Records an event with the cause of the cancellation. */
-    static void recordCancel(RunSpan run, String event, Context context, Span span, Throwable cause, long epochNanos) {
+    static void recordCancellation(RunSpan run, String event, Context context, Span span, Throwable cause, long epochNanos) {
         AttributesBuilder attributes = Attributes.builder().put(SpanNames.CAUSE_TYPE, run.errorType(cause));
         message(cause).ifPresent(message -> attributes.put(SpanNames.CAUSE_MESSAGE, message));
         run.events().event(event, Severity.DEBUG, context, span, attributes.build(), epochNanos);

@@ -74,7 +74,7 @@ public final class Tracing implements Observer {
     private final boolean idsInMdc;
     private final Function<Throwable, Optional<String>> errorTypes;
     private final SpanKind taskKind;
-    private final boolean lazy = LazySpan.worksInContexts();
+    private final boolean lazy = LazySpan.staysLazyInContexts();
 
     private Tracing(
             LongSupplier nanoTime,

@@ -55,7 +55,7 @@ class MetricsTest extends MetricsSpec {
     private static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("braid.hedge.won");
 
     /** Metrics backed by an SDK with an in-memory reader and a Prometheus reader. */
-    private static final class BySdk implements MetricsUnderTest {
+    private static final class SdkMetricsFixture implements MetricsUnderTest {
 
         private final InMemoryMetricReader memory = InMemoryMetricReader.create();
         private final PrometheusMetricReader prometheus =
@@ -111,12 +111,12 @@ class MetricsTest extends MetricsSpec {
 
     @Override
     protected MetricsUnderTest newMetrics() {
-        return new BySdk();
+        return new SdkMetricsFixture();
     }
 
     @Test
     void the_SDK_reports_exactly_the_documented_metrics() throws Exception {
-        var sdk = afterWorkload(new BySdk());
+        var sdk = afterWorkload(new SdkMetricsFixture());
 
         List<Row> held = sdk.memory.collectAllMetrics().stream().map(metric -> row(metric)).toList();
 
@@ -142,7 +142,7 @@ class MetricsTest extends MetricsSpec {
 
     @Test
     void the_SDK_reports_the_exact_values_for_the_workload() throws Exception {
-        var sdk = afterWorkload(new BySdk());
+        var sdk = afterWorkload(new SdkMetricsFixture());
 
         var failed = Attributes.of(RUN_NAME, "fail-fast", OUTCOME, "failure", ERROR_TYPE, "java.io.IOException");
         assertThat(sdk.histogram("braid.task.duration", failed).getCount()).isOne();
@@ -188,7 +188,7 @@ class MetricsTest extends MetricsSpec {
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
     void a_task_duration_exemplar_refers_to_the_task_span(String order) throws Exception {
-        var sdk = new BySdk();
+        var sdk = new SdkMetricsFixture();
         UnaryOperator<FanOut> spans = policy -> policy.withObserver(new Spans());
         UnaryOperator<FanOut> metrics = policy -> policy.withObserver(sdk.metrics);
         FanOut named = FanOut.limit(1).withName("crawl");
@@ -206,7 +206,7 @@ class MetricsTest extends MetricsSpec {
     void an_exemplar_refers_to_the_task_span_that_Tracing_created() throws Exception {
         var spans = InMemorySpanExporter.create();
         var tracers = SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(spans)).build();
-        var sdk = new BySdk();
+        var sdk = new SdkMetricsFixture();
         FanOut policy = FanOut.limit(1).withName("crawl")
                 .withObserver(Tracing.of(OpenTelemetrySdk.builder().setTracerProvider(tracers).build()))
                 .withObserver(sdk.metrics);

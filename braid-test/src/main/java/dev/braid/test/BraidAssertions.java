@@ -6,7 +6,7 @@ import dev.braid.TaskRunnable;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.test.internal.Exceptions;
-import dev.braid.test.internal.WatchedHost;
+import dev.braid.test.internal.LeakTrackingHost;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
@@ -42,7 +42,7 @@ public final class BraidAssertions {
      */
     public static <X extends Exception> void assertNothingLeaks(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
-        var host = new WatchedHost(Host.CURRENT.orElse(SystemHost.INSTANCE));
+        var host = new LeakTrackingHost(Host.CURRENT.orElse(SystemHost.INSTANCE));
         try {
             ScopedValue.where(Host.CURRENT, host).call(() -> {
                 requireWatched(host);
@@ -59,7 +59,7 @@ public final class BraidAssertions {
         }
     }
 
-    private static Optional<AssertionError> leak(WatchedHost host) {
+    private static Optional<AssertionError> leak(LeakTrackingHost host) {
         String leaks = host.describeLeaks();
         return leaks.isEmpty()
                 ? Optional.empty()
@@ -67,7 +67,7 @@ public final class BraidAssertions {
     }
 
     /** Throws if the caller runs in a context, which would use its own host instead of {@code host}. */
-    private static void requireWatched(WatchedHost host) {
+    private static void requireWatched(LeakTrackingHost host) {
         var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // makes the current host read its clock
         if (!host.isClockRead()) {
             throw new IllegalStateException("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");

@@ -5,7 +5,7 @@ import dev.braid.FanOut;
 import java.time.Duration;
 import java.util.List;
 
-/** A program that depends only on Braid and the test kit. {@link JvmTest} runs it in a child JVM. */
+/** A program that depends only on Braid and the test kit. {@link TestKitLaunchTest} runs it in a child JVM. */
 final class Program {
 
     private Program() {}

@@ -138,7 +138,7 @@ public final class ScopeStress {
     @Outcome(id = {"SUCCEEDED, false", "CANCELLED, false", "refused, false"}, expect = ACCEPTABLE, desc = "it has ended or was refused")
     @Outcome(expect = FORBIDDEN, desc = "the fork still waits, or ran after the scope's end")
     @State
-    public static class ForkOfAUsersThreadAgainstTheEnd extends ScopeState {
+    public static class ExternalForkAgainstClose extends ScopeState {
         private volatile @Nullable Context inside;
         private volatile boolean late;
         private @Nullable Fork<?> fork;
@@ -212,7 +212,7 @@ public final class ScopeStress {
     @Outcome(id = "2, false", expect = ACCEPTABLE, desc = "both forks ran")
     @Outcome(expect = FORBIDDEN, desc = "the scope ended before the second fork ran")
     @State
-    public static class ForkAgainstTheLastLeaving extends ScopeState {
+    public static class NestedForkAgainstWorkerExit extends ScopeState {
         private int ran;
 
         @Actor

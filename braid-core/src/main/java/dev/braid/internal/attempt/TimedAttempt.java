@@ -5,7 +5,7 @@ import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.run.CancellableTask;
-import dev.braid.internal.run.Expiring;
+import dev.braid.internal.run.ExpiringAttempt;
 import dev.braid.internal.run.TaskLabel;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.text.Durations;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt with a timeout. */
-final class TimedAttempt extends CancellableTask implements Expiring {
+final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
 
     private final TaskWorker worker;
     private final Duration timeout;

@@ -67,7 +67,7 @@ public final class TimeoutLayer extends WorkerFunction {
             worker.endAttempt();
             return thrown;
         }
-        worker.forgetAttempt();
+        worker.forceEndAttempt();
         DeferredMessage message = Exceptions.deferredMessageOf(cause);
         if (message != null) {
             message.resolveNames();

@@ -22,5 +22,5 @@ abstract class CancelListener extends IntrusiveList.Node<CancelListener> {
     abstract void cancelled(Throwable cause, CancelPropagation propagation);
 
     /** Called when the context completes without being cancelled. Its ancestors may still be cancelled later. */
-    void orphaned() {}
+    void onContextCompleted() {}
 }

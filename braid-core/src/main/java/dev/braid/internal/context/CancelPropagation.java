@@ -18,7 +18,7 @@ public final class CancelPropagation {
     private final IntrusiveList<CancelListener> pending = new IntrusiveList<>();
 
     /** The last user action in {@link #pending} that has been skipped so that internal listeners run first. */
-    private @Nullable CancelListener passed;
+    private @Nullable CancelListener lastSkippedAction;
 
     /** The first exception that a listener threw. The remaining listeners are still called. */
     private @Nullable Throwable thrown;
@@ -55,8 +55,8 @@ public final class CancelPropagation {
      * as links to child contexts, come before user actions.
      */
     void addAll(IntrusiveList<CancelListener> listeners, Throwable cause) {
-        CancelListener lastInternal = passed;
-        CancelListener last = passed;
+        CancelListener lastInternal = lastSkippedAction;
+        CancelListener last = lastSkippedAction;
         for (CancelListener next = listeners.poll(); next != null; next = listeners.poll()) {
             next.cause = cause;
             if (next.isAction()) {
@@ -80,9 +80,9 @@ public final class CancelPropagation {
     /** Cancels all descendant contexts, then calls the user actions. Must be called exactly once, even if an earlier step threw. */
     void run() {
         try {
-            for (CancelListener next = pending.next(passed); next != null; next = pending.next(passed)) {
+            for (CancelListener next = pending.next(lastSkippedAction); next != null; next = pending.next(lastSkippedAction)) {
                 if (next.isAction()) {
-                    passed = next;
+                    lastSkippedAction = next;
                 } else {
                     pending.remove(next);
                     call(next);

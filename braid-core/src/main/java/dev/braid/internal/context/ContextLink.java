@@ -130,7 +130,7 @@ public final class ContextLink extends CancelListener {
 
     /** Relinks the context to the next ancestor, because its parent has completed. */
     @Override
-    void orphaned() {
+    void onContextCompleted() {
         try {
             openSuccessor();
         } catch (Throwable thrown) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** A context. This class implements the public API; the superclasses implement the context tree and cancellation. */
 public non-sealed class ContextNode extends ContextTreeNode implements Context, Cancellation, ContextSupplier {
 
-    private final @Nullable ContextNode around;
+    private final @Nullable ContextNode enclosingContext;
     private final boolean shielding;
     private final ContextPropagators propagators;
 
@@ -61,7 +61,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
             boolean shielding,
             ContextPropagators propagators) {
         super(parent, host, deadline);
-        this.around = around;
+        this.enclosingContext = around;
         this.shielding = shielding;
         this.propagators = propagators;
         this.enclosingHolder = around == null || isDetached() ? null : around.holder();
@@ -81,15 +81,15 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
      * Returns the enclosing context; null if there is none. That is the parent or, for a shield or a detached context, which have no
      * parent, the context that it was derived from. It only shows what the code is nested in; cancellation does not follow it.
      */
-    public final @Nullable ContextNode around() {
-        return around;
+    public final @Nullable ContextNode enclosingContext() {
+        return enclosingContext;
     }
 
     /** Returns whether this is {@code context} or is nested in it. */
     public final boolean isWithin(Context context) {
         ContextNode node = this;
         while (node != null && node != context) {
-            node = node.around;
+            node = node.enclosingContext;
         }
         return node != null;
     }
@@ -97,8 +97,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     /** Returns the context that set this context's deadline: this one, or an enclosing one. There must be a deadline. */
     public final ContextNode deadlineOwner() {
         ContextNode node = this;
-        while (node.around != null && node.inheritsDeadline()) {
-            node = node.around;
+        while (node.enclosingContext != null && node.inheritsDeadline()) {
+            node = node.enclosingContext;
         }
         return node;
     }
@@ -108,7 +108,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
      * enclosing deadline. A task's context overrides this method to fall back to its run.
      */
     public @Nullable ContextNode enclosingCall() {
-        return around == null || around.deadlineNanos() == NO_DEADLINE ? null : around.deadlineOwner();
+        return enclosingContext == null || enclosingContext.deadlineNanos() == NO_DEADLINE ? null : enclosingContext.deadlineOwner();
     }
 
     /** Returns a key that is equal for all {@linkplain #deadlineOwner owners} of the same deadline. */
@@ -123,7 +123,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     final ContextLineage lineage() {
         Deque<ContextNode> missing = new ArrayDeque<>(); // contexts may be nested too deeply for recursion
-        for (ContextNode node = this; node != null && node.lineage == null; node = node.around) {
+        for (ContextNode node = this; node != null && node.lineage == null; node = node.enclosingContext) {
             missing.push(node);
         }
         missing.forEach(ContextNode::createLineage);
@@ -132,7 +132,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     private synchronized void createLineage() {
         if (lineage == null) {
-            lineage = new ContextLineage(around == null ? null : around.lineage);
+            lineage = new ContextLineage(enclosingContext == null ? null : enclosingContext.lineage);
         }
     }
 

@@ -165,7 +165,7 @@ public abstract class ContextTreeNode extends ContextState {
         if (late) {
             CancelPropagation.start(this, SystemHost.OFF_TIMER).run(listener, Objects.requireNonNull(ownCause()));
         } else if (endedNormally) {
-            listener.orphaned();
+            listener.onContextCompleted();
         }
         return opening;
     }
@@ -255,7 +255,7 @@ public abstract class ContextTreeNode extends ContextState {
             try {
                 if (end() == ContextEnd.NOT_CANCELLED) { // otherwise the cancelling thread calls the listeners
                     for (CancelListener next = remaining.poll(); next != null; next = remaining.poll()) {
-                        next.orphaned();
+                        next.onContextCompleted();
                     }
                 }
             } finally {

@@ -44,7 +44,7 @@ public final class CurrentContext {
      * Returns whether the calling code runs directly in a task, whose thread Braid interrupts on cancellation. Returns false inside
      * {@code Context.call} or a scope block.
      */
-    public static boolean isOfTask() {
+    public static boolean isDirectlyInTask() {
         ThreadContext current = binding();
         return current != null && current == current.runningTask();
     }

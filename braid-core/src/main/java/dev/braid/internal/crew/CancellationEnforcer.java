@@ -81,7 +81,7 @@ final class CancellationEnforcer implements Runnable {
         long wait = Long.MAX_VALUE;
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             try {
-                wait = Math.min(wait, follow(worker, now));
+                wait = Math.min(wait, checkWorker(worker, now));
             } catch (OutOfMemoryError full) {
                 wait = Math.min(wait, CancelledTask.FIRST_PAUSE_NANOS); // try again to record or report the task at the next check
             }
@@ -92,7 +92,7 @@ final class CancellationEnforcer implements Runnable {
     }
 
     /** Interrupts or reports the task of one worker if that is due; returns the time until the next check. */
-    private long follow(Worker worker, long now) {
+    private long checkWorker(Worker worker, long now) {
         CancelledTask cancelledTask = worker.recordIfCancelled();
         if (cancelledTask == null) {
             return Long.MAX_VALUE;

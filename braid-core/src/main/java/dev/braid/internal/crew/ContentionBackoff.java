@@ -61,7 +61,7 @@ final class ContentionBackoff {
         }
         rate = rate(now, source);
         if (rate < MILLION / SHORT_NANOS) {
-            fail();
+            postponeNextTrial();
             return 0;
         }
         start(now, source);
@@ -73,7 +73,7 @@ final class ContentionBackoff {
     void endPause(long now, Source source) {
         pausing = false;
         if (rate(now, source) < rate) {
-            fail();
+            postponeNextTrial();
         } else {
             pause = Math.min(LONGEST_PAUSE, 2 * pause);
             skips = 1;
@@ -81,7 +81,7 @@ final class ContentionBackoff {
         }
     }
 
-    private void fail() {
+    private void postponeNextTrial() {
         pause = SHORTEST_PAUSE;
         skips = Math.min(MAX_SKIPS, 2 * skips);
         skipsLeft = skips;

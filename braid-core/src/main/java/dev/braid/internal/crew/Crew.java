@@ -95,7 +95,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private volatile boolean enforcing;
 
     private final Claimer claimer;
-    private final AbsentWorkers absentWorkers;
+    private final PausedWorkers pausedWorkers;
 
     /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the crew starts. */
     private @Nullable ClaimBound room;
@@ -110,7 +110,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         this.work = work;
         this.settings = settings;
         this.claimer = settings.computing() && settings.batches() ? new OptimisticClaimer(this) : new StrictClaimer(this);
-        this.absentWorkers = new AbsentWorkers(this);
+        this.pausedWorkers = new PausedWorkers(this);
         this.enforcer = new CancellationEnforcer(this, settings, roster.joiners);
     }
 
@@ -131,7 +131,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Starts running tasks without blocking. If there are no tasks, the crew is closed by the time this method returns. */
     public void start() {
         if (limit() > 1 && source.available() > 1) {
-            startTwo();
+            startThreadAndSpare();
         }
         ensureWorkers();
         closeIfDone();
@@ -140,7 +140,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /**
      * Starts a thread and a spare. Both are counted first, so the first thread sees the spare and runs its task without starting another.
      */
-    private void startTwo() {
+    private void startThreadAndSpare() {
         STATE.getAndAdd(this, 2 * ONE_SPARE);
         boolean started = false;
         try {
@@ -197,8 +197,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return claimer;
     }
 
-    AbsentWorkers absentWorkers() {
-        return absentWorkers;
+    PausedWorkers pausedWorkers() {
+        return pausedWorkers;
     }
 
     @Nullable ClassLoader classLoader() {
@@ -220,7 +220,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             tasks += worker.cancel(worker.epoch(), settings.interrupts(), now) ? 1 : 0;
         }
-        absentWorkers.wakeAll();
+        pausedWorkers.wakeAll();
         closeIfDone();
         if (lacksWorkerToDrain()) {
             ensureWorkers();
@@ -267,8 +267,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     }
 
     private void ensureWorkers(int minSpares) {
-        if (active(state) <= absentWorkers.count()) {
-            absentWorkers.wakeAll(); // all active threads are paused, and tasks may be waiting for them
+        if (active(state) <= pausedWorkers.count()) {
+            pausedWorkers.wakeAll(); // all active threads are paused, and tasks may be waiting for them
         }
         while (true) {
             long now = state;
@@ -339,7 +339,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             while (isSpare && arrive()) {
                 try {
                     if (!isFinished()) {
-                        Worker worker = reuse();
+                        Worker worker = acquireWorker();
                         try {
                             var loop = new WorkerLoop(this, worker);
                             if (settings.computing()) {
@@ -367,7 +367,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /** Turns the calling spare into an active thread; returns false if the crew has closed. */
     private boolean arrive() {
-        while (absentWorkers.count() > 0 && !isClosed()) {
+        while (pausedWorkers.count() > 0 && !isClosed()) {
             settings.host().giveWay(20_000); // let the threads that yielded their carriers resume first
         }
         if (settings.computing() && active(state) > 0) {
@@ -502,7 +502,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return now >= 0;
     }
 
-    private Worker reuse() {
+    private Worker acquireWorker() {
         Worker known = roster.reuse();
         if (known != null) {
             return known;

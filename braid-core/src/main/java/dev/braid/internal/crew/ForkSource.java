@@ -33,13 +33,13 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     private static final int MIN_FORKS_TO_SPIN = 8;
 
     /** A flag in {@link #added}, set once no more tasks are counted. */
-    private static final long OVER = Long.MIN_VALUE;
+    private static final long COUNT_FROZEN = Long.MIN_VALUE;
 
     private final Queue<Object> waiting = new ConcurrentLinkedQueue<>();
     private final Consumer<Object> dropped;
 
     /**
-     * The number of tasks added, plus the {@link #OVER} flag. Incremented by the adding thread before the task can be claimed; the owner
+     * The number of tasks added, plus the {@link #COUNT_FROZEN} flag. Incremented by the adding thread before the task can be claimed; the owner
      * sets the flag at the end.
      */
     private final AtomicLong added = new AtomicLong();
@@ -104,12 +104,12 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         long now;
         do {
             now = added.get();
-        } while ((now & OVER) == 0 && !added.compareAndSet(now, now + 1));
-        return (now & OVER) == 0;
+        } while ((now & COUNT_FROZEN) == 0 && !added.compareAndSet(now, now + 1));
+        return (now & COUNT_FROZEN) == 0;
     }
 
     private long added() {
-        return added.get() & ~OVER;
+        return added.get() & ~COUNT_FROZEN;
     }
 
     /** Returns whether all added tasks have finished. */
@@ -149,7 +149,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         do {
             UninterruptibleWait.await(this);
             all = ended.get();
-        } while (!added.compareAndSet(all, all | OVER));
+        } while (!added.compareAndSet(all, all | COUNT_FROZEN));
     }
 
     /**

@@ -41,7 +41,7 @@ final class OptimisticClaimer extends Claimer {
             if (claim == Claim.NONE || pauses == MAX_PAUSES || wanted == 1) {
                 return claim;
             }
-            crew.absentWorkers().pause();
+            crew.pausedWorkers().pause();
         }
     }
 

@@ -96,7 +96,7 @@ final class StallWatchdog extends Watchdog {
     private int slotsToLend() {
         long first = firstHeldTask();
         // Paused threads are added because the loop below may subtract them as claiming threads.
-        int threads = crew.activeThreads() + crew.absentWorkers().count();
+        int threads = crew.activeThreads() + crew.pausedWorkers().count();
         int before = 0;
         int waiting = 0;
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {

@@ -149,7 +149,7 @@ public final class WorkerLoop implements Runnable {
             return false;
         }
         if (slice != null && slice.countStep()) {
-            keepPace(slice);
+            yieldOrPauseIfDue(slice);
         }
         return true;
     }
@@ -167,15 +167,15 @@ public final class WorkerLoop implements Runnable {
     }
 
     /** Reads the clock, and then yields if the time slice is used up, or pauses if the other threads are faster without this thread. */
-    private void keepPace(TimeSlice slice) {
+    private void yieldOrPauseIfDue(TimeSlice slice) {
         Host host = crew.host();
         long previous = now;
         long workNanos = host.workNanos();
         if (slice.recordReading(workNanos)) {
             worker.clearStartClock();
-            crew.absentWorkers().yieldCarrier(slice);
+            crew.pausedWorkers().yieldCarrier(slice);
             now = host.nanoTime();
-        } else if (!worker.isBusy() && !migrationDue && crew.absentWorkers().backOff(workNanos)) {
+        } else if (!worker.isBusy() && !migrationDue && crew.pausedWorkers().backOff(workNanos)) {
             now = host.nanoTime();
         } else {
             now = host.nanoTimeAt(workNanos);

@@ -11,7 +11,7 @@
  *     OptimisticClaimer} with its {@code StallWatchdog} for CPU-bound ones.
  * <li>{@code CancellationEnforcer} interrupts cancelled tasks again until they finish, and reports stuck ones.
  * <li>{@code ListSource}, {@code IteratorSource}, {@code ForkSource} and {@code KeyedSource} are the main sources.
- * <li>{@code Roster} tracks the workers, {@code AbsentWorkers} the workers that pause between tasks, {@code IdleThreads} the threads that
+ * <li>{@code Roster} tracks the workers, {@code PausedWorkers} the workers that pause between tasks, {@code IdleThreads} the threads that
  *     wait for tasks, and {@code Joiners} the threads that wait for the crew to close.
  * </ul>
  */

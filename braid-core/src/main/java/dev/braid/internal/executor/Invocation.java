@@ -111,7 +111,7 @@ final class Invocation<V extends @Nullable Object> {
             return futures;
         } finally {
             if (!complete) {
-                giveUp(null);
+                cancelAllExcept(null);
             }
         }
     }
@@ -147,12 +147,12 @@ final class Invocation<V extends @Nullable Object> {
             }
             throw Objects.requireNonNull(failure);
         } finally {
-            giveUp(winner);
+            cancelAllExcept(winner);
         }
     }
 
     /** Cancels all tasks other than {@code except}, and discards their results. */
-    private void giveUp(@Nullable Future<V> except) {
+    private void cancelAllExcept(@Nullable Future<V> except) {
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {
                 policy.discardHandler().except(result -> ResultIds.areSame(result, returned)).discard(future.resultNow());

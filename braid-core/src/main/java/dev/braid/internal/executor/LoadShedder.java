@@ -9,9 +9,9 @@ import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.limit.Cost;
 import dev.braid.internal.limit.LimitSet;
 import dev.braid.internal.limit.PermitDemand;
+import dev.braid.internal.limit.PermitDemand.ArrivalDelay;
 import dev.braid.internal.limit.PermitDemand.DemandGroup;
 import dev.braid.internal.limit.PermitDemand.Forecast;
-import dev.braid.internal.limit.PermitDemand.Outlook;
 import dev.braid.internal.limit.PermitPool;
 import dev.braid.internal.limit.PermitRequest;
 import dev.braid.internal.plan.ElementOptions;
@@ -54,9 +54,9 @@ final class LoadShedder {
     private LoadShedder(RunPlan policy, LimitSet limits) {
         this.permits = limits.permits();
         Retry retry = policy.attempts().retry();
-        Outlook ofFirstPool = retry == null ? Outlook.IMMINENT : Outlook.BEHIND_RETRIES;
+        ArrivalDelay ofFirstPool = retry == null ? ArrivalDelay.IMMINENT : ArrivalDelay.BEHIND_RETRIES;
         this.demands = IntStream.range(0, permits.size())
-                .mapToObj(i -> new PermitDemand(permits.get(i), limits, i == 0 ? ofFirstPool : Outlook.BEHIND_ANOTHER_POOL))
+                .mapToObj(i -> new PermitDemand(permits.get(i), limits, i == 0 ? ofFirstPool : ArrivalDelay.BEHIND_ANOTHER_POOL))
                 .toList();
         this.limit = policy.limits().limit();
         this.keyLimit = policy.elements().limitPerKey();

@@ -98,7 +98,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     private void onRemoved() {
         queue.closeIfIdle();
-        gate.onRoom();
+        gate.onCapacityFreed();
         update();
     }
 
@@ -140,7 +140,7 @@ final class QueueRun implements Source, TaskEndListener {
     /** Records that a claimed task is starting or will never start; returns false if it was removed in the meantime. */
     private boolean removeDeferred(SubmittedTask task) {
         boolean begins = queue.removeDeferred(task);
-        gate.onRoom();
+        gate.onCapacityFreed();
         return begins;
     }
 

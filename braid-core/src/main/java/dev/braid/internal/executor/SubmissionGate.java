@@ -184,7 +184,7 @@ final class SubmissionGate {
     }
 
     /** Called when a task has started, has finished or was removed from the queue. */
-    void onRoom() {
+    void onCapacityFreed() {
         if (window != UNBOUNDED) {
             synchronized (this) {
                 if (hasRoom()) {

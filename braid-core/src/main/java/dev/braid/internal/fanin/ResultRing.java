@@ -30,9 +30,9 @@ public final class ResultRing {
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(Object[].class);
 
     /** Rings up to this size are created at full size. */
-    private static final int FIXED = 1 << 13;
+    private static final int MAX_PREALLOCATED_SIZE = 1 << 13;
 
-    private static final int FIRST = 1 << 4;
+    private static final int INITIAL_SIZE = 1 << 4;
 
     private static final Object MARK = new Object();
     private static final Object MOVING = new Object();
@@ -46,8 +46,8 @@ public final class ResultRing {
     /** Creates an empty ring whose buffered results are bounded by {@code window}. */
     public ResultRing(Window window) {
         this.window = window;
-        this.grows = !window.isLimited() || window.maxSize() > FIXED;
-        int size = grows ? FIRST : (int) window.maxSize();
+        this.grows = !window.isLimited() || window.maxSize() > MAX_PREALLOCATED_SIZE;
+        int size = grows ? INITIAL_SIZE : (int) window.maxSize();
         this.cells = new @Nullable Object[1 << (Integer.SIZE - Integer.numberOfLeadingZeros(size - 1))];
     }
 

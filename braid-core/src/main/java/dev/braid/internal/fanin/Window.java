@@ -25,7 +25,7 @@ public final class Window implements ClaimBound {
     private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
 
     /** The index of the counter in its padded array. The counter is written for every result, so it is padded to avoid false sharing. */
-    private static final int AT = 16;
+    private static final int COUNTER_INDEX = 16;
 
     /** The maximum size to which an elastic window grows while tasks are short. */
     private static final int MAX_ELASTIC = 1 << 13;
@@ -51,8 +51,8 @@ public final class Window implements ClaimBound {
     /** Written by claiming threads, if the window is elastic. */
     private volatile long size;
 
-    /** Holds the number of delivered results, at {@link #AT}; written by one thread at a time. */
-    private final long[] delivered = new long[2 * AT + 1];
+    /** Holds the number of delivered results, at {@link #COUNTER_INDEX}; written by one thread at a time. */
+    private final long[] delivered = new long[2 * COUNTER_INDEX + 1];
 
     /** The number of results produced so far; written by the producing threads, and only if there is no concurrency limit. */
     private final AtomicLong completed = new AtomicLong();
@@ -138,7 +138,7 @@ public final class Window implements ClaimBound {
 
     /** Returns how many results were delivered. */
     public long delivered() {
-        return (long) COUNT.getVolatile(delivered, AT);
+        return (long) COUNT.getVolatile(delivered, COUNTER_INDEX);
     }
 
     @Override
@@ -218,16 +218,16 @@ public final class Window implements ClaimBound {
     /**
      * Counts a delivered result, and returns whether the caller must start threads. Called by one thread at a time. Threads with short
      * tasks fill several places at once, so they are started only when half of the window is free, or when the reader
-     * {@linkplain #isAwaited waits}.
+     * {@linkplain #clearAwaitedIfElastic waits}.
      */
     public boolean countDelivered() {
-        long now = delivered[AT] + 1;
+        long now = delivered[COUNTER_INDEX] + 1;
         if (size == minSize) {
-            COUNT.setVolatile(delivered, AT, now);
+            COUNT.setVolatile(delivered, COUNTER_INDEX, now);
             return awaited && clearAwaited();
         }
         // Without a fence, the check below may miss a concurrent write to awaited. A later call sees that write.
-        COUNT.setRelease(delivered, AT, now);
+        COUNT.setRelease(delivered, COUNTER_INDEX, now);
         return awaited && bound - now <= Math.max(size / 2, minSize) && clearAwaited();
     }
 
@@ -235,7 +235,7 @@ public final class Window implements ClaimBound {
      * Returns whether a thread has found the window full, in which case the caller must start threads. Called by the reader when it finds
      * no result.
      */
-    public boolean isAwaited() {
+    public boolean clearAwaitedIfElastic() {
         if (!elastic) {
             return false;
         }

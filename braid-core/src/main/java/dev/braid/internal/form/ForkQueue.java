@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ForkQueue<R extends @Nullable Object, X extends Exception> implements CompletionQueue<R, X>, ForkListener {
 
     private final ScopeRun<X> scope;
-    private final EndSignal signal;
+    private final ForkCompletionSignal signal;
     private final Queue<ForkTask<?, ?>> ended = new ConcurrentLinkedQueue<>();
 
     /** How many forks the block has not taken from {@link #ended}. A fork is counted before it can finish. */
@@ -27,7 +27,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
 
     ForkQueue(ScopeRun<X> scope) {
         this.scope = scope;
-        this.signal = new EndSignal(scope, "completionQueue.hasNext");
+        this.signal = new ForkCompletionSignal(scope, "completionQueue.hasNext");
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
     }
 
     private boolean mustStop() {
-        return Interrupts.isInterrupted() || (scope.isCancelled() && !scope.givesPartial());
+        return Interrupts.isInterrupted() || (scope.isCancelled() && !scope.returnsPartialResults());
     }
 
     @Override

@@ -82,7 +82,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
 
     @Override
     public ContextSnapshot snapshot(ContextSnapshot ofRun) {
-        return ContextSnapshot.around(Objects.requireNonNull(function));
+        return ContextSnapshot.ofWrappedFunction(Objects.requireNonNull(function));
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     }
 
     private RuntimeException noResult(Throwable cause) {
-        return cause instanceof DeadlineExceededException exceeded && scope.givesPartial()
+        return cause instanceof DeadlineExceededException exceeded && scope.returnsPartialResults()
                 ? Exceptions.copyOf(exceeded)
                 : new IllegalStateException(this + ": there is no result", cause);
     }

@@ -66,7 +66,7 @@ public final class MapForms {
     /** Returns the plan for a run of entries, whose values are the user's elements. */
     public static RunPlan forEntries(RunPlan plan) {
         UnaryOperator<Object> value = entry -> ((Map.Entry<?, ?>) entry).getValue();
-        return plan.with(plan.elements().foundBy(value)).with(plan.taskNames().forEntries()).withCostsOf(value);
+        return plan.with(plan.elements().withElementExtractor(value)).with(plan.taskNames().forEntries()).withCostsOf(value);
     }
 
     public static <K, T, R extends @Nullable Object> TaskFunction<Map.Entry<K, T>, R, Exception> ofValue(

@@ -17,7 +17,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     private final ScopeRun<?> scope;
     private final String name;
-    private final EndSignal signal;
+    private final ForkCompletionSignal signal;
     private final PermitLoans.Borrower borrower;
 
     /** Lets an optional part be cancelled individually; null for a required one. */
@@ -33,7 +33,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         this.scope = scope;
         this.name = name;
         this.cancellable = cancellable;
-        this.signal = new EndSignal(scope, "parts");
+        this.signal = new ForkCompletionSignal(scope, "parts");
         this.borrower = loans.newBorrower();
     }
 
@@ -137,7 +137,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             scope.join("parts"); // throws the failure, but returns normally if the deadline cancelled the scope
         }
         // A part can still fail after the deadline has cancelled it, but the deadline came first.
-        Throwable cause = (scope.givesPartial() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
+        Throwable cause = (scope.returnsPartialResults() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
         throw cause instanceof DeadlineExceededException exceeded
                 ? Exceptions.copyOf(exceeded)
                 : Exceptions.cancelledBy(scope.label() + ": there is no result for part " + name, cause);
@@ -153,7 +153,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
         }
         ForkTask<?, ?> fork = Objects.requireNonNull(ended);
-        if (fork.state() != Fork.State.SUCCEEDED && scope.givesPartial() && scope.isInBlock() && scope.hasUnreportedCancellation()) {
+        if (fork.state() != Fork.State.SUCCEEDED && scope.returnsPartialResults() && scope.isInBlock() && scope.hasUnreportedCancellation()) {
             scope.join("parts"); // reports the deadline, which would otherwise abort the block's next wait
         }
         return fork;

@@ -105,7 +105,7 @@ public final class PartsRun implements Parts {
     @Override
     public void cancelOptional() {
         scope.requireInside("Parts.cancelOptional");
-        scope.discardUnaskedAtEnd();
+        scope.discardUnretrievedAtEnd();
         Throwable cause = Exceptions.cancelled(scope.label(), ": the optional parts are no longer needed");
         parts().forEach(part -> part.cancelIfOptional(cause));
     }

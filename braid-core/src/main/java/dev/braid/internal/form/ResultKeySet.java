@@ -29,7 +29,7 @@ final class ResultKeySet<K> extends AbstractSet<K> {
 
     /** Returns the keys of {@code map} if it is a map of results; otherwise null. */
     @SuppressWarnings("unchecked") // the keys are only read
-    static <K> @Nullable ResultKeySet<K> behind(Map<? extends K, ?> map) {
+    static <K> @Nullable ResultKeySet<K> unwrapFrom(Map<? extends K, ?> map) {
         boolean isJdkWrapper = map.getClass().getNestHost() == Collections.class; // another wrapper may compare keys differently
         return isJdkWrapper && map.keySet().spliterator() instanceof KeySpliterator<?> found ? (ResultKeySet<K>) found.owner : null;
     }

@@ -115,7 +115,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         if (tasks instanceof SortedMap || tasks instanceof IdentityHashMap) {
             return new IndexFinder<K, R>(ResultMap.<K, R>indexLike(tasks, results));
         }
-        ResultKeySet<K> earlier = ResultKeySet.behind(tasks);
+        ResultKeySet<K> earlier = ResultKeySet.unwrapFrom(tasks);
         return earlier == null ? OpaqueMapFinder.<K, R>of(tasks, results) : earlier.<R>finderFor(results);
     }
 

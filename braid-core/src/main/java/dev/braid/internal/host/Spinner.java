@@ -69,7 +69,7 @@ public final class Spinner extends CacheLinePadding {
             for (long deadline = deadline(nanos); !succeeded && pause(deadline, intervalNanos); ) {
                 succeeded = ready.getAsBoolean();
             }
-            learn(succeeded);
+            recordOutcome(succeeded);
         }
         return succeeded;
     }
@@ -89,7 +89,7 @@ public final class Spinner extends CacheLinePadding {
     }
 
     /** Records the outcome of a spin. */
-    public void learn(boolean succeeded) {
+    public void recordOutcome(boolean succeeded) {
         if (succeeded) {
             streak++;
             budget = maxNanos;

@@ -172,7 +172,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
                     connection.guard.afterStopped(sql);
                     throw new SQLException("the task was cancelled, so its write may be unreplicated", "08007", new InterruptedException());
                 }
-                connection.guard.afterSpared();
+                connection.guard.afterDeferredInterrupt();
                 return null;
             });
         }

@@ -134,7 +134,7 @@ final class TransactionGuard {
             }
         }
         if (interrupt == InterruptStatus.PENDING) {
-            afterSpared();
+            afterDeferredInterrupt();
         }
         session.afterExecuted(sql);
         if (sql.contains(SqlKind.CALL) && isAutoCommit()) {
@@ -193,7 +193,7 @@ final class TransactionGuard {
     }
 
     /** Called when a call has succeeded only because the interrupt was deferred. */
-    void afterSpared() {
+    void afterDeferredInterrupt() {
         disturbed = true;
         session.abandonSchema();
         if (origin != Origin.NOT_STARTED && isInTransaction()) {
@@ -249,7 +249,7 @@ final class TransactionGuard {
         noteStart(interrupt);
         Object result = action.run(interrupt);
         if (interrupt != InterruptStatus.CONSUMED && InterruptTarget.isCallerInterrupted()) {
-            afterSpared();
+            afterDeferredInterrupt();
         }
         return result;
     }

@@ -76,8 +76,8 @@ final class AdaptiveLimit {
     private boolean starting = true;
 
     // The logarithm of the baseline latency, and the square of its standard error. Unknown until the first round is complete.
-    private double unqueued = Double.POSITIVE_INFINITY;
-    private double unqueuedVariance;
+    private double baseline = Double.POSITIVE_INFINITY;
+    private double baselineVariance;
 
     /** Whether this round runs at half the limit in order to measure the baseline latency. */
     private boolean probing;
@@ -111,7 +111,7 @@ final class AdaptiveLimit {
     }
 
     boolean isSlow(long nanos) {
-        return Math.log((double) nanos) > unqueued + SLOW;
+        return Math.log((double) nanos) > baseline + SLOW;
     }
 
     /**
@@ -141,7 +141,7 @@ final class AdaptiveLimit {
             sum += logarithm;
             sumOfSquares += logarithm * logarithm;
         }
-        if (successes > 0 && sum / successes <= unqueued + TOLERANCE) {
+        if (successes > 0 && sum / successes <= baseline + TOLERANCE) {
             undoCollapse();
         }
         weights += weight;
@@ -169,19 +169,19 @@ final class AdaptiveLimit {
     }
 
     private void endRound() {
-        double latency = successes == 0 ? unqueued : sum / successes;
-        double variance = successes == 0 ? unqueuedVariance : Math.max(0, sumOfSquares / successes - latency * latency) / successes;
-        double noise = TOLERANCE + STANDARD_ERRORS * Math.sqrt(variance + unqueuedVariance);
+        double latency = successes == 0 ? baseline : sum / successes;
+        double variance = successes == 0 ? baselineVariance : Math.max(0, sumOfSquares / successes - latency * latency) / successes;
+        double noise = TOLERANCE + STANDARD_ERRORS * Math.sqrt(variance + baselineVariance);
         if (successes > 0) {
-            if (latency <= unqueued + SLOW) {
+            if (latency <= baseline + SLOW) {
                 undoCollapse();
             }
             limitBeforeCollapse = 0;
             roundsSinceCollapse++;
         }
-        if (probing || latency < unqueued - noise) {
-            unqueued = latency;
-            unqueuedVariance = variance;
+        if (probing || latency < baseline - noise) {
+            baseline = latency;
+            baselineVariance = variance;
         }
         if (probing) {
             probing = false;
@@ -189,7 +189,7 @@ final class AdaptiveLimit {
             limitAtProbe = limit;
         } else {
             if (exhausted) { // adapt only if the pool was saturated; otherwise the latency does not show the effect of the limit
-                adapt(successes == 0 ? 1 : Math.exp(Math.min(0, unqueued + noise - latency)));
+                adapt(successes == 0 ? 1 : Math.exp(Math.min(0, baseline + noise - latency)));
             }
             roundsSinceProbe++;
             probing = roundsSinceProbe >= ROUNDS_TO_PROBE || limit < limitAtProbe / 2;

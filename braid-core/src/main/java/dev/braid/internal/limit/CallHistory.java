@@ -26,10 +26,10 @@ final class CallHistory {
      * The longest time that any call has run without fully succeeding. It is kept after the sample is evicted, so that hanging calls are
      * not granted extra time again.
      */
-    private long longestInVain;
+    private long longestUnsuccessfulNanos;
 
     // These fields track calls that miss their deadline after their last attempt, during work that the sampled durations do not include.
-    private MovingShare failingLate = new MovingShare();
+    private MovingRatio lateFailureRatio = new MovingRatio();
     private long nanosWithLaterWork;
 
     /** Whether any call has timed out in the queue since a call last started. The next field is the time of the first such timeout. */
@@ -50,7 +50,7 @@ final class CallHistory {
     }
 
     void onStarted() {
-        failingLate.countCall();
+        lateFailureRatio.countCall();
         starving = false;
     }
 
@@ -62,7 +62,7 @@ final class CallHistory {
 
     void add(CallState call) {
         calls.putLast(call, arrivals);
-        longestInVain = Math.max(longestInVain, call.hasFullResult() ? 0 : call.nanos());
+        longestUnsuccessfulNanos = Math.max(longestUnsuccessfulNanos, call.hasFullResult() ? 0 : call.nanos());
         if (calls.size() > SIZE) {
             calls.pollFirstEntry();
         }
@@ -76,9 +76,9 @@ final class CallHistory {
 
     /** Records that {@code nanos} were enough for the attempts of a call, but not for the work that followed them. */
     void onFailedLate(long nanos) {
-        failingLate.countHit();
-        if (failingLate.value() > OverloadControl.FULL_PRESSURE / 2) {
-            failingLate = new MovingShare();
+        lateFailureRatio.countHit();
+        if (lateFailureRatio.value() > OverloadControl.FULL_PRESSURE / 2) {
+            lateFailureRatio = new MovingRatio();
             nanosWithLaterWork = Math.max(nanosWithLaterWork, 2 * nanos);
         }
     }
@@ -105,7 +105,7 @@ final class CallHistory {
 
     private void updateEstimate(long budget, double pressure) {
         var estimate = new DurationEstimate(calls.keySet(), pricing);
-        if (longestInVain < budget / 2) {
+        if (longestUnsuccessfulNanos < budget / 2) {
             estimate.assumeNoneHangs();
         }
         double served = (double) calls.size() / Math.max(calls.size(), arrivals - calls.firstEntry().getValue());

@@ -25,7 +25,7 @@ public final class MemberContext extends ContextNode {
 
     /** Returns the member context that {@code context} is nested in; null if there is none. */
     public static @Nullable MemberContext enclosing(ContextNode context) {
-        for (ContextNode node = context; node != null; node = node.around()) {
+        for (ContextNode node = context; node != null; node = node.enclosingContext()) {
             if (node instanceof MemberContext member) {
                 return member;
             }

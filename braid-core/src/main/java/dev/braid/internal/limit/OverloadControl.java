@@ -53,7 +53,7 @@ final class OverloadControl {
     private long episodeEnd;
 
     @GuardedBy("this")
-    private MovingShare missing = new MovingShare();
+    private MovingRatio deadlineMissRatio = new MovingRatio();
 
     /** The keys are {@link Requester#policy} values and {@link PolicyGroup}s. */
     @GuardedBy("this")
@@ -77,7 +77,7 @@ final class OverloadControl {
     /** Counts a new entry, and returns whether it should overtake the calls that have not started. */
     synchronized boolean onQueued(QueueEntry entry) {
         if (!entry.hasDeadline()) {
-            missing.countCall();
+            deadlineMissRatio.countCall();
             return false;
         }
         callOf(entry);
@@ -169,7 +169,7 @@ final class OverloadControl {
     private void onMissed(CallState call, long now) {
         boolean first = call.markMissed();
         if (first || call.isBatch()) {
-            missing.countHit();
+            deadlineMissRatio.countHit();
         }
         if (first && !call.hasStarted()) {
             updateHistories(call, history -> history.onTimedOutInQueue(now));
@@ -179,7 +179,7 @@ final class OverloadControl {
     /** Records a call that misses its deadline while none of its attempts is active, which would otherwise go unnoticed. */
     private synchronized void onExpired(CallState call) {
         if (call.isIdle() && call.hasFullResult()) {
-            missing.countHit();
+            deadlineMissRatio.countHit();
             updateHistories(call, history -> history.onFailedLate(call.nanosLeftAtStart()));
         }
     }
@@ -191,7 +191,7 @@ final class OverloadControl {
         // The policy with the lowest threshold would starve the others. The large safety margin is therefore applied only to the time that
         // all policies need, which gives policies with similar durations the same threshold.
         long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
-        double threshold = Math.max(own * (1 + missing.value() / 8), common * Math.min(2, 1 + 2 * missing.value()));
+        double threshold = Math.max(own * (1 + deadlineMissRatio.value() / 8), common * Math.min(2, 1 + 2 * deadlineMissRatio.value()));
         // Any call may spend a third of its slack in the queue. Otherwise a call with a tight deadline would be skipped however short the
         // queue is.
         return entry.deadline() - now < threshold && now - entry.arrivedAt > (entry.budget() - history.median()) / 3;
@@ -199,7 +199,7 @@ final class OverloadControl {
 
     @GuardedBy("this")
     private double pressure() {
-        return Math.min(1, missing.value() / FULL_PRESSURE);
+        return Math.min(1, deadlineMissRatio.value() / FULL_PRESSURE);
     }
 
     @GuardedBy("this")
@@ -215,7 +215,7 @@ final class OverloadControl {
             episodeHost = null;
             histories.clear();
             calls.clear();
-            missing = new MovingShare();
+            deadlineMissRatio = new MovingRatio();
         }
         return episodeHost == null;
     }
@@ -231,7 +231,7 @@ final class OverloadControl {
         calls.put(key, call);
         updateHistories(call, known == null ? CallHistory::onArrived : history -> history.remove(call));
         if (known == null || call.isBatch()) {
-            missing.countCall();
+            deadlineMissRatio.countCall();
         }
         call.addAttempt();
         entry.call = call;

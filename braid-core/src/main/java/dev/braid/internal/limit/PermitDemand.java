@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A task is <em>pending</em> from its submission until its thread arrives at the pool, and <em>present</em> while it waits for permits
  * or holds them. The executor's other limits let only some of these tasks be <em>active</em>; the rest wait in the executor, and arrive
  * only when another task has left. The active tasks that are not yet present count toward the queue bound. This executor counts all of
- * them, whereas other executors count only the tasks that nothing else can delay ({@link Outlook}).
+ * them, whereas other executors count only the tasks that nothing else can delay ({@link ArrivalDelay}).
  *
  * <p>The counts change under the pool's lock, atomically with the pool's own state. Otherwise a task could briefly be counted twice,
  * causing a command that fits to be rejected. Or it could briefly go uncounted, allowing a whole burst to be accepted.
@@ -24,7 +24,7 @@ public final class PermitDemand {
     private final PermitRequest request;
     private final PermitPool pool;
     private final List<Object> laneKeys;
-    private final Outlook outlook;
+    private final ArrivalDelay outlook;
 
     /** How many tasks can be active at once, as of the last submission. */
     @GuardedBy("pool")
@@ -65,7 +65,7 @@ public final class PermitDemand {
      * Describes what may delay active tasks on their way to the pool. Delayed tasks must not make an idle pool look full to other
      * executors.
      */
-    public enum Outlook {
+    public enum ArrivalDelay {
         IMMINENT,
 
         /** The tasks may be delayed by retries, because a task that has left the pool keeps its concurrency slot during backoff. */
@@ -74,7 +74,7 @@ public final class PermitDemand {
         BEHIND_ANOTHER_POOL
     }
 
-    public PermitDemand(PermitRequest request, LimitSet limits, Outlook outlook) {
+    public PermitDemand(PermitRequest request, LimitSet limits, ArrivalDelay outlook) {
         this.request = request;
         this.pool = request.pool();
         Stream<Object> pools = limits.permits().stream().map(PermitRequest::pool);
@@ -100,8 +100,8 @@ public final class PermitDemand {
 
     @GuardedBy("pool")
     private void updatePool() {
-        int absent = outlook == Outlook.BEHIND_RETRIES ? Math.max(0, started - present) : 0;
-        int tasks = outlook == Outlook.BEHIND_ANOTHER_POOL ? 0 : Math.max(0, arriving() - absent);
+        int absent = outlook == ArrivalDelay.BEHIND_RETRIES ? Math.max(0, started - present) : 0;
+        int tasks = outlook == ArrivalDelay.BEHIND_ANOTHER_POOL ? 0 : Math.max(0, arriving() - absent);
         long weight = weightOf(tasks);
         pool.addExpected(tasks - expected, weight - expectedWeight);
         expected = tasks;

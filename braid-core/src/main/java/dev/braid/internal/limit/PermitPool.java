@@ -205,7 +205,7 @@ public final class PermitPool extends PermitSource {
 
     @Override
     boolean tryTake(int weight, List<Object> laneKeys) {
-        return tryAdd(weight, QUEUED) || (hasRoomFor(held(), weight) && tryPass(weight, laneKeys));
+        return tryAdd(weight, QUEUED) || (hasRoomFor(held(), weight) && tryBypassQueue(weight, laneKeys));
     }
 
     private boolean tryAdd(int weight, long stateLimit) {
@@ -218,7 +218,7 @@ public final class PermitPool extends PermitSource {
     }
 
     /** Tries to bypass the queue by taking permits that no waiting attempt can use. */
-    private synchronized boolean tryPass(int weight, List<Object> laneKeys) {
+    private synchronized boolean tryBypassQueue(int weight, List<Object> laneKeys) {
         return next() == null && hasRoomFor(unavailableTo(laneKeys), weight) && tryAdd(weight, Long.MAX_VALUE);
     }
 
@@ -240,7 +240,7 @@ public final class PermitPool extends PermitSource {
     synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
         if (waiting() < maxWaiting) {
             enqueue(entry);
-        } else if (entry.returning ? tryTakeBack((int) entry.cost, 0) : tryPass((int) entry.cost, entry.laneKeys)) {
+        } else if (entry.returning ? tryTakeBack((int) entry.cost, 0) : tryBypassQueue((int) entry.cost, entry.laneKeys)) {
             entry.granted = true; // permits were released meanwhile
             entry.waiter.signal();
         } else {

@@ -32,7 +32,7 @@ public final class RateContext extends ContextNode {
     }
 
     private static @Nullable RateClaim currentClaim(RateLimiter limiter) {
-        for (ContextNode node = CurrentContext.node(); node != null; node = node.around()) {
+        for (ContextNode node = CurrentContext.node(); node != null; node = node.enclosingContext()) {
             if (node instanceof RateContext attempt) {
                 for (RateClaim claim : attempt.claims) {
                     if (claim.limiter == limiter) {

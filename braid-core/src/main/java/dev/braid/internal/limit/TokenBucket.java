@@ -73,7 +73,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         refill(now);
         if (used == 0) {
             if (returnAt - now < 0) {
-                setReturn(now);
+                setRefillTime(now);
             }
             addIntervals(1);
         }
@@ -114,20 +114,20 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         if (used < tokens) {
             charge(now, tokens - used); // the tokens were replenished before the attempt started, so charge again
         } else {
-            setReturn(returnAt + (now - supposed));
+            setRefillTime(returnAt + (now - supposed));
         }
     }
 
     @Override
     public void reset(long now) {
         used = 0;
-        setReturn(now);
+        setRefillTime(now);
     }
 
     private void refill(long now) {
         long interval = Math.ceilDiv(period, permits);
         if (returnAt - now > interval) {
-            setReturn(now + interval); // the clock was set back, or several attempts were late at the same time
+            setRefillTime(now + interval); // the clock was set back, or several attempts were late at the same time
         }
         if (used > 0 && now - returnAt >= 0) {
             long returned = Math.min(used, 1 + multiplyAddDivide(now - returnAt, permits, permits - 1 - remainder, period));
@@ -136,7 +136,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         }
     }
 
-    private void setReturn(long at) {
+    private void setRefillTime(long at) {
         returnAt = at;
         remainder = 0;
     }

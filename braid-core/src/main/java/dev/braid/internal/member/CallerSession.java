@@ -102,7 +102,7 @@ final class CallerSession {
         if (request.token() != 0) {
             renewLease(request.contact());
         }
-        long next = inOrder(() -> carryOut(request));
+        long next = inOrder(() -> execute(request));
         var response = new CompletableFuture<byte[]>();
         responder.hold(request, next, response).run();
         return response;
@@ -136,9 +136,9 @@ final class CallerSession {
     }
 
     /** Executes the commands that are next in sequence, and returns the next expected sequence number. */
-    private long carryOut(Request request) {
+    private long execute(Request request) {
         try {
-            commands.receive(request.commands()).forEach(this::carryOut);
+            commands.receive(request.commands()).forEach(this::execute);
             runs.values().forEach(MemberRun::returnStalled);
             if (hasClosedRun) {
                 hasClosedRun = false;
@@ -151,7 +151,7 @@ final class CallerSession {
         }
     }
 
-    private void carryOut(Command command) {
+    private void execute(Command command) {
         switch (command) {
             case Command.Open open -> runs.put(open.run(), new MemberRun(this, open));
             case Command.Begin begin -> begin(begin);
@@ -270,7 +270,7 @@ final class CallerSession {
                 return;
             }
             // Add the event before removing the task. Otherwise the task would be forgotten if adding the event failed.
-            responder.addEnd(event);
+            responder.addCompletion(event);
             tasks.remove(task.id());
             onPendingChanged();
         }
@@ -290,7 +290,7 @@ final class CallerSession {
         synchronized (this) {
             unreported = tasks.values().stream().filter(task -> task.run().hasEnded()).toList();
         }
-        unreported.forEach(task -> task.run().notRun(task));
+        unreported.forEach(task -> task.run().reportUnfinished(task));
     }
 
     // The lease

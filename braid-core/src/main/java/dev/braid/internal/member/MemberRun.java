@@ -156,7 +156,7 @@ final class MemberRun implements Source {
             }
         }
         if (late) {
-            notRun(task);
+            reportUnfinished(task);
         } else {
             run.ensureWorkers();
         }
@@ -170,7 +170,7 @@ final class MemberRun implements Source {
             waiting = queue.size();
         }
         if (removed) {
-            notRun(task);
+            reportUnfinished(task);
         } else {
             task.cancelForCaller();
         }
@@ -202,7 +202,7 @@ final class MemberRun implements Source {
     }
 
     void returnWaiting() {
-        takeAll().forEach(this::notRun);
+        takeAll().forEach(this::reportUnfinished);
     }
 
     private long now() {
@@ -216,7 +216,7 @@ final class MemberRun implements Source {
         return all;
     }
 
-    void notRun(MemberTask task) {
+    void reportUnfinished(MemberTask task) {
         session.onEnded(task, new Event.Unfinished(task.id(), task.hasBegun()));
     }
 
@@ -259,10 +259,10 @@ final class MemberRun implements Source {
     void onReturned(MemberTask task, Payload result) {
         var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
         if (abandoned) { // the result may be incomplete, and the caller does not know of the cancellation
-            notRun(task);
+            reportUnfinished(task);
         } else if (Outbox.isLarge(event) && !keepsResults && (endedByCaller || task.isCancelled())) {
             // Sending a large result that is no longer wanted would only delay the caller.
-            notRun(task);
+            reportUnfinished(task);
         } else {
             session.onEnded(task, event);
         }
@@ -270,7 +270,7 @@ final class MemberRun implements Source {
 
     void onThrew(MemberTask task, Throwable failure) {
         if (abandoned || failure instanceof ExpiredException) {
-            notRun(task);
+            reportUnfinished(task);
         } else if (failure instanceof RunFunction.LateException) {
             session.onEnded(task, new Event.Late(task.id()));
         } else if (!(failure instanceof RunFunction.RefusedException)) {
@@ -280,7 +280,7 @@ final class MemberRun implements Source {
             session.onEnded(task, new Event.TaskRefused(task.id(), String.valueOf(failure.getMessage())));
         } else {
             refuse(failure);
-            notRun(task);
+            reportUnfinished(task);
         }
     }
 
@@ -298,7 +298,7 @@ final class MemberRun implements Source {
         if (thrown != null && (endedByCaller || task.isCancelled())) {
             onThrew(task, thrown);
         } else {
-            notRun(task);
+            reportUnfinished(task);
         }
     }
 

@@ -47,7 +47,7 @@ final class ResourcePool {
     /** Queues a reservation. Returns an action that reports any resulting grants, and must be run with no lock held. */
     synchronized Runnable add(Reservation reservation) {
         waiting.add(reservation);
-        return serve();
+        return grantWaiting();
     }
 
     /** Queues a reservation that later ones may overtake. Like {@link #add}, returns an action that reports the grants. */
@@ -74,7 +74,7 @@ final class ResourcePool {
                 addHeld(need, -need.amount());
             }
         }
-        return serve();
+        return grantWaiting();
     }
 
     /** Returns the total that a current holder specified for the same resource, if it differs from the total in {@code need}. */
@@ -92,7 +92,7 @@ final class ResourcePool {
     }
 
     @GuardedBy("this")
-    private Runnable serve() {
+    private Runnable grantWaiting() {
         List<Runnable> reports = new ArrayList<>();
         Set<String> awaited = new HashSet<>();
         for (Reservation next : List.copyOf(waiting)) {

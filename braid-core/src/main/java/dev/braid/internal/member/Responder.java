@@ -92,7 +92,7 @@ final class Responder {
     }
 
     /** Queues a task completion event, which may be delayed for batching. Queues nothing if the heap is full. */
-    synchronized void addEnd(Event event) {
+    synchronized void addCompletion(Event event) {
         if (Outbox.isLarge(event)) {
             events.add(event);
         } else {

@@ -24,7 +24,7 @@ public record ElementOptions(
     }
 
     /** Returns a copy of these options for a run whose tasks wrap the elements, which {@code elementOf} extracts. */
-    public ElementOptions foundBy(Function<Object, ? extends @Nullable Object> elementOf) {
+    public ElementOptions withElementExtractor(Function<Object, ? extends @Nullable Object> elementOf) {
         return this == NONE ? NONE : new ElementOptions(limitPerKey, unstartedHandler, elementOf);
     }
 

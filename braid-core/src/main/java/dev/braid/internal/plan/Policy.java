@@ -163,7 +163,7 @@ public final class Policy implements FanOut {
 
     @Override
     public FanOut withoutInterrupts() {
-        return with(plan.threads().interruption().sparingTasks());
+        return with(plan.threads().interruption().withoutTaskInterrupts());
     }
 
     @Override

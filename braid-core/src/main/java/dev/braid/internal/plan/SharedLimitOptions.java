@@ -25,7 +25,7 @@ public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryO
         return new SharedLimitOptions(permits, rates, elementOf, identity);
     }
 
-    SharedLimitOptions foundBy(UnaryOperator<Object> elementOf) {
+    SharedLimitOptions withElementExtractor(UnaryOperator<Object> elementOf) {
         return new SharedLimitOptions(permits, rates, elementOf, identity);
     }
 

@@ -28,7 +28,7 @@ final class AwakeClock {
     }
 
     /** Returns the host's time, which, like the members' clocks, keeps running while this process is paused or idle. */
-    long withGaps() {
+    long hostTime() {
         return host.nanoTime();
     }
 }

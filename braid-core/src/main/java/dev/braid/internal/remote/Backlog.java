@@ -17,7 +17,7 @@ final class Backlog implements SentReservation.Claimant {
      * @param target the owner of its key, if the task waits for that member only
      * @param type the class of its element, if that matters
      * @param sibling the member that is running the other attempt of a hedged task
-     * @param losses null unless the task is {@linkplain Suspects suspected} of crashing members
+     * @param losses null unless the task is {@linkplain PoisonTaskDetector suspected} of crashing members
      */
     record Constraints(
             RemoteRun run,
@@ -28,12 +28,12 @@ final class Backlog implements SentReservation.Claimant {
             Set<String> avoided,
             int retriesLeft,
             Set<MemberLink> refusing,
-            Suspects.@Nullable Losses losses) {
+            PoisonTaskDetector.@Nullable Losses losses) {
 
         static Constraints of(SentTask task, @Nullable MemberLink target) {
             Class<?> type = task.run.hasDoubts() && task.heedsDoubts() ? task.type : null;
             Set<MemberLink> refusing = Set.copyOf(task.refusals.keySet());
-            Suspects.Losses losses = task.isSuspect() ? task.losses : null;
+            PoisonTaskDetector.Losses losses = task.isSuspect() ? task.losses : null;
             return new Constraints(
                     task.run, task.owner, target, type, task.siblingLink(), task.avoided, task.retry.retriesLeft(), refusing, losses);
         }
@@ -48,9 +48,9 @@ final class Backlog implements SentReservation.Claimant {
     /** Manages the resource reservations for these tasks; null until they have to wait for resources. */
     @Nullable ResourceSearch search;
 
-    private final Suspects suspects;
+    private final PoisonTaskDetector suspects;
 
-    Backlog(Constraints constraints, Suspects suspects) {
+    Backlog(Constraints constraints, PoisonTaskDetector suspects) {
         this.constraints = constraints;
         this.suspects = suspects;
     }

@@ -24,7 +24,7 @@ final class CapacityEstimator {
     private static final long WAITING_RETRIES_PER_SLOT = 3;
 
     /** Each new measurement has a weight of 1/N in the moving averages, where N is this value. */
-    private static final int MEMORY = 16;
+    private static final int SMOOTHING = 16;
 
     /** The maximum memory that the caller may use for one member's tasks and their results. */
     private static final double MAX_BYTES = 32 << 20;
@@ -49,7 +49,7 @@ final class CapacityEstimator {
      * queued.
      */
     void limitAhead(double perSlot) {
-        maxAheadPerSlot = Math.min(perSlot, maxAheadPerSlot + (Math.min(perSlot, 2 * maxAheadPerSlot + 1) - maxAheadPerSlot) / MEMORY);
+        maxAheadPerSlot = Math.min(perSlot, maxAheadPerSlot + (Math.min(perSlot, 2 * maxAheadPerSlot + 1) - maxAheadPerSlot) / SMOOTHING);
     }
 
     /** Returns the average duration of a task, or {@code unknown} before the first measurement. */
@@ -79,7 +79,7 @@ final class CapacityEstimator {
 
     private static double averaged(double average, long next) {
         double value = Math.max(1, next);
-        return average == 0 ? value : average + (value - average) / MEMORY;
+        return average == 0 ? value : average + (value - average) / SMOOTHING;
     }
 
     /** Returns how many tasks to assign to a member with the given number of slots; one per slot before the first measurement. */

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The caller's view of a cluster, shared by the runs in this process. It discovers members, sends requests to them, and detects their loss.
  *
- * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for {@link #REACH_NANOS}.
+ * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for {@link #MEMBER_TIMEOUT_NANOS}.
  * That timeout is longer than the lease after which a member cancels a caller's tasks, so a task almost never runs in two places at once.
  */
 public final class Cluster {
 
     /** How long a member may stay silent before it is considered lost. */
-    private static final long REACH_NANOS = 12_000_000_000L;
+    private static final long MEMBER_TIMEOUT_NANOS = 12_000_000_000L;
 
     /** The interval for discovering members and resending lost requests. */
     private static final long TICK_NANOS = 100_000_000;
@@ -74,15 +74,15 @@ public final class Cluster {
     }
 
     /** Makes a change under the lock, and then applies its side effects outside the lock. */
-    private void change(Consumer<Changes> change) {
-        var changes = new Changes();
+    private void change(Consumer<ClusterSideEffects> change) {
+        var changes = new ClusterSideEffects();
         try {
             synchronized (this) {
                 change.accept(changes);
                 if (reviewedVersion != members.version()) {
                     onMembershipChanged(changes);
                 }
-                if (tick != null && runs.isEmpty() && !members.hasDebts()) {
+                if (tick != null && runs.isEmpty() && !members.hasPendingWork()) {
                     tick.cancel();
                     tick = null;
                 }
@@ -92,7 +92,7 @@ public final class Cluster {
         }
     }
 
-    private void onMembershipChanged(Changes changes) {
+    private void onMembershipChanged(ClusterSideEffects changes) {
         reviewedVersion = members.version();
         for (RemoteRun run : runs) {
             run.full.removeIf(link -> run.group.slotsOf(link) == 0);
@@ -102,7 +102,7 @@ public final class Cluster {
         dispatcher.review(changes);
     }
 
-    private void apply(Changes changes) {
+    private void apply(ClusterSideEffects changes) {
         changes.actions.forEach(Runnable::run);
         changes.resized.forEach(this::updateCapacity);
         changes.deferring.forEach(CapacitySource::applyKeyLimits);
@@ -137,8 +137,8 @@ public final class Cluster {
                 tick = host.schedule(TICK_NANOS, this::tick);
             }
             for (MemberLink link : members.unavailable()) {
-                askIfLeftOut(link);
-                changes.touch(link);
+                pollIfExcluded(link);
+                changes.markRequestDue(link);
             }
             probeOwners(run, changes);
             setMembers(found, changes);
@@ -153,7 +153,7 @@ public final class Cluster {
      * If the run uses affinity, polls the members that were drained, unreachable or unsuitable. They may have recovered since the last run,
      * and members are not polled between runs. Tasks whose keys they own wait for the response.
      */
-    private void probeOwners(RemoteRun run, Changes changes) {
+    private void probeOwners(RemoteRun run, ClusterSideEffects changes) {
         if (run.options.affinity() == null) {
             return;
         }
@@ -161,7 +161,7 @@ public final class Cluster {
                 .filter(link -> !link.connection.isUnreachable())
                 .forEach(link -> {
                     run.probes.put(link, link.connection.probe());
-                    changes.touch(link);
+                    changes.markRequestDue(link);
                 });
     }
 
@@ -169,9 +169,9 @@ public final class Cluster {
      * Polls a member that receives no tasks. It may have been restarted, perhaps with different tags or classes, and would not report that
      * otherwise.
      */
-    private void askIfLeftOut(MemberLink link) {
+    private void pollIfExcluded(MemberLink link) {
         if (!link.isUsable() || (link.connection.isQuiet() && members.isExcludedFromRun(link))) {
-            link.connection.ask();
+            link.connection.requestPoll();
         }
     }
 
@@ -179,9 +179,9 @@ public final class Cluster {
      * Occasionally polls a member that reported load from other callers. Such a member gets fewer tasks, so this caller might otherwise
      * never learn that it is idle again.
      */
-    private void askIfLoadIsStale(MemberLink link) {
+    private void pollIfLoadIsStale(MemberLink link) {
         if (link.connection.otherTasks() > 0 && link.connection.isQuiet() && host.random().nextInt(members.links().size()) < LOAD_POLLS) {
-            link.connection.ask();
+            link.connection.requestPoll();
         }
     }
 
@@ -197,10 +197,10 @@ public final class Cluster {
         });
     }
 
-    private void end(RemoteRun run, Changes changes) {
+    private void end(RemoteRun run, ClusterSideEffects changes) {
         for (MemberLink link : run.links) {
             link.end(run).forEach(unsent -> dispatcher.complete(unsent, new Result.NotRun(null), changes));
-            changes.touch(link);
+            changes.markRequestDue(link);
         }
     }
 
@@ -226,10 +226,10 @@ public final class Cluster {
         change(this::review);
     }
 
-    private void review(Changes changes) {
+    private void review(ClusterSideEffects changes) {
         lastReview = clock.now();
         for (RemoteRun run : runs) {
-            run.refusals.keySet().stream().filter(link -> link.connection.isQuiet()).forEach(link -> link.connection.ask());
+            run.refusals.keySet().stream().filter(link -> link.connection.isQuiet()).forEach(link -> link.connection.requestPoll());
             changes.resumeDeferred(run);
         }
         for (MemberLink link : List.copyOf(members.links())) {
@@ -238,10 +238,10 @@ public final class Cluster {
             if (link.connection.isMissingResponse()) {
                 dispatcher.onSilent(link, changes);
             }
-            askIfLeftOut(link);
-            askIfLoadIsStale(link);
-            changes.touch(link);
-            if (clock.now() - link.connection.lastContact() > REACH_NANOS) {
+            pollIfExcluded(link);
+            pollIfLoadIsStale(link);
+            changes.markRequestDue(link);
+            if (clock.now() - link.connection.lastContact() > MEMBER_TIMEOUT_NANOS) {
                 MemberLink next = replace(link, changes);
                 next.hasFailed = true;
                 members.updateAvailability(next);
@@ -264,7 +264,7 @@ public final class Cluster {
     }
 
     void send(SentTask task) {
-        var changes = new Changes();
+        var changes = new ClusterSideEffects();
         synchronized (this) {
             dispatcher.place(task, changes);
             changes.touched.removeIf(link -> !link.connection.beginGathering());
@@ -291,7 +291,7 @@ public final class Cluster {
             MemberLink link = task.link;
             if (link != null) {
                 link.cancel(task).forEach(unsent -> dispatcher.complete(unsent, new Result.NotRun(null), changes));
-                changes.touch(link);
+                changes.markRequestDue(link);
             }
         });
     }
@@ -318,7 +318,7 @@ public final class Cluster {
         });
     }
 
-    private static void logUnconfirmed(RemoteRun run, Changes changes) {
+    private static void logUnconfirmed(RemoteRun run, ClusterSideEffects changes) {
         if (!run.unconfirmed.isEmpty()) {
             changes.warn("the join timeout expired; these cancelled tasks may still be running: " + brief(run.unconfirmed));
             run.unconfirmed.clear();
@@ -337,7 +337,7 @@ public final class Cluster {
         change(changes -> setMembers(found, changes));
     }
 
-    private void setMembers(List<String> found, Changes changes) {
+    private void setMembers(List<String> found, ClusterSideEffects changes) {
         if (found.equals(listed)) {
             return;
         }
@@ -348,7 +348,7 @@ public final class Cluster {
         List<MemberLink> joined = found.stream().distinct().filter(member -> members.get(member) == null).map(this::newLink).toList();
         joined.forEach(members::put);
         // Contact the new members in random order, because the first to respond gets the first task.
-        members.shuffled(joined).forEach(changes::touch);
+        members.shuffled(joined).forEach(changes::markRequestDue);
         gone.forEach(link -> lose(link, changes));
         listed = found;
     }
@@ -370,16 +370,16 @@ public final class Cluster {
     }
 
     /** Replaces a link that is about to be declared lost with a new session to the same member. */
-    private MemberLink replace(MemberLink link, Changes changes) {
+    private MemberLink replace(MemberLink link, ClusterSideEffects changes) {
         MemberLink next = newLink(link.member);
         next.defect = link.defect;
         members.put(next);
-        changes.touch(next);
+        changes.markRequestDue(next);
         return next;
     }
 
     /** Reassigns the tasks of a link that is no longer in {@link #members}. */
-    private void lose(MemberLink link, Changes changes) {
+    private void lose(MemberLink link, ClusterSideEffects changes) {
         if (link.isUsable()) {
             onUnusable(link, link.connection.lastContact());
         }
@@ -429,7 +429,7 @@ public final class Cluster {
 
     private synchronized @Nullable Outgoing nextRequest(MemberLink link) {
         if (link.isAwaited()) {
-            link.connection.ask();
+            link.connection.requestPoll();
         }
         Outgoing request = members.contains(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
         link.isSending = request != null;
@@ -495,14 +495,14 @@ public final class Cluster {
         }
     }
 
-    private void restart(MemberLink link, Changes changes) {
+    private void restart(MemberLink link, ClusterSideEffects changes) {
         if (members.contains(link)) {
             replace(link, changes);
             lose(link, changes);
         }
     }
 
-    private void receive(MemberLink link, Outgoing request, Response response, Changes changes) {
+    private void receive(MemberLink link, Outgoing request, Response response, ClusterSideEffects changes) {
         if (!members.contains(link)) {
             return; // the link was abandoned in the meantime
         }
@@ -513,7 +513,7 @@ public final class Cluster {
             restart(link, changes);
             return;
         }
-        changes.touch(link);
+        changes.markRequestDue(link);
         if (wasUsable && !link.isUsable()) {
             onUnusable(link, clock.now());
         }

@@ -37,7 +37,7 @@ final class Connection {
     /** Caps each jitter sample. A longer delay is an outage, and does not predict the timing of later responses. */
     private static final long MAX_JITTER_NANOS = 100_000_000;
 
-    private static final int JITTER_MEMORY = 16;
+    private static final int JITTER_SMOOTHING = 16;
 
     /** A request in flight. */
     static final class Outgoing {
@@ -66,11 +66,11 @@ final class Connection {
     private final Inbox<Event> events = new Inbox<>(Event.class);
     private long confirmedEvents; // how many events the last request acknowledged
 
-    private final List<Outgoing> underWay = new ArrayList<>();
+    private final List<Outgoing> inFlight = new ArrayList<>();
     private long lastSent; // the sequence number of the newest request, starting at 1
     private long lastSettled; // the number of the newest request that was answered, lost or overdue
     private boolean isGathering; // whether a thread is about to send the next request
-    private boolean isAsked; // whether a request is due even without commands
+    private boolean isPollRequested; // whether a request is due even without commands
     private boolean isOverdue; // whether a response is overdue, so that an additional request must be sent
     private boolean isMissingResponse; // whether a request has been lost or overdue since the last response
     private boolean isFailing; // whether the next request must wait for a tick, because the last one was lost
@@ -81,7 +81,7 @@ final class Connection {
     private long lastContact;
 
     /** {@link #lastContact} on the member's clock. The estimate may be too early, but never too late. */
-    private long contactThere;
+    private long contactOnMemberClock;
 
     private long newestResponse; // the timestamp of the newest response, on the member's clock
     private int slots; // as reported in the newest response
@@ -130,13 +130,13 @@ final class Connection {
     }
 
     /** Arranges for the member to be polled, unless a request is already in flight. */
-    void ask() {
-        isAsked |= underWay.isEmpty();
+    void requestPoll() {
+        isPollRequested |= inFlight.isEmpty();
     }
 
     /** Arranges for a new request, even if it has to follow a request in flight. Returns its sequence number, for {@link #isSettled}. */
     long probe() {
-        isAsked = true;
+        isPollRequested = true;
         isFailing = false;
         return lastSent + 1;
     }
@@ -144,7 +144,7 @@ final class Connection {
     /** Arranges for a request if some received events have not been acknowledged yet. A draining member waits for the acknowledgment. */
     void confirmEvents() {
         // The first event is the member's offer, which needs no separate acknowledgment.
-        isAsked |= confirmedEvents < events.expected() && events.expected() > 1;
+        isPollRequested |= confirmedEvents < events.expected() && events.expected() > 1;
     }
 
     // Requests
@@ -153,11 +153,11 @@ final class Connection {
         if (isFailing) {
             return false;
         }
-        if (underWay.isEmpty()) {
-            return commands.unsent() > 0 || isMissingResponse || isAsked || token == 0;
+        if (inFlight.isEmpty()) {
+            return commands.unsent() > 0 || isMissingResponse || isPollRequested || token == 0;
         }
         // Send no second request while an event is missing: the member retransmits events only if the request is the only one in flight.
-        return isOverdue || (hasUrgent && commands.canSend() && underWay.size() < MAX_REQUESTS && !events.hasGap());
+        return isOverdue || (hasUrgent && commands.canSend() && inFlight.size() < MAX_REQUESTS && !events.hasGap());
     }
 
     /**
@@ -179,7 +179,7 @@ final class Connection {
         lastActivity = clock.now();
         if (!isWaiting()) {
             lastContact = lastActivity;
-            contactThere = memberTime();
+            contactOnMemberClock = memberTime();
         }
         long firstTask = firstUnsentTask;
         Batch batch = commands.take();
@@ -189,11 +189,11 @@ final class Connection {
             }
         }
         confirmedEvents = events.expected();
-        var request = new Request(caller, session, token, contactThere, underWay.isEmpty(), confirmedEvents, batch, Request.REVISION);
+        var request = new Request(caller, session, token, contactOnMemberClock, inFlight.isEmpty(), confirmedEvents, batch, Request.REVISION);
         var outgoing = new Outgoing(request, ++lastSent, lastActivity, firstTask);
-        underWay.add(outgoing);
+        inFlight.add(outgoing);
         hasUrgent = commands.unsent() > 0;
-        isAsked = false;
+        isPollRequested = false;
         isOverdue = false;
         return outgoing;
     }
@@ -203,27 +203,27 @@ final class Connection {
         lastContact = lastActivity = clock.now();
         isMissingResponse = false;
         isOverdue = false;
-        underWay.remove(request);
+        inFlight.remove(request);
         lastSettled = Math.max(lastSettled, request.number);
-        boolean hasOvertaken = underWay.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
+        boolean hasOvertaken = inFlight.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
         if (response.token() == 0 || (token != 0 && response.token() != token)) {
             firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks in this request have not started
             // If another request is in flight, wait for its response, which shows whether its tasks have started.
-            return underWay.isEmpty() ? null : List.of();
+            return inFlight.isEmpty() ? null : List.of();
         }
         if (token == 0 || response.time() - newestResponse >= 0) {
-            newestResponse = contactThere = response.time();
+            newestResponse = contactOnMemberClock = response.time();
             slots = response.slots();
             otherTasks = response.otherTasks();
             revision = response.revision();
-            long offset = response.time() - clock.withGaps();
-            jitterNanos += token == 0 ? 0 : (Math.min(Math.abs(offset - clockOffset), MAX_JITTER_NANOS) - jitterNanos) / JITTER_MEMORY;
+            long offset = response.time() - clock.hostTime();
+            jitterNanos += token == 0 ? 0 : (Math.min(Math.abs(offset - clockOffset), MAX_JITTER_NANOS) - jitterNanos) / JITTER_SMOOTHING;
             clockOffset = offset;
         }
         roundTripNanos = Math.min(token == 0 ? Long.MAX_VALUE : roundTripNanos, lastActivity - request.time);
         token = response.token();
         commands.confirm(response.expected());
-        if (underWay.isEmpty() || hasOvertaken) {
+        if (inFlight.isEmpty() || hasOvertaken) {
             commands.sendAgain();
         }
         return events.receive(response.events());
@@ -231,9 +231,9 @@ final class Connection {
 
     /** Called when the engine reports that a request or its response was lost. */
     void fail(Outgoing request) {
-        if (underWay.remove(request)) {
+        if (inFlight.remove(request)) {
             lastActivity = clock.now();
-            lastLoss = clock.withGaps();
+            lastLoss = clock.hostTime();
             lastSettled = Math.max(lastSettled, request.number);
             isMissingResponse = true;
             isFailing = true;
@@ -244,7 +244,7 @@ final class Connection {
     /** Called periodically. Allows a new request if the previous request was lost or is overdue. */
     void tick() {
         isFailing &= token == 0 && clock.now() - lastActivity < UNKNOWN_PAUSE_NANOS;
-        isOverdue = !underWay.isEmpty() && isQuiet();
+        isOverdue = !inFlight.isEmpty() && isQuiet();
         isMissingResponse |= isOverdue;
         lastSettled = isOverdue ? lastSent : lastSettled;
         confirmEvents();
@@ -269,7 +269,7 @@ final class Connection {
 
     /** Returns the current time on the member's clock, minus the transit time of its last response. */
     long memberTime() {
-        return clock.withGaps() + clockOffset;
+        return clock.hostTime() + clockOffset;
     }
 
     long unconfirmedBytes() {
@@ -294,7 +294,7 @@ final class Connection {
     }
 
     private boolean isWaiting() {
-        return !underWay.isEmpty() || isMissingResponse;
+        return !inFlight.isEmpty() || isMissingResponse;
     }
 
     /** Returns whether a request was lost or overdue since the last response. */
@@ -304,7 +304,7 @@ final class Connection {
 
     /** Returns whether the member is known to be unresponsive right now, because a request was lost recently or a response is overdue. */
     boolean isUnreachable() {
-        return isMissingResponse && (!underWay.isEmpty() || clock.withGaps() - lastLoss < OVERDUE_NANOS);
+        return isMissingResponse && (!inFlight.isEmpty() || clock.hostTime() - lastLoss < OVERDUE_NANOS);
     }
 
     /** Returns whether the request with this number has been answered, or is lost or overdue. */

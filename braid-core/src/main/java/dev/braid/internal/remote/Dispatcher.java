@@ -35,7 +35,7 @@ final class Dispatcher {
     private final LoadBalancer balancer;
     private final SharedPermits permits;
     private final RateGate rates;
-    private final Suspects suspects;
+    private final PoisonTaskDetector suspects;
     private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // contains no empty backlogs
     private int waitingCount; // the total number of tasks in all backlogs
 
@@ -54,13 +54,13 @@ final class Dispatcher {
         this.balancer = new LoadBalancer(host);
         this.permits = new SharedPermits(members, clock);
         this.rates = new RateGate(permits, clock);
-        this.suspects = new Suspects(members, clock);
+        this.suspects = new PoisonTaskDetector(members, clock);
     }
 
     // Placement
 
     /** Sends the task to a member, or queues it until a member is available. */
-    void place(SentTask task, Changes changes) {
+    void place(SentTask task, ClusterSideEffects changes) {
         if (task.cancelled || task.run.cancelled) {
             complete(task, new Result.NotRun(null), changes);
             return;
@@ -82,7 +82,7 @@ final class Dispatcher {
     }
 
     /** Places a task that has waited for rate limit tokens, ahead of the others in its backlog. */
-    void onTokensRenewed(SentTask task, Changes changes) {
+    void onTokensRenewed(SentTask task, ClusterSideEffects changes) {
         SentReservation resources = rates.leave(task);
         Backlog backlog = enqueue(task);
         backlog.tasks.addFirst(task);
@@ -96,7 +96,7 @@ final class Dispatcher {
     }
 
     /** Called when a member stops responding. Reassigns its unsent rate-limited tasks, whose tokens would otherwise go stale. */
-    void onSilent(MemberLink link, Changes changes) {
+    void onSilent(MemberLink link, ClusterSideEffects changes) {
         link.withdrawRateLimited().forEach(task -> place(task, changes));
     }
 
@@ -105,9 +105,9 @@ final class Dispatcher {
     }
 
     /** Reconsiders all waiting tasks. */
-    void review(Changes changes) {
+    void review(ClusterSideEffects changes) {
         isReviewDue = false;
-        permits.follow(changes);
+        permits.migratePermits(changes);
         for (Backlog backlog : List.copyOf(backlogs.values())) {
             if (backlog.search != null && nextTask(backlog, changes) != null) {
                 backlog.search.prune(changes);
@@ -117,7 +117,7 @@ final class Dispatcher {
         List.copyOf(parked).forEach(task -> unpark(task, changes));
     }
 
-    void tick(Changes changes) {
+    void tick(ClusterSideEffects changes) {
         rates.expireHolds(changes);
         for (Backlog backlog : backlogs.values()) {
             if (backlog.search != null) {
@@ -168,7 +168,7 @@ final class Dispatcher {
         return target == null ? backlog.constraints.run().backlogs : target.backlogs;
     }
 
-    private void dispatch(Backlog backlog, Changes changes) {
+    private void dispatch(Backlog backlog, ClusterSideEffects changes) {
         dispatch(backlog, backlog.constraints.target(), changes);
     }
 
@@ -176,7 +176,7 @@ final class Dispatcher {
      * Sends as many of the backlog's tasks as possible, to the member {@code only}, or to any member if {@code only} is null. If the tasks
      * need resources, reserves the resources instead.
      */
-    private void dispatch(Backlog backlog, @Nullable MemberLink only, Changes changes) {
+    private void dispatch(Backlog backlog, @Nullable MemberLink only, ClusterSideEffects changes) {
         for (SentTask task = nextTask(backlog, changes); task != null; task = nextTask(backlog, changes)) {
             if (task.run.needsResources()) {
                 backlog.search = backlog.search == null ? new ResourceSearch(backlog, balancer, clock) : backlog.search;
@@ -206,7 +206,7 @@ final class Dispatcher {
      * Returns the first task that is waiting only for capacity on a member; null if there is none. Any tasks ahead of it are moved
      * elsewhere or failed.
      */
-    private @Nullable SentTask nextTask(Backlog backlog, Changes changes) {
+    private @Nullable SentTask nextTask(Backlog backlog, ClusterSideEffects changes) {
         MemberLink target = backlog.constraints.target();
         while (!backlog.tasks.isEmpty()) {
             SentTask task = backlog.tasks.getFirst();
@@ -244,13 +244,13 @@ final class Dispatcher {
         return backlog.fit != Fit.OWNER && waitingCount <= members.newcomers().size() * link.taskCount();
     }
 
-    private void send(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
+    private void send(SentTask task, MemberLink link, @Nullable SentReservation resources, ClusterSideEffects changes) {
         if (!rates.admit(task, link, resources, changes)) {
             dequeue(task, changes);
             return;
         }
         link.begin(task, resources);
-        changes.touch(link);
+        changes.markRequestDue(link);
         dequeue(task, changes);
         task.run.lastLink = link;
         task.run.outliers.onSent(link, task);
@@ -259,13 +259,13 @@ final class Dispatcher {
         }
     }
 
-    private void unpark(SentTask task, Changes changes) {
+    private void unpark(SentTask task, ClusterSideEffects changes) {
         if (parked.remove(task)) {
             place(task, changes);
         }
     }
 
-    private void dequeue(SentTask task, Changes changes) {
+    private void dequeue(SentTask task, ClusterSideEffects changes) {
         Backlog backlog = task.backlog;
         if (backlog == null) {
             return;
@@ -282,7 +282,7 @@ final class Dispatcher {
         }
     }
 
-    private boolean failIfHopeless(SentTask task, Changes changes) {
+    private boolean failIfHopeless(SentTask task, ClusterSideEffects changes) {
         String reason = reasonAgainst(task);
         if (reason != null) {
             task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // the problem is this task, not the members
@@ -320,7 +320,7 @@ final class Dispatcher {
     // Responses
 
     /** Handles a response's events, and then dispatches waiting tasks to the freed slots and granted reservations. */
-    void onResponse(MemberLink link, List<Event> events, Changes changes) {
+    void onResponse(MemberLink link, List<Event> events, ClusterSideEffects changes) {
         Set<RemoteRun> withRoom = new LinkedHashSet<>();
         LongFunction<SentTask> remove = id -> {
             SentTask task = link.remove(id);
@@ -356,7 +356,7 @@ final class Dispatcher {
         }
     }
 
-    private void onGranted(@Nullable SentReservation reservation, Changes changes) {
+    private void onGranted(@Nullable SentReservation reservation, ClusterSideEffects changes) {
         if (reservation == null) {
             return; // it was released meanwhile
         }
@@ -371,7 +371,7 @@ final class Dispatcher {
         }
     }
 
-    private void useResources(Backlog backlog, SentReservation granted, Changes changes) {
+    private void useResources(Backlog backlog, SentReservation granted, ClusterSideEffects changes) {
         SentTask task = nextTask(backlog, changes);
         if (task != null && backlog.accepts(granted.link)) {
             send(task, granted.link, granted, changes);
@@ -380,7 +380,7 @@ final class Dispatcher {
         }
     }
 
-    private void onRunRefused(MemberLink link, RemoteRun run, String reason, Changes changes) {
+    private void onRunRefused(MemberLink link, RemoteRun run, String reason, ClusterSideEffects changes) {
         if (run.refusals.put(link, reason) == null) {
             isReviewDue = true;
             changes.resize(run);
@@ -390,7 +390,7 @@ final class Dispatcher {
 
     // Task completion
 
-    void complete(SentTask task, Result result, Changes changes) {
+    void complete(SentTask task, Result result, ClusterSideEffects changes) {
         if (task.link == null) { // a task that is still on a member may be running, and keeps its permit
             permits.release(task, changes);
         }
@@ -404,7 +404,7 @@ final class Dispatcher {
     }
 
     /** Marks a task as cancelled, and completes it immediately if it is still waiting on the caller. */
-    void cancel(SentTask task, Changes changes) {
+    void cancel(SentTask task, ClusterSideEffects changes) {
         task.cancelled = true;
         if (task.backlog != null || parked.contains(task) || rates.cancelWait(task, changes)) {
             complete(task, new Result.NotRun(null), changes);
@@ -412,7 +412,7 @@ final class Dispatcher {
     }
 
     /** Called when a member reports that a task has returned or thrown. */
-    private void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
+    private void onEnded(MemberLink link, SentTask task, long nanos, Event event, ClusterSideEffects changes) {
         RemoteRun run = task.run;
         if (nanos != Event.Threw.CANCELLATION) {
             recordOutcome(link, task, nanos, event, changes);
@@ -423,7 +423,7 @@ final class Dispatcher {
         complete(task, new Result.Ended(event, link), changes);
     }
 
-    private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
+    private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, ClusterSideEffects changes) {
         RemoteRun run = task.run;
         boolean isAtOwner = link.member.equals(task.owner); // on the key's owner, a failure may be due to the data
         long memberCount = run.memberCount() + members.newcomers().size();
@@ -438,7 +438,7 @@ final class Dispatcher {
     }
 
     /** Called when a member hands a task back unfinished. */
-    private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
+    private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, ClusterSideEffects changes) {
         if (event.begun()) {
             task.unfinished++;
             task.spendTokens();
@@ -448,14 +448,14 @@ final class Dispatcher {
         place(task, changes);
     }
 
-    private void onLate(MemberLink link, SentTask task, Changes changes) {
+    private void onLate(MemberLink link, SentTask task, ClusterSideEffects changes) {
         link.startDeadlines.onMissed(task);
         Objects.requireNonNull(task.pacing).tokens.release();
         place(task, changes);
     }
 
     /** Called when a task cannot run on a member. {@code reason} is worded to follow the member's name. */
-    void onRefused(MemberLink link, SentTask task, String reason, Changes changes) {
+    void onRefused(MemberLink link, SentTask task, String reason, ClusterSideEffects changes) {
         task.refusals.put(link, reason);
         if (task.run.doubt(link, task)) {
             changes.warn(task.name() + ": the member " + link.member + " " + reason + "; similar tasks will run on other members if possible");
@@ -464,7 +464,7 @@ final class Dispatcher {
     }
 
     /** Reassigns the tasks of a lost member, and returns the tasks that may have started on it. */
-    List<SentTask> onLost(MemberLink link, Changes changes) {
+    List<SentTask> onLost(MemberLink link, ClusterSideEffects changes) {
         List<SentTask> tasks = link.removeAll();
         List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();
         begun.forEach(SentTask::spendTokens);

@@ -8,9 +8,9 @@ enum Fit {
     GOOD,
 
     /** The member is running the other attempt of a hedged task. */
-    BESIDE,
+    RUNS_SIBLING,
 
-    /** The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and {@link Suspects}. */
+    /** The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and {@link PoisonTaskDetector}. */
     TRIED,
 
     /** The member is not responding, and may be lost. */
@@ -43,7 +43,7 @@ enum Fit {
             return TRIED;
         }
         if (task.siblingLink() == link) {
-            return BESIDE;
+            return RUNS_SIBLING;
         }
         return isOwner ? OWNER : GOOD;
     }

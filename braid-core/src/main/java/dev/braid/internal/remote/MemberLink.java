@@ -29,7 +29,7 @@ final class MemberLink {
     /**
      * New tasks are batched until there is one unsent task for every {@value} tasks queued on the member, and are then sent immediately.
      */
-    private static final int URGENT_PART = 4;
+    private static final int QUEUED_PER_UNSENT = 4;
 
     final String member;
     final Connection connection;
@@ -124,13 +124,13 @@ final class MemberLink {
         hasFailed = false;
         defect = null;
         int otherTasks = connection.otherTasks();
-        boolean hadDebts = hasDebts();
+        boolean hadDebts = hasPendingWork();
         List<Event> events = connection.receive(request, response);
         if (events != null && !events.isEmpty() && events.getFirst() instanceof Event.Offer offered) {
             offer = offered;
         }
         hasReleased &= !connection.isConfirmed();
-        if (otherTasks != connection.otherTasks() || hadDebts != hasDebts()) {
+        if (otherTasks != connection.otherTasks() || hadDebts != hasPendingWork()) {
             onLoadChanged.accept(this);
         }
         return events;
@@ -145,7 +145,7 @@ final class MemberLink {
      * Returns whether the member may still hold tasks or reservations for this caller. If so, lost requests must be resent even when no run
      * is active, because other callers may be waiting for the same resources.
      */
-    boolean hasDebts() {
+    boolean hasPendingWork() {
         return isAwaited() || hasReleased;
     }
 
@@ -221,7 +221,7 @@ final class MemberLink {
         var begin = new Command.Begin(
                 task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed,
                 startDeadlines.assign(task));
-        if (connection.unsent() >= (siblings - slots()) / URGENT_PART) {
+        if (connection.unsent() >= (siblings - slots()) / QUEUED_PER_UNSENT) {
             connection.send(begin);
         } else {
             connection.enqueue(begin);

@@ -39,7 +39,7 @@ final class Membership {
     private final Map<Class<?>, Map<List<String>, OutlierDetector>> outliers = new WeakHashMap<>(); // by function and tags
     private final Set<MemberLink> newcomers = new HashSet<>();
     private final Set<MemberLink> unavailable = new LinkedHashSet<>();
-    private final Set<MemberLink> indebted = new HashSet<>();
+    private final Set<MemberLink> withPendingWork = new HashSet<>();
     private long version;
     private long generation;
     private long newestUsable; // the highest generation of any link that has accepted tasks
@@ -86,9 +86,9 @@ final class Membership {
         return unavailable;
     }
 
-    /** Returns whether any member {@linkplain MemberLink#hasDebts may still hold tasks or reservations} for this caller. */
-    boolean hasDebts() {
-        return !indebted.isEmpty();
+    /** Returns whether any member {@linkplain MemberLink#hasPendingWork may still hold tasks or reservations} for this caller. */
+    boolean hasPendingWork() {
+        return !withPendingWork.isEmpty();
     }
 
     /** Returns whether the member fails to meet the requirements of some active run. */
@@ -144,7 +144,7 @@ final class Membership {
     void remove(MemberLink link) {
         links.remove(link.member, link);
         availability.remove(link);
-        List.of(newcomers, unavailable, indebted).forEach(index -> index.remove(link));
+        List.of(newcomers, unavailable, withPendingWork).forEach(index -> index.remove(link));
         groups.values().forEach(group -> group.remove(link));
         forgetFailures(link);
         generation++;
@@ -163,7 +163,7 @@ final class Membership {
             updateLoad(link);
             if (now.isUsable) {
                 newestUsable = Math.max(newestUsable, link.generation);
-                link.availableSince = clock.withGaps();
+                link.availableSince = clock.hostTime();
             } else {
                 forgetFailures(link);
             }
@@ -173,7 +173,7 @@ final class Membership {
     /** Called when the tasks or reservations on a member have changed. */
     void updateLoad(MemberLink link) {
         if (contains(link)) {
-            index(indebted, link, MemberLink::hasDebts);
+            index(withPendingWork, link, MemberLink::hasPendingWork);
             for (MemberGroup group : groups.values()) {
                 group.update(link);
             }

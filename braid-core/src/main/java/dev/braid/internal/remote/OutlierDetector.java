@@ -36,8 +36,8 @@ final class OutlierDetector {
     private static final double MARGIN_TO_CONTINUE = 0.15;
 
     // Each outcome has a weight of 1/N in the moving average, where N is one of these values. Probes are rare, so they weigh more.
-    private static final int MEMORY = 16;
-    private static final int PROBE_MEMORY = 2;
+    private static final int SMOOTHING = 16;
+    private static final int PROBE_SMOOTHING = 2;
 
     /** An outlier is confirmed once the probability that a healthy member would fail as many consecutive probes drops below this value. */
     private static final double SIGNIFICANCE = 0.005;
@@ -81,7 +81,7 @@ final class OutlierDetector {
     /** Returns whether the task should avoid the member. Retries do not serve as probes, because they may be the task's last chance. */
     boolean isResting(MemberLink link, SentTask task) {
         Rest rest = resting.get(link);
-        return rest != null && (task.retry.isRetry() || clock.withGaps() - rest.nextProbeAt < 0);
+        return rest != null && (task.retry.isRetry() || clock.hostTime() - rest.nextProbeAt < 0);
     }
 
     /** Returns the fraction of recent tasks that failed on a member. */
@@ -101,7 +101,7 @@ final class OutlierDetector {
         Rest rest = resting.get(link);
         if (rest != null) {
             rest.lastProbe = task.sequence;
-            rest.nextProbeAt = clock.withGaps() + rest.backoffNanos;
+            rest.nextProbeAt = clock.hostTime() + rest.backoffNanos;
         }
     }
 
@@ -110,7 +110,7 @@ final class OutlierDetector {
      *
      * @param memberCount how many members could have run the task, resting ones included
      */
-    boolean onEnded(MemberLink link, SentTask task, Event outcome, long memberCount, Changes changes) {
+    boolean onEnded(MemberLink link, SentTask task, Event outcome, long memberCount, ClusterSideEffects changes) {
         TrackRecord record = records.get(link);
         if (record == null) {
             return false; // the member is draining
@@ -121,7 +121,7 @@ final class OutlierDetector {
         boolean failed = outcome instanceof Event.Threw;
         Rest rest = resting.get(link);
         boolean isProbe = rest != null && task.sequence >= rest.firstTask;
-        double step = ((failed ? 1 : 0) - record.failureRate) / Math.min(++record.outcomes, isProbe ? PROBE_MEMORY : MEMORY);
+        double step = ((failed ? 1 : 0) - record.failureRate) / Math.min(++record.outcomes, isProbe ? PROBE_SMOOTHING : SMOOTHING);
         record.failureRate += step;
         sumOfRates += step;
 
@@ -167,11 +167,11 @@ final class OutlierDetector {
         var rest = new Rest();
         rest.firstTask = nextTask;
         rest.lastProbe = nextTask - 1;
-        rest.nextProbeAt = clock.withGaps() + rest.backoffNanos;
+        rest.nextProbeAt = clock.hostTime() + rest.backoffNanos;
         resting.put(link, rest);
     }
 
-    private void onProbeFailed(MemberLink link, TrackRecord record, SentTask probe, Changes changes) {
+    private void onProbeFailed(MemberLink link, TrackRecord record, SentTask probe, ClusterSideEffects changes) {
         Rest rest = resting.get(link);
         if (rest == null) {
             return;
@@ -204,8 +204,8 @@ final class OutlierDetector {
             rest.failedProbes = isProbe ? 0 : rest.failedProbes;
             rest.othersSucceed |= !isProbe;
             if (isProbe || (!rest.isConfirmed && task.sequence > rest.lastProbe)) {
-                isProbeDue |= rest.nextProbeAt - clock.withGaps() > 0;
-                rest.nextProbeAt = clock.withGaps();
+                isProbeDue |= rest.nextProbeAt - clock.hostTime() > 0;
+                rest.nextProbeAt = clock.hostTime();
             }
         }
         return isProbeDue;

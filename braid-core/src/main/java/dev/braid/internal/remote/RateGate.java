@@ -68,7 +68,7 @@ final class RateGate {
     }
 
     /** Returns whether a task may be sent now. Otherwise its thread is woken to wait for tokens, and {@code resources} are kept for it. */
-    boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
+    boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, ClusterSideEffects changes) {
         Pacing pacing = task.pacing;
         if (pacing == null) {
             return true;
@@ -102,7 +102,7 @@ final class RateGate {
     }
 
     /** Aborts a task's wait for tokens and releases its resources. Returns false if it was not waiting. */
-    boolean cancelWait(SentTask task, Changes changes) {
+    boolean cancelWait(SentTask task, ClusterSideEffects changes) {
         if (task.pacing == null || !task.pacing.isWaiting) {
             return false;
         }
@@ -120,7 +120,7 @@ final class RateGate {
         return hold == null ? null : hold.resources;
     }
 
-    void expireHolds(Changes changes) {
+    void expireHolds(ClusterSideEffects changes) {
         long now = clock.now();
         holds.entrySet().removeIf(entry -> {
             Hold hold = entry.getValue();
@@ -162,7 +162,7 @@ final class RateGate {
      */
     private long delayNanos(RemoteRun run, Pacing pacing, MemberLink link) {
         long age = pacing.tokens.ageNanos();
-        if (!run.hasRates() && !pacing.hasWaited && age <= clock.withGaps() - link.availableSince) {
+        if (!run.hasRates() && !pacing.hasWaited && age <= clock.hostTime() - link.availableSince) {
             return 0;
         }
         return run.needsReservations() ? age - link.connection.latencyNanos() : age;

@@ -133,7 +133,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
                             throw cannotRead(task, member, e.toString(), e);
                         }
                         worker.context().throwIfCancelled();
-                        task = task.again();
+                        task = task.copyForResend();
                         run.cluster().sendElsewhere(task, link, "returns results that cannot be read here: " + e);
                     }
                 }

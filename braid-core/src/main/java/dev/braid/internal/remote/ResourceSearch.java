@@ -46,7 +46,7 @@ final class ResourceSearch {
     }
 
     /** Adds or releases reservations to match the number of waiting tasks. */
-    void adjust(Changes changes) {
+    void adjust(ClusterSideEffects changes) {
         MemberLink target = backlog.constraints.target();
         if (target != null) {
             if (canQueueAt(target)) {
@@ -71,7 +71,7 @@ final class ResourceSearch {
             MemberLink link = run.group.at(cursor++);
             if (canQueueAt(link) && !standby.containsKey(link)) {
                 standby.put(link, link.reserveStandby(backlog));
-                changes.touch(link);
+                changes.markRequestDue(link);
             }
         }
     }
@@ -85,13 +85,13 @@ final class ResourceSearch {
     }
 
     /** Drops the reservations that have expired, or whose member no longer suits the tasks. */
-    void prune(Changes changes) {
+    void prune(ClusterSideEffects changes) {
         unsuitable = 0;
         releaseIf(reservation -> !reservation.isLive() || !backlog.accepts(reservation.link), changes);
     }
 
     /** Releases the reservations that should move to other members; {@link #adjust} replaces them. */
-    void rotate(Changes changes) {
+    void rotate(ClusterSideEffects changes) {
         for (int left = Math.min(ROTATION, standby.size() == MAX_STANDBY ? unasked() : 0); left > 0; left--) {
             standby.pollFirstEntry().getValue().release(changes);
         }
@@ -103,7 +103,7 @@ final class ResourceSearch {
         }
     }
 
-    void close(Changes changes) {
+    void close(ClusterSideEffects changes) {
         releaseIf(_ -> true, changes);
     }
 
@@ -111,13 +111,13 @@ final class ResourceSearch {
         return !queued.containsKey(link) && backlog.accepts(link);
     }
 
-    private void queueAt(MemberLink link, Changes changes) {
+    private void queueAt(MemberLink link, ClusterSideEffects changes) {
         SentReservation replaced = standby.remove(link);
         if (replaced != null) {
             replaced.release(changes);
         }
         queued.put(link, link.reserveResources(backlog));
-        changes.touch(link);
+        changes.markRequestDue(link);
     }
 
     private int candidates() {
@@ -128,7 +128,7 @@ final class ResourceSearch {
         return Math.max(0, candidates() - queued.size() - standby.size());
     }
 
-    private void releaseIf(Predicate<SentReservation> isUnwanted, Changes changes) {
+    private void releaseIf(Predicate<SentReservation> isUnwanted, ClusterSideEffects changes) {
         for (Map<MemberLink, SentReservation> reservations : List.of(queued, standby)) {
             for (SentReservation unwanted : reservations.values().stream().filter(isUnwanted).toList()) {
                 reservations.remove(unwanted.link);

@@ -47,7 +47,7 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
             return tried;
         }
         long patience = Math.max(MIN_WAIT_NANOS, run.capacity.typicalNanosOr(DEFAULT_WAIT_NANOS)) + backoffNanos;
-        if (clock.withGaps() - since < patience) {
+        if (clock.hostTime() - since < patience) {
             return tried;
         }
         long present = tried.stream().map(members::get).filter(link -> link != null && link.serves(run)).count();

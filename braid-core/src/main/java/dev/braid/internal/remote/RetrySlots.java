@@ -35,7 +35,7 @@ final class RetrySlots implements RetryListener {
         final @Nullable String owner;
         final NavigableSet<Long> idle = new TreeSet<>();
         final NavigableSet<Long> lent = new TreeSet<>();
-        final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // wake-up actions, by task index
+        final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // wakeup actions, by task index
         final ServiceHealth health;
 
         OwnerSlots(@Nullable String owner, ServiceHealth health) {

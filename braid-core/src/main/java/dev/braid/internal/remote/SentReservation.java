@@ -22,8 +22,8 @@ final class SentReservation {
         return link.reservation(id) != null;
     }
 
-    void release(Changes changes) {
+    void release(ClusterSideEffects changes) {
         link.release(this);
-        changes.touch(link);
+        changes.markRequestDue(link);
     }
 }

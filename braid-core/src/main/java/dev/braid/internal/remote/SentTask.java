@@ -54,7 +54,7 @@ final class SentTask implements SentReservation.Claimant {
     boolean isCompleted;
     final Map<MemberLink, String> refusals = new HashMap<>(0); // the members that refused the task, and their reasons
     Set<String> avoided = Set.of(); // members to use only if there are no others
-    Suspects.Losses losses = Suspects.Losses.NONE;
+    PoisonTaskDetector.Losses losses = PoisonTaskDetector.Losses.NONE;
     int unfinished; // how many times a member started the task without a usable outcome, excluding lost members
 
     /** Creates an attempt of the calling task. */
@@ -78,7 +78,7 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     /** Returns a new attempt to replace this one, whose result could not be used. */
-    SentTask again() {
+    SentTask copyForResend() {
         var next = new SentTask(run, index, type, owner, retry, pacing, argument, observed);
         next.sibling = sibling;
         next.refusals.putAll(refusals);

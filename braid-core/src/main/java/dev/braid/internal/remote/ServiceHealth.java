@@ -10,7 +10,7 @@ final class ServiceHealth {
     private static final double MAX_RISE = 1.5;
 
     /** Each attempt has a weight of 1/N in the moving failure rate, where N is this value. */
-    private static final int MEMORY = 16;
+    private static final int SMOOTHING = 16;
 
     // A failed retry suggests that the service is overloaded, and needs the relief that backoff provides. Lending then stops for this many
     // successes.
@@ -40,7 +40,7 @@ final class ServiceHealth {
 
     void onSuccess() {
         successes++;
-        failureRate -= failureRate / MEMORY;
+        failureRate -= failureRate / SMOOTHING;
         cooldown = Math.max(0, cooldown - 1);
         consecutiveFailures = 0;
         nextProbeAt = PROBE_FACTOR;
@@ -50,7 +50,7 @@ final class ServiceHealth {
     void onFailure(RetryPlacement attempt) {
         failures++;
         consecutiveFailures++;
-        failureRate += (1 - failureRate) / MEMORY;
+        failureRate += (1 - failureRate) / SMOOTHING;
         if (attempt.isRetry()) {
             hasFailedRetry = true;
             cooldown = Math.max(cooldown, attempt.retriesLeft() == 0 ? COOLDOWN_AFTER_LAST_RETRY : COOLDOWN_AFTER_RETRY);
@@ -59,7 +59,7 @@ final class ServiceHealth {
 
     boolean allowsLending() {
         double usualRate = (double) failures / (failures + successes);
-        return cooldown == 0 && failureRate <= Math.min(MAX_FAILURE_RATE, MAX_RISE * usualRate + 1.0 / MEMORY);
+        return cooldown == 0 && failureRate <= Math.min(MAX_FAILURE_RATE, MAX_RISE * usualRate + 1.0 / SMOOTHING);
     }
 
     boolean areRetriesAtRisk() {

@@ -42,7 +42,7 @@ final class SharedPermits {
     }
 
     /** Returns true if the task holds its permit or needs none. Otherwise requests the permit if possible, and returns false. */
-    boolean acquire(SentTask task, Changes changes) {
+    boolean acquire(SentTask task, ClusterSideEffects changes) {
         Need limit = task.run.options.sharedLimit();
         if (limit == null) {
             return true;
@@ -63,7 +63,7 @@ final class SharedPermits {
         }
         if (task.link != null || former.stream().allMatch(earlier -> keeperOf(limit, earlier.links) == keeper)) {
             permits.put(task, keeper.reservePermit(limit, task));
-            changes.touch(keeper);
+            changes.markRequestDue(keeper);
         }
         return false;
     }
@@ -93,18 +93,18 @@ final class SharedPermits {
     }
 
     /** Moves the permits of running tasks to the members that now enforce their limits. */
-    void follow(Changes changes) {
+    void migratePermits(ClusterSideEffects changes) {
         permits.keySet().stream().filter(task -> task.link != null).toList().forEach(task -> acquire(task, changes));
     }
 
-    void release(SentTask task, Changes changes) {
+    void release(SentTask task, ClusterSideEffects changes) {
         if (!permits.isEmpty()) {
             release(permits.remove(task), changes);
             release(previousPermits.remove(task), changes);
         }
     }
 
-    private static void release(@Nullable SentReservation permit, Changes changes) {
+    private static void release(@Nullable SentReservation permit, ClusterSideEffects changes) {
         if (permit != null) {
             permit.release(changes);
         }

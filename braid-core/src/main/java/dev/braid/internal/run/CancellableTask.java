@@ -148,7 +148,7 @@ public abstract class CancellableTask implements ContextSupplier {
         }
     }
 
-    private final class OwnContext extends ContextNode implements LiveRun.Member {
+    private final class OwnContext extends ContextNode implements LiveRun.RunProvider {
 
         OwnContext() {
             super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false, CancellableTask.this.propagators());
@@ -157,7 +157,7 @@ public abstract class CancellableTask implements ContextSupplier {
         @Override
         public @Nullable ContextNode enclosingCall() {
             ContextNode call = super.enclosingCall();
-            for (ContextNode node = around(); call == null && node != null; node = node.around()) {
+            for (ContextNode node = enclosingContext(); call == null && node != null; node = node.enclosingContext()) {
                 call = node instanceof RunContext ? node : null;
             }
             return call;

@@ -178,7 +178,7 @@ public final class ContextSnapshot {
     }
 
     /** Returns the snapshot with which {@code function} was {@linkplain #wrap wrapped}, or an empty snapshot if it was not wrapped. */
-    public static ContextSnapshot around(TaskFunction<?, ?, ?> function) {
+    public static ContextSnapshot ofWrappedFunction(TaskFunction<?, ?, ?> function) {
         return function instanceof PropagatingFunction<?, ?, ?> propagating ? propagating.snapshot : NOTHING;
     }
 

@@ -41,7 +41,7 @@ public interface EnclosingRun {
     TaskLabel labelOf(Worker worker, long epoch, long index);
 
     /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
-    void watch(Expiring attempt, long timeoutNanos);
+    void watch(ExpiringAttempt attempt, long timeoutNanos);
 
     /** Called when the current task backs off between attempts. */
     void onBackoff();

@@ -41,6 +41,6 @@ public interface ForkedTask extends Wrapper {
 
     /** Adapts {@code options} to a run of forked tasks, so that each fork's argument is treated as its element. */
     static ElementOptions applyTo(ElementOptions options) {
-        return options.foundBy(fork -> ((ForkedTask) fork).argument());
+        return options.withElementExtractor(fork -> ((ForkedTask) fork).argument());
     }
 }

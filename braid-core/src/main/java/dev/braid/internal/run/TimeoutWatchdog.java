@@ -29,7 +29,7 @@ final class TimeoutWatchdog extends Watchdog {
     private final FanIn.Control run;
 
     /** The attempt that set the timer, until the timer fires; written by the attempt's thread and by the timer. */
-    private volatile @Nullable Expiring first;
+    private volatile @Nullable ExpiringAttempt first;
 
     TimeoutWatchdog(Host host, Roster roster, FanIn.Control run) {
         super(host);
@@ -39,7 +39,7 @@ final class TimeoutWatchdog extends Watchdog {
     }
 
     /** Starts watching an attempt, which must be its worker's innermost context. */
-    void begin(Expiring attempt, long timeoutNanos) {
+    void begin(ExpiringAttempt attempt, long timeoutNanos) {
         VarHandle.fullFence(); // Ensures that if this thread sees a scheduled timer, that timer sees the attempt.
         if (begin(timeoutNanos)) {
             first = attempt;
@@ -48,7 +48,7 @@ final class TimeoutWatchdog extends Watchdog {
 
     @Override
     protected void onTimer() {
-        Expiring passed = first;
+        ExpiringAttempt passed = first;
         if (passed != null) {
             first = null;
             passed.expire(); // expire unconditionally, even if the clock was set back meanwhile
@@ -58,11 +58,11 @@ final class TimeoutWatchdog extends Watchdog {
     @Override
     protected long check() {
         long start = host.nanoTime();
-        Expiring next = null; // the attempt that expires next
+        ExpiringAttempt next = null; // the attempt that expires next
         long maxCost = 0;
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             maxCost += MAX_NANOS_PER_WORKER;
-            if (((TaskWorker) worker).innermostContext() instanceof Expiring attempt) {
+            if (((TaskWorker) worker).innermostContext() instanceof ExpiringAttempt attempt) {
                 if (attempt.nanosLeft(start) <= 0) {
                     attempt.expire();
                 } else if (next == null || attempt.nanosLeft(start) < next.nanosLeft(start)) {

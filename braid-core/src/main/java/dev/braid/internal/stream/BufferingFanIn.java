@@ -146,7 +146,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
             } else if (last) {
                 return ResultSource.END;
             } else {
-                if (window().isAwaited()) {
+                if (window().clearAwaitedIfElastic()) {
                     crew().ensureWorkers();
                 }
                 waitForMore(beforeWaiting, afterWaiting);
@@ -194,7 +194,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
             long deadline = Spinner.deadline(Math.min(budget, MAX_SPIN_NANOS));
             int pause = Math.min(MAX_CHECK_NANOS, several * CHECK_NANOS_PER_RESULT);
             while (!closed && !ring.has(first + several - 1) && Spinner.pause(deadline, pause)) {}
-            spinner.learn(ring.has(first));
+            spinner.recordOutcome(ring.has(first));
         }
     }
 

@@ -44,7 +44,7 @@ public final class StageMonitor {
      * Returns the listener for a run of this stage. It skips the stage's {@code own} observers, which already see each failure as a failed
      * task.
      */
-    StageListener listenerBesides(List<GuardedObserver> own) {
+    StageListener listenerExcluding(List<GuardedObserver> own) {
         return new StageListener() {
             @Override
             public void onFailed(Throwable failure) {

@@ -52,7 +52,7 @@ public final class StreamForm {
             return created.whenTasksEnd(() -> {});
         };
         ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
-        var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));
+        var run = new StreamRun(plan.label(), ReaderKind.STREAM, source, factory, tasks.closingFirst(results::discardRest));
         return ResultSpliterator.of(run, 0); // completion order is arbitrary, so a parallel stream need not preserve it
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamRun {
 
     private final String name;
-    private final ReaderForm form;
+    private final ReaderKind form;
     private final String title;
     private final ResultSource results;
     private final Supplier<LocalRun<?>> factory;
@@ -40,7 +40,7 @@ public final class StreamRun {
      * @param factory creates the run when the first result is requested
      * @param tasks the run's input, which is closed when the run finishes
      */
-    StreamRun(String name, ReaderForm form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
+    StreamRun(String name, ReaderKind form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
         this.name = name;
         this.form = form;
         this.title = "the " + form.name() + " of " + name;
@@ -91,7 +91,7 @@ public final class StreamRun {
         if (lost != null && !lost.isConcluded()) {
             // The cleaner thread must not wait for tasks, observers, closing actions or the logging backend.
             SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was leaked")));
-            SystemHost.INSTANCE.execute(() -> LostRunLog.INSTANCE.add(form, name));
+            SystemHost.INSTANCE.execute(() -> LeakedReaderLog.INSTANCE.add(form, name));
         }
     }
 

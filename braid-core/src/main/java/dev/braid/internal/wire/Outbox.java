@@ -21,7 +21,7 @@ public final class Outbox {
     // Messages that have not been assigned a sequence number yet.
     private final Deque<Message> express = new ArrayDeque<>();
     private final Deque<Message> queue = new ArrayDeque<>();
-    private int cut; // how many bytes of the first queued payload have already been split into parts
+    private int splitOffset; // how many bytes of the first queued payload have already been split into parts
 
     private final List<Message> numbered = new ArrayList<>();
     private long first; // the sequence number of the first message in `numbered`
@@ -47,10 +47,10 @@ public final class Outbox {
 
     /** Removes and returns the messages passed to {@link #add} that match {@code isUnwanted} and have not been sent completely. */
     public List<Message> withdraw(Predicate<Message> isUnwanted) {
-        if (cut > 0 && isUnwanted.test(queue.getFirst())) {
+        if (splitOffset > 0 && isUnwanted.test(queue.getFirst())) {
             addExpress(Part.NONE);
-            allBytes += cut;
-            cut = 0;
+            allBytes += splitOffset;
+            splitOffset = 0;
         }
         List<Message> withdrawn = queue.stream().filter(isUnwanted).toList();
         queue.removeIf(isUnwanted);
@@ -106,13 +106,13 @@ public final class Outbox {
             return;
         }
         Payload payload = next.payload();
-        var part = new Part(payload.size(), cut == 0, payload, cut, Math.min(WINDOW_BYTES / 2, payload.size() - cut));
-        if (cut + part.length() < payload.size()) {
+        var part = new Part(payload.size(), splitOffset == 0, payload, splitOffset, Math.min(WINDOW_BYTES / 2, payload.size() - splitOffset));
+        if (splitOffset + part.length() < payload.size()) {
             numbered.add(part);
-            cut += part.length();
+            splitOffset += part.length();
         } else {
             numbered.addAll(List.of(part, next.with(Payload.EMPTY)));
-            cut = 0;
+            splitOffset = 0;
             source.removeFirst();
         }
     }

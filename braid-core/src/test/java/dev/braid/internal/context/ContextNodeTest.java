@@ -15,9 +15,9 @@ class ContextNodeTest {
     void a_child_or_shield_is_enclosed_by_the_context_it_was_derived_from() {
         ContextNode outer = (ContextNode) Context.current().withCancel();
 
-        assertThat(((ContextNode) outer.withCancel()).around()).isSameAs(outer);
-        assertThat(outer.shield().around()).isSameAs(outer);
-        assertThat(new ContextNode(new ManualHost()).around()).isNull();
+        assertThat(((ContextNode) outer.withCancel()).enclosingContext()).isSameAs(outer);
+        assertThat(outer.shield().enclosingContext()).isSameAs(outer);
+        assertThat(new ContextNode(new ManualHost()).enclosingContext()).isNull();
     }
 
     @Test
@@ -25,9 +25,9 @@ class ContextNodeTest {
         FanOut.limit(1).forEach(List.of(1), task -> {
             ContextNode run = CurrentContext.node();
             Context.shielded().run(() -> FanOut.limit(1).forEach(List.of(1), inner -> {
-                ContextNode shield = CurrentContext.node().around();
+                ContextNode shield = CurrentContext.node().enclosingContext();
                 assertThat(shield).isNotNull().isNotSameAs(run);
-                assertThat(shield == null ? null : shield.around()).isSameAs(run);
+                assertThat(shield == null ? null : shield.enclosingContext()).isSameAs(run);
             }));
         });
     }

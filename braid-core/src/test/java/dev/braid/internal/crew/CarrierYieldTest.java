@@ -30,7 +30,7 @@ class CarrierYieldTest {
     void P4_a_worker_without_further_work_does_not_pause() {
         var crew = Crews.of(new NoWork(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
 
-        crew.absentWorkers().yieldCarrier(new TimeSlice());
+        crew.pausedWorkers().yieldCarrier(new TimeSlice());
 
         assertThat(crew.isClosed()).isFalse();
     }
@@ -40,7 +40,7 @@ class CarrierYieldTest {
     void P4_a_worker_does_not_pause_while_the_source_is_temporarily_empty() {
         var crew = Crews.of(new NoWorkYet(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
 
-        crew.absentWorkers().yieldCarrier(new TimeSlice());
+        crew.pausedWorkers().yieldCarrier(new TimeSlice());
 
         assertThat(crew.isClosed()).isFalse();
     }
@@ -99,7 +99,7 @@ class CarrierYieldTest {
     void P4_new_threads_start_after_paused_workers_have_resumed() throws InterruptedException {
         var work = new YieldingWork(1, 1);
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), 1));
-        crew.absentWorkers().yieldCarrier(new TimeSlice());
+        crew.pausedWorkers().yieldCarrier(new TimeSlice());
 
         crew.start();
         crew.join();

@@ -335,7 +335,7 @@ class CrewTest {
 
         @Override
         public ScopedValue.Carrier attach(WorkerLoop loop) {
-            Crews.settlePace(loop, 2);
+            Crews.pinBatchSize(loop, 2);
             threads.add(Thread.currentThread());
             fourThreads.countDown();
             return super.attach(loop);
@@ -381,7 +381,7 @@ class CrewTest {
 
         @Override
         public ScopedValue.Carrier attach(WorkerLoop loop) {
-            Crews.settlePace(loop, 100);
+            Crews.pinBatchSize(loop, 100);
             return super.attach(loop);
         }
 

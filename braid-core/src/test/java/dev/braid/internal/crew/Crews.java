@@ -31,15 +31,15 @@ public final class Crews {
     }
 
     /** Pins the batch size of the calling thread's {@code worker}, and stops its periodic clock readings. */
-    public static void settlePace(TaskWorker worker, int batchSize) {
-        settlePace((WorkerLoop) LOOP.get(worker), batchSize);
+    public static void pinBatchSize(TaskWorker worker, int batchSize) {
+        pinBatchSize((WorkerLoop) LOOP.get(worker), batchSize);
     }
 
     /**
      * Pins the batch size of the calling thread's {@code loop}, and stops its periodic clock readings. Both normally adapt to real time,
      * which would make runs impossible to reproduce.
      */
-    static void settlePace(WorkerLoop loop, int batchSize) {
+    static void pinBatchSize(WorkerLoop loop, int batchSize) {
         TimeSlice slice = (TimeSlice) SLICE.get(loop);
         if (slice == null) {
             slice = new TimeSlice();

@@ -22,14 +22,14 @@ class SpinnerTest {
 
     @Test
     void a_success_restores_the_maximum_spin_time_and_each_failure_reduces_it() throws Exception {
-        spinner.learn(true);
+        spinner.recordOutcome(true);
 
         assertThat(on(Thread.ofVirtual(), this::exhaust)).containsExactly(800, 700, 600, 500, 400, 300, 200, 100);
     }
 
     @Test
     void retries_back_off_exponentially_and_use_the_full_spin_time_only_at_maximum_backoff() throws Exception {
-        spinner.learn(false);
+        spinner.recordOutcome(false);
 
         assertThat(on(Thread.ofVirtual(), () -> Stream.generate(this::failNextRetry).limit(6).toList()))
                 .containsExactly(
@@ -43,11 +43,11 @@ class SpinnerTest {
 
     @Test
     void a_success_resets_the_backoff() {
-        spinner.learn(false);
+        spinner.recordOutcome(false);
         failNextRetry();
         failNextRetry();
 
-        spinner.learn(true);
+        spinner.recordOutcome(true);
         exhaust();
 
         assertThat(failNextRetry().waits()).isEqualTo(64);
@@ -64,7 +64,7 @@ class SpinnerTest {
 
     @Test
     void a_platform_thread_spins_eight_times_as_long() throws Exception {
-        spinner.learn(true);
+        spinner.recordOutcome(true);
 
         assertThat(on(Thread.ofPlatform(), spinner::budgetNanos)).isEqualTo(8 * MAX);
     }
@@ -81,7 +81,7 @@ class SpinnerTest {
         List<Integer> budgets = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             budgets.add(spinner.budgetNanos());
-            spinner.learn(false);
+            spinner.recordOutcome(false);
         }
         return budgets;
     }
@@ -90,7 +90,7 @@ class SpinnerTest {
         for (int waits = 1; waits < 10_000; waits++) {
             int nanos = spinner.budgetNanos();
             if (nanos > 0) {
-                spinner.learn(false);
+                spinner.recordOutcome(false);
                 return new Retry(waits, nanos);
             }
         }

@@ -2,7 +2,7 @@ package dev.braid.internal.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.internal.limit.SimulatedService.Measured;
+import dev.braid.internal.limit.SimulatedService.ServiceMeasurement;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ class AdaptiveLimitTest {
         var service = new SimulatedService(limit, capacity, duration);
         service.run(100);
 
-        Measured settled = service.run(400);
+        ServiceMeasurement settled = service.run(400);
 
         assertThat(settled.use()).isGreaterThan(0.9);
         assertThat(settled.meanLimit()).isLessThan(2.5 * capacity);
@@ -48,14 +48,14 @@ class AdaptiveLimitTest {
             String name, int capacity, ToDoubleFunction<Random> duration) {
         var service = new SimulatedService(limit, capacity, duration);
         service.run(100);
-        Measured before = service.run(400);
+        ServiceMeasurement before = service.run(400);
 
         service.setCapacity(capacity / 4);
         service.run(300);
-        Measured slow = service.run(400);
+        ServiceMeasurement slow = service.run(400);
         service.setCapacity(capacity);
         service.run(100);
-        Measured recovered = service.run(400);
+        ServiceMeasurement recovered = service.run(400);
 
         assertThat(slow.use()).isGreaterThan(0.9);
         assertThat(slow.meanLimit()).isLessThan(0.6 * before.meanLimit());

@@ -59,10 +59,10 @@ final class SimulatedService {
      * @param use the fraction of its capacity that was used
      * @param meanLimit the mean limit, sampled whenever an attempt finishes
      */
-    record Measured(double use, double meanLimit) {}
+    record ServiceMeasurement(double use, double meanLimit) {}
 
     /** Runs the simulation for {@code units} of time. */
-    Measured run(double units) {
+    ServiceMeasurement run(double units) {
         double end = now + units;
         double worked = 0;
         double limits = 0;
@@ -78,7 +78,7 @@ final class SimulatedService {
             }
             if (working.element()[0] > end) {
                 now = end;
-                return new Measured(worked / units / capacity, limits / ended);
+                return new ServiceMeasurement(worked / units / capacity, limits / ended);
             }
             int held = held();
             double[] attempt = working.remove();

@@ -43,7 +43,7 @@ class ObserverThrottleTest {
 
     @Test
     void P8_an_unlimited_run_does_not_replace_the_threads_that_an_observer_holds_back() {
-        Simulation.inOrder(0, simulation -> {
+        Simulation.withSchedule(0, simulation -> {
             var observer = new SlowObserver(simulation, ObserverThrottle::holdBackRun);
 
             FanOut.unlimited().withObserver(observer).forEach(TASKS, _ -> {});
@@ -54,7 +54,7 @@ class ObserverThrottleTest {
 
     @Test
     void an_observer_that_is_merely_slow_delays_no_task() {
-        Simulation.inOrder(0, simulation -> {
+        Simulation.withSchedule(0, simulation -> {
             FanOut.unlimited().withObserver(new SlowObserver(simulation, Runnable::run)).forEach(TASKS, _ -> {});
 
             assertThat(simulation.seconds()).isEqualTo(1);

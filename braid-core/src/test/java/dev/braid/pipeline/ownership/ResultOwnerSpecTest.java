@@ -10,7 +10,7 @@ import dev.braid.pipeline.Pipeline;
 import dev.braid.pipeline.Sinks;
 import dev.braid.pipeline.Stages;
 import dev.braid.pipeline.ownership.Ledger.Kind;
-import dev.braid.pipeline.ownership.Line.Injected;
+import dev.braid.pipeline.ownership.LedgerPipeline.Injected;
 import dev.braid.support.Simulation;
 import dev.braid.test.internal.Seeds;
 import java.io.StringWriter;
@@ -107,10 +107,10 @@ class ResultOwnerSpecTest {
     }
 
     private static void check(Scenario scenario, Random random) {
-        Simulation.inOrder(random.nextLong(), _ -> {
+        Simulation.withSchedule(random.nextLong(), _ -> {
             var ledger = new Ledger(scenario.kind);
             CancellableContext context = Context.current().withCancel();
-            Line line = build(scenario, ledger, context).then(ledger::withOuterHandlers);
+            LedgerPipeline line = build(scenario, ledger, context).then(ledger::withOuterHandlers);
             try {
                 context.run(() -> scenario.sink.call().run(line, line.pipeline()));
             } catch (Injected | CancelledException expected) {
@@ -125,15 +125,15 @@ class ResultOwnerSpecTest {
         });
     }
 
-    private static Line build(Scenario scenario, Ledger ledger, CancellableContext context) {
-        Line producer = producer(scenario.ending, ledger, context);
-        UnaryOperator<Line> stages = line -> {
+    private static LedgerPipeline build(Scenario scenario, Ledger ledger, CancellableContext context) {
+        LedgerPipeline producer = producer(scenario.ending, ledger, context);
+        UnaryOperator<LedgerPipeline> stages = line -> {
             for (StageShape stage : scenario.stages) {
                 line = stage.add().apply(line);
             }
             return withEnding(line, scenario.ending);
         };
-        Line both = stages.apply(producer);
+        LedgerPipeline both = stages.apply(producer);
         UnaryOperator<Pipeline<Object>> onPart = part -> stages.apply(producer.with(part)).pipeline();
         Pipeline<Object> results = producer.pipeline();
         return both.with(switch (scenario.nesting) {
@@ -160,13 +160,13 @@ class ResultOwnerSpecTest {
         }
     }
 
-    private static Line producer(Ending ending, Ledger ledger, CancellableContext context) {
+    private static LedgerPipeline producer(Ending ending, Ledger ledger, CancellableContext context) {
         long late = ledger.firstId() + ELEMENTS - 3;
         Pipeline<Long> source = Pipeline.range(ledger.firstId(), ledger.firstId() + ELEMENTS);
         Pipeline<?> failing = source.concat(Pipeline.unfold(0, _ -> {
             throw new Injected("source");
         }));
-        return new Line(ledger, Line.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
+        return new LedgerPipeline(ledger, LedgerPipeline.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
             if (element.equals(late) && ending == Ending.TASK_FAILS) {
                 throw new Injected("task");
             }
@@ -174,7 +174,7 @@ class ResultOwnerSpecTest {
         });
     }
 
-    private static Line withEnding(Line line, Ending ending) {
+    private static LedgerPipeline withEnding(LedgerPipeline line, Ending ending) {
         return switch (ending) {
             case EARLY_STOP -> line.then(in -> in.take(2));
             case LATER_STAGE_FAILS -> line.then(in -> in.peek(each -> {

@@ -9,7 +9,7 @@ import dev.braid.Scope;
 import dev.braid.channel.Channel;
 import dev.braid.channel.ChannelClosedException;
 import dev.braid.pipeline.Pipeline;
-import dev.braid.pipeline.ownership.Line.Injected;
+import dev.braid.pipeline.ownership.LedgerPipeline.Injected;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record SinkShape(String name, Call call) {
 
     interface Call {
-        void run(Line line, Pipeline<Object> pipeline) throws Exception;
+        void run(LedgerPipeline line, Pipeline<Object> pipeline) throws Exception;
     }
 
     private static final FanOut TWO = FanOut.limit(2);
@@ -63,23 +63,23 @@ record SinkShape(String name, Call call) {
                 new SinkShape("publisher", SinkShape::subscribe));
     }
 
-    private static FanOut withHandler(Line line) {
+    private static FanOut withHandler(LedgerPipeline line) {
         return TWO.handlingDiscarded(Object.class, line.ledger()::discardInSink);
     }
 
-    private static void store(Line line, Object element) throws InterruptedException {
+    private static void store(LedgerPipeline line, Object element) throws InterruptedException {
         line.receive(element);
         line.work();
     }
 
-    private static void storeOrThrow(Line line, Object element) throws InterruptedException {
+    private static void storeOrThrow(LedgerPipeline line, Object element) throws InterruptedException {
         store(line, element);
         if (line.sometimes()) {
             throw new Injected("cannot store");
         }
     }
 
-    private static void reduce(Line line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes) throws InterruptedException {
+    private static void reduce(LedgerPipeline line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes) throws InterruptedException {
         Optional<Object> result = in.reduce(policy, (a, b) -> {
             line.receive(List.of(a, b));
             line.work();
@@ -91,7 +91,7 @@ record SinkShape(String name, Call call) {
         result.ifPresent(line::receive);
     }
 
-    private static void into(Line line, Pipeline<Object> in) throws Exception {
+    private static void into(LedgerPipeline line, Pipeline<Object> in) throws Exception {
         Channel<Object> channel = Channel.rendezvous();
         FanOut.unlimited().withoutInterrupts().scopeRun((Scope<Exception> scope) -> {
             scope.forkRun(() -> {
@@ -111,14 +111,14 @@ record SinkShape(String name, Call call) {
         });
     }
 
-    private static void read(Line line, Stream<Object> results, long count) {
+    private static void read(LedgerPipeline line, Stream<Object> results, long count) {
         try (results) {
             results.limit(count).forEach(line::receive);
         }
     }
 
     /** Requests two elements, and cancels the subscription when the pipeline has had time to prefetch a third. */
-    private static void subscribe(Line line, Pipeline<Object> in) throws InterruptedException {
+    private static void subscribe(LedgerPipeline line, Pipeline<Object> in) throws InterruptedException {
         var subscribed = new ArrayList<Flow.Subscription>();
         in.publisher().subscribe(new Flow.Subscriber<>() {
             @Override

@@ -8,7 +8,7 @@ import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.pipeline.Overflow;
 import dev.braid.pipeline.Pipeline;
-import dev.braid.pipeline.ownership.Line.Injected;
+import dev.braid.pipeline.ownership.LedgerPipeline.Injected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param name starts with the name of the stage's method
  */
-record StageShape(String name, UnaryOperator<Line> add) {
+record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
 
     private static final FanOut TWO = FanOut.limit(2);
     private static final String BAD_KEY = "bad key";
@@ -33,7 +33,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
         return all;
     }
 
-    private static StageShape of(String name, BiFunction<Line, Pipeline<Object>, Pipeline<?>> stage) {
+    private static StageShape of(String name, BiFunction<LedgerPipeline, Pipeline<Object>, Pipeline<?>> stage) {
         return new StageShape(name, line -> line.with(stage.apply(line, line.pipeline())));
     }
 
@@ -136,7 +136,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
 
     /** Returns the stages whose key function sometimes throws, combined with the different ways of handling those failures. */
     private static List<StageShape> throwingKeys() {
-        List<Map.Entry<String, BiFunction<Line, Pipeline<Object>, Pipeline<?>>>> stages = List.of(
+        List<Map.Entry<String, BiFunction<LedgerPipeline, Pipeline<Object>, Pipeline<?>>>> stages = List.of(
                 Map.entry("distinct", (line, in) -> in.distinct(_ -> key(line))),
                 Map.entry("parallelPer", (line, in) -> in.parallelPer(_ -> key(line), TWO, each -> each)),
                 Map.entry("batchByWeight", (line, in) -> in.batchByWeight(5, _ -> key(line) % 2)),
@@ -155,20 +155,20 @@ record StageShape(String name, UnaryOperator<Line> add) {
         }
         all.add(of("parallelPer whose key throws, tolerated", (line, in) ->
                 in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
-        all.add(of("distinct whose key throws, to recover", (line, in) -> Line.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
+        all.add(of("distinct whose key throws, to recover", (line, in) -> LedgerPipeline.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
         all.add(of("groupBy whose key throws, dropped", (line, in) ->
                 in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
         return all;
     }
 
-    private static long key(Line line) {
+    private static long key(LedgerPipeline line) {
         if (line.sometimes()) {
             throw new Injected(BAD_KEY);
         }
         return line.ledger().nextCall();
     }
 
-    private static boolean rejects(Line line, Object element) {
+    private static boolean rejects(LedgerPipeline line, Object element) {
         boolean rejects = line.sometimes();
         if (rejects) {
             line.receive(element);
@@ -176,7 +176,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
         return rejects;
     }
 
-    private static void throwSometimes(Line line, Object element) {
+    private static void throwSometimes(LedgerPipeline line, Object element) {
         if (rejects(line, element)) {
             throw new Injected("bad element");
         }

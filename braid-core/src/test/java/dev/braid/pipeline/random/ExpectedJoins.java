@@ -28,7 +28,7 @@ final class ExpectedJoins {
             return Flow.UNKNOWN;
         }
         return switch (joinKind) {
-            case MERGE -> together(one, other);
+            case MERGE -> merge(one, other);
             case CONCAT -> concat(one, other);
             case INTERLEAVE -> interleave(one, other);
             case SORTED -> mergeSorted(one, other);
@@ -36,7 +36,7 @@ final class ExpectedJoins {
         };
     }
 
-    private static Flow together(Flow one, Flow other) {
+    private static Flow merge(Flow one, Flow other) {
         List<List<Item>> strands = new ArrayList<>(one.strands());
         strands.addAll(other.strands());
         Amount beforeEnd = one.beforeEnd() == NONE || other.beforeEnd() == NONE ? NONE
@@ -50,7 +50,7 @@ final class ExpectedJoins {
             return one;
         }
         if (!one.isSingle() || !other.isSingle() || one.beforeEnd() != ALL) {
-            return together(one, other).subset();
+            return merge(one, other).subset();
         }
         List<Item> all = new ArrayList<>(one.items());
         all.addAll(other.items());
@@ -61,13 +61,13 @@ final class ExpectedJoins {
     }
 
     /** Returns whether the flow is deterministic: both its last item and whether it completes or fails are known. */
-    private static boolean isDecided(Flow flow) {
+    private static boolean isDeterministic(Flow flow) {
         return flow.isDense() && !flow.mayStopAnywhere() && (flow.beforeEnd() == NONE || flow.beforeFailure() == NONE);
     }
 
     private static Flow interleave(Flow one, Flow other) {
-        if (!isDecided(one) || !isDecided(other)) {
-            return together(one, other).subset();
+        if (!isDeterministic(one) || !isDeterministic(other)) {
+            return merge(one, other).subset();
         }
         List<Flow> flows = List.of(one, other);
         List<Integer> left = new ArrayList<>(List.of(0, 1));
@@ -91,8 +91,8 @@ final class ExpectedJoins {
     }
 
     private static Flow mergeSorted(Flow one, Flow other) {
-        if (!isDecided(one) || !isDecided(other)) {
-            return together(one, other).subset();
+        if (!isDeterministic(one) || !isDeterministic(other)) {
+            return merge(one, other).subset();
         }
         List<Flow> flows = List.of(one, other);
         Deque<Integer> unread = new ArrayDeque<>(List.of(0, 1));
@@ -135,7 +135,7 @@ final class ExpectedJoins {
             Item left = one.items().get(i);
             Item right = other.items().get(i);
             if (left.isFailed() || right.isFailed()) {
-                all.add(left.isFailed() ? left.after(1) : right.after(1));
+                all.add(left.isFailed() ? left.withAttempts(1) : right.withAttempts(1));
             } else if (!fn.fails(left.value())) {
                 all.add(new Item(fn.combined(left.value(), right.value())));
             } else if (handled) {
@@ -146,7 +146,7 @@ final class ExpectedJoins {
             }
         }
         if (ending == other && other.beforeEnd() != NONE && pairs < one.items().size() && one.items().get(pairs).isFailed()) {
-            all.add(one.items().get(pairs).after(1)); // a failed element must be emitted even though it has no partner
+            all.add(one.items().get(pairs).withAttempts(1)); // a failed element must be emitted even though it has no partner
         }
         Set<String> before = Flow.union(
                 one.mayStopAnywhere() ? one.failures() : Set.of(),

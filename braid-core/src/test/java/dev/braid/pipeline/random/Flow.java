@@ -70,7 +70,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
             return failure != null;
         }
 
-        Item after(int attemptsMade) {
+        Item withAttempts(int attemptsMade) {
             return new Item(value, failure, attemptsMade);
         }
 
@@ -213,7 +213,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
     /**
      * Compares this flow with a run that delivered {@code got} and then completed or threw. Returns a description of the mismatch, if any.
      */
-    Optional<String> fault(List<Integer> got, @Nullable String thrown, boolean stopped) {
+    Optional<String> findMismatch(List<Integer> got, @Nullable String thrown, boolean stopped) {
         if (!known) {
             return Optional.empty();
         }
@@ -240,7 +240,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
             return switch (amount) {
                 case ALL -> got.equals(expected);
                 case PREFIX, NONE -> got.size() <= expected.size() && got.equals(expected.subList(0, got.size()));
-                case SOME -> isWithin(got, expected);
+                case SOME -> isSubsequence(got, expected);
             };
         }
         List<Integer> rest = new ArrayList<>(expected);
@@ -249,11 +249,11 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
                 && (amount != ALL
                         || (rest.isEmpty()
                                 && strands.stream()
-                                        .allMatch(strand -> isWithin(strand.stream().map(Item::value).toList(), got))));
+                                        .allMatch(strand -> isSubsequence(strand.stream().map(Item::value).toList(), got))));
     }
 
     /** Whether {@code some} is a subsequence of {@code all}. */
-    private static boolean isWithin(List<Integer> some, List<Integer> all) {
+    private static boolean isSubsequence(List<Integer> some, List<Integer> all) {
         int at = 0;
         for (Integer one : all) {
             at += at < some.size() && some.get(at).equals(one) ? 1 : 0;

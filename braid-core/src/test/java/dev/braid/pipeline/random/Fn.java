@@ -37,7 +37,7 @@ record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt)
     }
 
     /** Returns the number of initial attempts that fail for an element. */
-    int failsFirst(int value) {
+    int initialFailureCount(int value) {
         return roll(value, 2) % 100 < flaky ? 1 + roll(value, 3) % 3 : 0;
     }
 
@@ -54,7 +54,7 @@ record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt)
         return roll(value, 6) % 16 != 0;
     }
 
-    int among(int value, int choices) {
+    int bucketOf(int value, int choices) {
         return roll(value, 7) % choices;
     }
 

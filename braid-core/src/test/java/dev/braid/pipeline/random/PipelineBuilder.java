@@ -181,7 +181,7 @@ final class PipelineBuilder {
             }
             case Stage.UniformBranches(boolean balance, int n, Fn fn, List<Stage> branch) -> balance
                     ? in.balance(n, start -> branch(start, branch))
-                    : in.groupBy(element -> fn.among(callAndGetValue(fn, element), 4), n, (_, start) -> branch(start, branch));
+                    : in.groupBy(element -> fn.bucketOf(callAndGetValue(fn, element), 4), n, (_, start) -> branch(start, branch));
         };
     }
 
@@ -200,7 +200,7 @@ final class PipelineBuilder {
             case TAKE_WHILE -> in.takeWhile(element -> fn.acceptsMost(callAndGetValue(fn, element)));
             case DROP_WHILE -> in.dropWhile(element -> fn.acceptsMost(callAndGetValue(fn, element)));
             case SCAN -> in.scan(new Element(0), (state, element) -> new Element(fn.combined(state.value(), callAndGetValue(fn, element))));
-            case WEIGHT_BATCH -> in.batchByWeight(5, element -> (long) fn.among(callAndGetValue(fn, element), 4)).flatMap(Pipeline::from);
+            case WEIGHT_BATCH -> in.batchByWeight(5, element -> (long) fn.bucketOf(callAndGetValue(fn, element), 4)).flatMap(Pipeline::from);
             case FLAT_MAP -> in.flatMap(element -> {
                 List<Integer> inner = ReferenceModel.inner(fn, callAndGetValue(fn, element));
                 return Pipeline.using(
@@ -267,7 +267,7 @@ final class PipelineBuilder {
             case INPUT -> in.parallel(policy, element -> new Element(fn.result(callAndGetValue(fn, element))));
             case COMPLETION -> in.parallelUnordered(policy, element -> new Element(fn.result(callAndGetValue(fn, element))));
             case KEY -> in.parallelPer(
-                    element -> fn.among(element.value(), 3), policy, element -> new Element(fn.result(callAndGetValue(fn, element))));
+                    element -> fn.bucketOf(element.value(), 3), policy, element -> new Element(fn.result(callAndGetValue(fn, element))));
         };
     }
 

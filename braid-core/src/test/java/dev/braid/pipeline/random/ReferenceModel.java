@@ -58,7 +58,7 @@ final class ReferenceModel {
 
     private static Function<Item, Step> values(Fn fn, boolean handled, Function<Integer, List<Integer>> function) {
         return item -> item.isFailed()
-                ? Step.of(item.after(1))
+                ? Step.of(item.withAttempts(1))
                 : fn.fails(item.value())
                         ? Step.failing(fn.tag(item.value()), handled)
                         : new Step(function.apply(item.value()).stream().map(Item::new).toList(), null);
@@ -66,7 +66,7 @@ final class ReferenceModel {
 
     /** Returns the values that a flatMap stage produces for an element. */
     static List<Integer> inner(Fn fn, int value) {
-        return IntStream.range(0, fn.among(value, 4)).mapToObj(i -> fn.result(value) + i).toList();
+        return IntStream.range(0, fn.bucketOf(value, 4)).mapToObj(i -> fn.result(value) + i).toList();
     }
 
     private static Flow flowOfEach(Stage.Each stage, Flow in, boolean handled) {
@@ -139,7 +139,7 @@ final class ReferenceModel {
         Set<String> failing = new HashSet<>();
         Function<Item, Step> function = item -> {
             if (item.isFailed()) {
-                return Step.of(item.after(1));
+                return Step.of(item.withAttempts(1));
             }
             Item result = result(stage, item.value());
             String failure = result.failure();
@@ -172,7 +172,7 @@ final class ReferenceModel {
             for (int key = 0; key < 3; key++) {
                 int wanted = key;
                 byKey.add(strand.stream()
-                        .filter(item -> stage.fn().among(item.value(), 3) == wanted)
+                        .filter(item -> stage.fn().bucketOf(item.value(), 3) == wanted)
                         .flatMap(item -> function.apply(item).items().stream())
                         .toList());
             }
@@ -186,7 +186,7 @@ final class ReferenceModel {
         if (stage.timeoutMillis() > 0 && fn.millis(value) > stage.timeoutMillis()) {
             return new Item(0, "timeout", stage.attempts());
         }
-        int failsFirst = fn.failsFirst(value);
+        int failsFirst = fn.initialFailureCount(value);
         return fn.fails(value) || failsFirst >= stage.attempts()
                 ? new Item(0, fn.tag(value), stage.attempts())
                 : new Item(fn.result(value), null, failsFirst + 1);
@@ -207,7 +207,7 @@ final class ReferenceModel {
      * Returns the flow after the branches have joined. If their input fails, they deliver the elements that they already have before the
      * failure is thrown.
      */
-    private static Flow flowBehindBranches(Flow in, Flow joined, boolean early) {
+    private static Flow flowAfterJoin(Flow in, Flow joined, boolean early) {
         if (!joined.known() || in.failures().isEmpty()) {
             return joined;
         }
@@ -229,7 +229,7 @@ final class ReferenceModel {
                 split.fn(),
                 handled);
         boolean early = split.joinKind() == Graph.JoinKind.ZIP || endsEarly(split.first()) || endsEarly(split.second());
-        Flow flow = flowBehindBranches(routed, joined, early);
+        Flow flow = flowAfterJoin(routed, joined, early);
         boolean mayBeStuck = split.joinKind() != Graph.JoinKind.MERGE && in.items().size() > 256;
         if (!mayBeStuck || !flow.known()) {
             return flow;
@@ -250,7 +250,7 @@ final class ReferenceModel {
     private static Flow flowOfBranches(Stage.UniformBranches branches, Flow in, boolean handled) {
         Fn fn = branches.fn();
         if (branches.balance()) {
-            return flowBehindBranches(in, flowThrough(branches.branch(), in.withoutFailures().shuffled(), handled), false);
+            return flowAfterJoin(in, flowThrough(branches.branch(), in.withoutFailures().shuffled(), handled), false);
         }
         Flow routed = in.each(values(fn, handled, List::of));
         Flow passing = routed.withoutFailures();
@@ -260,18 +260,18 @@ final class ReferenceModel {
         if (keepsOrder) {
             for (int i = 0; i < 4; i++) {
                 int key = i;
-                groups.set(i, clean.items().stream().filter(item -> fn.among(item.value(), 4) == key).toList());
+                groups.set(i, clean.items().stream().filter(item -> fn.bucketOf(item.value(), 4) == key).toList());
             }
         }
         Flow grouped = keepsOrder
                 ? clean.with(groups).withAmounts(clean.beforeEnd().unordered(), NONE, Set.of())
                 : clean.shuffled();
-        Flow failed = passing.each(item -> item.isFailed() ? Step.of(item.after(1)) : Step.of()).shuffled();
+        Flow failed = passing.each(item -> item.isFailed() ? Step.of(item.withAttempts(1)) : Step.of()).shuffled();
         Flow joined = flowThrough(branches.branch(), grouped, handled);
         Flow withFailed = failed.items().isEmpty()
                 ? joined
                 : ExpectedJoins.join(Graph.JoinKind.MERGE, joined, failed, fn, handled);
-        return flowBehindBranches(routed, withFailed, false);
+        return flowAfterJoin(routed, withFailed, false);
     }
 
     /** Stages whose result for an element depends on the elements before it. */
@@ -363,13 +363,13 @@ final class ReferenceModel {
             boolean[] through = new boolean[1];
             return item -> {
                 if (item.isFailed()) {
-                    return Step.of(item.after(1));
+                    return Step.of(item.withAttempts(1));
                 }
                 if (!through[0] && fn.fails(item.value())) {
                     return Step.failing(fn.tag(item.value()), handled);
                 }
                 through[0] |= !fn.acceptsMost(item.value());
-                return through[0] ? Step.of(item.after(1)) : Step.of();
+                return through[0] ? Step.of(item.withAttempts(1)) : Step.of();
             };
         }
 
@@ -377,7 +377,7 @@ final class ReferenceModel {
             int[] state = new int[1];
             return item -> {
                 if (item.isFailed()) {
-                    return Step.of(item.after(1));
+                    return Step.of(item.withAttempts(1));
                 }
                 if (fn.fails(item.value())) {
                     return Step.failing(fn.tag(item.value()), handled);

@@ -61,7 +61,7 @@ final class RunMonitor {
         maxRunning.merge(fn.id(), running.merge(fn.id(), 1, Integer::sum), Math::max);
         try {
             sleep(fn, fn.millis(value));
-            if (fn.fails(value) || times <= fn.failsFirst(value)) {
+            if (fn.fails(value) || times <= fn.initialFailureCount(value)) {
                 throw InjectedFailure.of(fn.tag(value));
             }
         } finally {

@@ -158,7 +158,7 @@ final class ScenarioRunner {
                 ? flow.withAmounts(flow.beforeEnd(), flow.beforeFailure().atMost(Flow.Amount.PREFIX), flow.failures())
                 : flow;
         if (!(thrown == null && sink.isCountedOnly())) {
-            comparable.fault(sink.received(), tag, cancelled)
+            comparable.findMismatch(sink.received(), tag, cancelled)
                     .ifPresent(fault -> monitor.addViolation(fault + (thrown == null ? "" : "; thrown: " + thrown)));
         }
         sink.fault(flow, thrown).ifPresent(monitor::addViolation);

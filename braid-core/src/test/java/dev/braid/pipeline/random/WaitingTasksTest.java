@@ -41,7 +41,7 @@ class WaitingTasksTest {
     private static void runPipelines(UnaryOperator<FanOut> kind) {
         for (int seed = 1; seed <= PIPELINES; seed++) {
             Random random = new Random(seed);
-            Simulation.inOrder(seed, _ -> {
+            Simulation.withSchedule(seed, _ -> {
                 List<CountDownLatch> received = latches();
                 List<String> stages = new ArrayList<>();
                 Pipeline<Integer> pipeline = pipeline(random, kind, received, stages);

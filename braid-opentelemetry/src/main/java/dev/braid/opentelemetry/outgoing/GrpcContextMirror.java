@@ -46,7 +46,7 @@ final class GrpcContextMirror implements Snapshot {
     private final BooleanSupplier finishIfRpcCancelled;
 
     /** Registered only while tasks run, so that listeners do not accumulate during a streaming RPC. */
-    private final Context.CancellationListener listener = _ -> followSource();
+    private final Context.CancellationListener listener = _ -> propagateSourceCancellation();
 
     /**
      * The number of tasks that are using the mirror. A task increments the count before it checks whether the source is cancelled, and a
@@ -115,10 +115,10 @@ final class GrpcContextMirror implements Snapshot {
 
     private void leave() {
         tasks.decrementAndGet();
-        followSource();
+        propagateSourceCancellation();
     }
 
-    private void followSource() {
+    private void propagateSourceCancellation() {
         if (source.isCancelled() && !finishIfRpcCancelled.getAsBoolean()) {
             cancelWithSource();
         }

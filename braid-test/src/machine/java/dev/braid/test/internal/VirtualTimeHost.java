@@ -30,9 +30,9 @@ public final class VirtualTimeHost implements Host {
     private static final long[] WORK_NANOS = {0, 0, 40_000, 200_000, 3_000_000};
 
     /** One in this many seeds produces a quick host, on which tasks almost always appear to take no time. */
-    private static final int QUICK = 4;
+    private static final int QUICK_HOST_ONE_IN = 4;
 
-    private static final int HARDLY_EVER = 1_000;
+    private static final int SLOW_WORK_ONE_IN = 1_000;
 
     private final DeterministicScheduler scheduler;
     private final Random random;
@@ -74,7 +74,7 @@ public final class VirtualTimeHost implements Host {
     public VirtualTimeHost(long seed) {
         this.scheduler = new DeterministicScheduler(seed);
         this.random = new Random(seed);
-        this.quick = seed % QUICK == QUICK - 1;
+        this.quick = seed % QUICK_HOST_ONE_IN == QUICK_HOST_ONE_IN - 1;
     }
 
     /** Creates the unstarted thread that runs {@code caller}. Pass this thread to {@link #run}. */
@@ -92,7 +92,7 @@ public final class VirtualTimeHost implements Host {
         caller.start();
         long steps = 0;
         while (scheduler.runOne()
-                || scheduler.awaitReturning()
+                || scheduler.awaitResumingThread()
                 || (caller.isAlive() && (advance() || scheduler.awaitTimed()))) {
             if (++steps > maxSteps) {
                 return false;
@@ -257,7 +257,7 @@ public final class VirtualTimeHost implements Host {
      */
     @Override
     public long workNanos() {
-        if (!quick || scheduler.choose(HARDLY_EVER) == 0) {
+        if (!quick || scheduler.choose(SLOW_WORK_ONE_IN) == 0) {
             workNanos += WORK_NANOS[scheduler.choose(WORK_NANOS.length)];
         }
         return workNanos;

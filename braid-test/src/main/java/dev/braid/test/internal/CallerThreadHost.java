@@ -23,18 +23,18 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
      * The number of consecutive checks that must find the caller blocked before a deadlock is reported. Counting checks instead of
      * measuring time avoids false alarms when a debugger suspends all threads.
      */
-    private static final int LOOKS = 100;
+    private static final int CHECKS_BEFORE_DEADLOCK = 100;
 
     private final ThreadLocal<TaskCarrier> carriers = ThreadLocal.withInitial(TaskCarrier::new);
     private final TaskCarrier caller = carriers.get();
-    private final TimerChain looks = new TimerChain();
+    private final TimerChain checkTimer = new TimerChain();
     private final long interval;
 
     /** The number of pending timers, any of which could wake the caller. Updated by any thread. */
     private final AtomicInteger timers = new AtomicInteger();
 
     /** The number of consecutive checks that have found the caller blocked. Accessed only by the timer thread. */
-    private int waits;
+    private int blockedChecks;
 
     /** The error for the first deadlock that was detected. Written by the timer thread. */
     private volatile Optional<AssertionError> deadlock = Optional.empty();
@@ -46,14 +46,14 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
      */
     public CallerThreadHost(Host delegate, Duration patience) {
         super(delegate);
-        this.interval = patience.toNanos() / LOOKS;
-        looks.schedule(SystemHost.INSTANCE, interval, this::look);
+        this.interval = patience.toNanos() / CHECKS_BEFORE_DEADLOCK;
+        checkTimer.schedule(SystemHost.INSTANCE, interval, this::checkForDeadlock);
     }
 
-    private void look() {
-        waits = timers.get() == 0 && caller.isDeadlocked() ? waits + 1 : 0;
-        if (waits == LOOKS) {
-            waits = 0;
+    private void checkForDeadlock() {
+        blockedChecks = timers.get() == 0 && caller.isDeadlocked() ? blockedChecks + 1 : 0;
+        if (blockedChecks == CHECKS_BEFORE_DEADLOCK) {
+            blockedChecks = 0;
             if (deadlock.isEmpty()) {
                 deadlock = Optional.of(new AssertionError("caller thread: a task is blocked, possibly on other tasks that cannot start"
                         + " because all tasks run sequentially on this thread; use VirtualTime to test tasks that wait for each other:\n"
@@ -61,7 +61,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
             }
             caller.thread().interrupt();
         }
-        looks.schedule(SystemHost.INSTANCE, interval, this::look);
+        checkTimer.schedule(SystemHost.INSTANCE, interval, this::checkForDeadlock);
     }
 
     /** Returns the error for the first deadlock that was detected, if any. */
@@ -72,7 +72,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
     /** Stops checking for deadlocks. */
     @Override
     public void close() {
-        looks.close();
+        checkTimer.close();
     }
 
     @Override

@@ -37,7 +37,7 @@ class ClusterSerializationTest {
     private record Job(String name, Connection connection) implements Serializable {}
 
     /** An engine that throws if anything is sent through it. */
-    private static final class NoEngine extends Engine {
+    private static final class SendForbiddenEngine extends Engine {
 
         @Override
         protected List<String> members() {
@@ -60,14 +60,14 @@ class ClusterSerializationTest {
     void a_function_that_captures_an_unserializable_object_is_rejected() {
         var connection = new Connection();
 
-        assertRejected(() -> CALLS.on(new NoEngine()).map(List.of(1), _ -> connection.hashCode()))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).map(List.of(1), _ -> connection.hashCode()))
                 .hasMessageContaining(Connection.class.getName())
                 .hasMessageContaining("the function in " + getClass().getName());
     }
 
     @VirtualTimeTest
     void a_function_that_captures_an_unserializable_enclosing_instance_is_rejected_with_its_class_name() {
-        assertRejected(() -> CALLS.on(new NoEngine()).forEach(List.of(1), number -> instanceMethod(number)))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).forEach(List.of(1), number -> instanceMethod(number)))
                 .hasMessageContaining(getClass().getName() + " is not serializable");
     }
 
@@ -79,7 +79,7 @@ class ClusterSerializationTest {
     void the_error_for_an_unserializable_element_identifies_the_field() {
         List<Job> jobs = List.of(new Job("a", new Connection()));
 
-        assertRejected(() -> CALLS.on(new NoEngine()).map(jobs, Job::name))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).map(jobs, Job::name))
                 .hasMessageContaining("calls/0")
                 .hasMessageContaining(Connection.class.getName())
                 .hasMessageContaining("the field connection of " + Job.class.getName());
@@ -89,7 +89,7 @@ class ClusterSerializationTest {
     void an_unserializable_object_is_detected_inside_nested_collections() {
         List<Object> nested = List.of("a", List.of(Map.of("key", Optional.of(new Connection()))));
 
-        assertRejected(() -> CALLS.on(new NoEngine()).outcomes(nested, Object::toString))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).outcomes(nested, Object::toString))
                 .hasMessageContaining("calls/1")
                 .hasMessageContaining(Connection.class.getName() + " is not serializable");
     }
@@ -98,27 +98,27 @@ class ClusterSerializationTest {
     void the_values_of_an_input_map_must_be_serializable_but_its_keys_need_not_be() throws Exception {
         var key = new Connection();
 
-        assertRejected(() -> CALLS.on(new NoEngine()).map(Map.of("a", new Connection()), Object::hashCode))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).map(Map.of("a", new Connection()), Object::hashCode))
                 .hasMessageContaining(Connection.class.getName());
         assertThat(CALLS.on(TestCluster.of("a")).map(Map.of(key, 1), number -> number + 1)).containsEntry(key, 2);
     }
 
     @VirtualTimeTest
     void stream_rejects_an_unserializable_element_before_the_first_read() {
-        assertRejected(() -> CALLS.on(new NoEngine()).stream(List.of(new Connection()), _ -> 1))
+        assertRejected(() -> CALLS.on(new SendForbiddenEngine()).stream(List.of(new Connection()), _ -> 1))
                 .hasMessageContaining(Connection.class.getName());
     }
 
     @VirtualTimeTest
     void an_unserializable_scoped_value_is_rejected() {
         assertRejected(() -> ScopedValue.where(USER, new Connection())
-                        .call(() -> CALLS.on(new NoEngine()).withScopedValue(() -> USER).map(List.of(1), number -> number)))
+                        .call(() -> CALLS.on(new SendForbiddenEngine()).withScopedValue(() -> USER).map(List.of(1), number -> number)))
                 .hasMessageContaining(Connection.class.getName());
     }
 
     @VirtualTimeTest
     void withScopedValues_is_rejected_with_advice_to_use_withScopedValue_on_the_remote_policy() {
-        assertRejected(() -> CALLS.withScopedValues(USER).on(new NoEngine()).map(List.of(1), number -> number))
+        assertRejected(() -> CALLS.withScopedValues(USER).on(new SendForbiddenEngine()).map(List.of(1), number -> number))
                 .hasMessageContaining("on(engine).withScopedValue(");
     }
 
@@ -136,7 +136,7 @@ class ClusterSerializationTest {
             }
         };
 
-        assertRejected(() -> CALLS.withPropagator(propagator).on(new NoEngine()).map(List.of(1), number -> number))
+        assertRejected(() -> CALLS.withPropagator(propagator).on(new SendForbiddenEngine()).map(List.of(1), number -> number))
                 .hasMessageContaining("the language")
                 .hasMessageContaining("Serializable");
     }
@@ -149,7 +149,7 @@ class ClusterSerializationTest {
             return Propagator.Restore.NOTHING;
         };
 
-        assertRejected(() -> CALLS.withPropagator(propagator).on(new NoEngine()).map(List.of(1), number -> number))
+        assertRejected(() -> CALLS.withPropagator(propagator).on(new SendForbiddenEngine()).map(List.of(1), number -> number))
                 .hasMessageContaining(Connection.class.getName());
     }
 

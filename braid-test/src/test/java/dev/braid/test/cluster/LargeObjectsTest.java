@@ -66,7 +66,7 @@ class LargeObjectsTest {
     }
 
     /** Transfers {@code size} bytes in one direction, and returns their hash as computed by the receiver. */
-    private static int carry(Engine engine, Place place, int size) throws InterruptedException {
+    private static int transfer(Engine engine, Place place, int size) throws InterruptedException {
         byte[] bytes = bytes(size);
         RemoteFanOut calls = CALLS.on(engine);
         return switch (place) {
@@ -98,7 +98,7 @@ class LargeObjectsTest {
                 cluster.slow("a", bytesPerSecond);
 
                 List<String> log = LogLines.record(
-                        () -> assertThat(carry(cluster, place, 20 * bytesPerSecond)).isEqualTo(Arrays.hashCode(bytes(20 * bytesPerSecond))));
+                        () -> assertThat(transfer(cluster, place, 20 * bytesPerSecond)).isEqualTo(Arrays.hashCode(bytes(20 * bytesPerSecond))));
 
                 assertThat(log).isEmpty();
                 assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(20), ofSeconds(21));
@@ -114,7 +114,7 @@ class LargeObjectsTest {
             schedule.run(() -> {
                 int size = MEGABYTE + (int) (schedule.seed() % 3); // some seeds give an exact multiple of the chunk size
 
-                assertThat(carry(new LossyEngine(schedule.seed(), 10), place, size)).isEqualTo(Arrays.hashCode(bytes(size)));
+                assertThat(transfer(new LossyEngine(schedule.seed(), 10), place, size)).isEqualTo(Arrays.hashCode(bytes(size)));
                 Context.sleep(ofSeconds(2)); // lets in-flight messages arrive
             });
         }
@@ -127,11 +127,11 @@ class LargeObjectsTest {
             TestCluster cluster = TestCluster.of("a");
             cluster.slow("a", MEGABYTE);
 
-            assertThatThrownBy(() -> FanOut.unlimited().withTimeout(ofSeconds(1)).forEach(numbers(3), _ -> carry(cluster, place, 5 * MEGABYTE)))
+            assertThatThrownBy(() -> FanOut.unlimited().withTimeout(ofSeconds(1)).forEach(numbers(3), _ -> transfer(cluster, place, 5 * MEGABYTE)))
                     .isInstanceOf(DeadlineExceededException.class);
 
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
-            assertThat(carry(cluster, place, MEGABYTE)).isEqualTo(Arrays.hashCode(bytes(MEGABYTE)));
+            assertThat(transfer(cluster, place, MEGABYTE)).isEqualTo(Arrays.hashCode(bytes(MEGABYTE)));
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
             Context.sleep(ofSeconds(1)); // lets in-flight messages arrive
         });
@@ -166,7 +166,7 @@ class LargeObjectsTest {
             return server.answer(request);
         });
 
-        carry(engine, Place.RESULT, 20 * MEGABYTE);
+        transfer(engine, Place.RESULT, 20 * MEGABYTE);
 
         assertThat(depths.getMax()).isLessThan(200);
     }

@@ -58,7 +58,7 @@ class LoadBalancingTest {
         Members.start(cluster, "idle", MemberProfile.ofSlots(2));
         BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withTag("busy").map(nCopies(8, 5_000), LoadBalancingTest::work));
         Context.sleep(ofSeconds(1));
-        callOneByOne(cluster, 1); // a warm-up call, in which this caller first contacts the members
+        callOneByOne(cluster, 1); // a warmup call, in which this caller first contacts the members
 
         assertThat(callOneByOne(cluster, 10)).containsOnly("idle");
         assertThat(callOneByOne(cluster, 60).subList(50, 60)).containsOnly("m0", "m1", "m2", "m3", "idle");

@@ -21,10 +21,10 @@ class PlacementGridTest {
                 new Workload("slow member (5x)", 8, 8, 8, 8).slowFactor(5),
                 new Workload("joining 4, then 32", 4, 32).joinAt(5),
                 new Workload("stragglers, hedged", 8, 8, 8, 8).stragglers(0.05).hedge(2),
-                new Workload("stragglers, hedged, 32+2", 32, 2).stragglers(0.1).hedge(2).allowed(1.68),
+                new Workload("stragglers, hedged, 32+2", 32, 2).stragglers(0.1).hedge(2).maxSlowdown(1.68),
                 new Workload("flaky 20%, 4x8", 8, 8, 8, 8).flaky(0.2),
                 new Workload("flaky 20%, 64+2", 64, 2).flaky(0.2).tasks(800),
-                new Workload("flaky 20%, 64+2+2+2", 64, 2, 2, 2).flaky(0.2).tasks(800).allowed(2.7),
+                new Workload("flaky 20%, 64+2+2+2", 64, 2, 2, 2).flaky(0.2).tasks(800).maxSlowdown(2.7),
                 new Workload("flaky 20%, 32+4", 32, 4).flaky(0.2),
                 new Workload("flaky 20%, 64+2, two retries", 64, 2).flaky(0.2).tasks(800).retries(2),
                 new Workload("flaky 20%, 8+8, one 10x slow", 8, 8).flaky(0.2).slowFactor(10),
@@ -53,7 +53,7 @@ class PlacementGridTest {
         Workload.Result result = workload.run();
 
         assertThat(result.failed()).isZero();
-        assertThat(result.slowdown()).isLessThanOrEqualTo(workload.allowed);
+        assertThat(result.slowdown()).isLessThanOrEqualTo(workload.maxSlowdown);
     }
 
     /** Pairs each workload with its baseline: the number of tasks that fail if every task keeps its slot during its backoff. */

@@ -75,7 +75,7 @@ class SharedLimitTest {
     @VirtualTimeTest(schedules = 5)
     void joining_members_do_not_delay_tasks_if_the_same_member_keeps_enforcing_the_limit() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
-        List<String> others = numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::leavesLimitAtA).limit(5).toList();
+        List<String> others = numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::limitStaysOnMemberA).limit(5).toList();
         Thread joins = BackgroundThread.start(() -> {
             for (String member : others) {
                 Context.sleep(ofMillis(300));
@@ -94,7 +94,7 @@ class SharedLimitTest {
      * Returns whether "a" still enforces the shared limit after {@code member} joins. The member that enforces a limit is chosen by the
      * same hashing as the owner of a key, so {@code groupByOwner} can predict it.
      */
-    private static boolean leavesLimitAtA(String member) {
+    private static boolean limitStaysOnMemberA(String member) {
         return TestCluster.of("a", member).groupByOwner(List.of("the shared limit api")).containsKey("a");
     }
 

@@ -58,7 +58,7 @@ final class Workload {
     private int admitted = Integer.MAX_VALUE; // the number of concurrent attempts that the service accepts after the first 2 s
     private int inService;
     private IntUnaryOperator key;
-    double allowed = 1.5; // the maximum ratio of the actual duration to the ideal duration
+    double maxSlowdown = 1.5; // the maximum ratio of the actual duration to the ideal duration
 
     Workload(String name, int... slots) {
         this.name = name;
@@ -150,8 +150,8 @@ final class Workload {
         return this;
     }
 
-    Workload allowed(double value) {
-        allowed = value;
+    Workload maxSlowdown(double value) {
+        maxSlowdown = value;
         return this;
     }
 

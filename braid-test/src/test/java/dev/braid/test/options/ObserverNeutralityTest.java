@@ -38,7 +38,7 @@ class ObserverNeutralityTest {
     /** The options whose standard probes are skipped here, because they already include an observer. */
     private static final Set<String> OBSERVED = Set.of("withObserver", "withTaskNames", "withGrace");
 
-    private static final List<Probe> MORE_PROBES = List.of(
+    private static final List<OptionScenario> MORE_PROBES = List.of(
             probe("withTaskNames", policy -> policy.withTaskNames(Item::number)),
             probe("withGrace", policy -> policy.withTimeout(ofSeconds(2)).withGrace(ofSeconds(1))),
             probe("an expiring task timeout", policy -> policy.withTaskTimeout(ofSeconds(1))),
@@ -70,19 +70,19 @@ class ObserverNeutralityTest {
                 .onRetry((_, outcome, _) -> recordCall("onRetry " + outcome));
     }
 
-    private static Probe probe(String name, TaskFunction<FanOut, FanOut, Exception> setOption) {
-        return new Probe(name, Workload.FLAKY, FanOut.unlimited(), setOption);
+    private static OptionScenario probe(String name, TaskFunction<FanOut, FanOut, Exception> setOption) {
+        return new OptionScenario(name, Workload.FLAKY, FanOut.unlimited(), setOption);
     }
 
     /** Builds the probe's policy and then adds the retry rule and the discard action, unless the probe sets its own. */
-    private static FanOut policy(Probe probe) throws Exception {
+    private static FanOut policy(OptionScenario probe) throws Exception {
         FanOut policy = probe.setOption().apply(probe.base().withRetry(RETRY));
         FanOut retrying = MORE_PROBES.contains(probe) ? policy : policy.withRetry(RETRY);
         return probe.option().endsWith("Discarded") ? retrying : retrying.handlingDiscarded(Result.class, Result::close);
     }
 
-    static Stream<Probe> probes() {
-        return Stream.concat(Probe.ALL.stream().filter(probe -> !OBSERVED.contains(probe.option())), MORE_PROBES.stream());
+    static Stream<OptionScenario> probes() {
+        return Stream.concat(OptionScenario.ALL.stream().filter(probe -> !OBSERVED.contains(probe.option())), MORE_PROBES.stream());
     }
 
     static Stream<Arguments> cells() {
@@ -91,7 +91,7 @@ class ObserverNeutralityTest {
 
     @ParameterizedTest(name = "{0} in {1}")
     @MethodSource("cells")
-    void an_observer_changes_neither_the_calls_to_user_code_nor_the_result(Probe probe, Form form) throws Exception {
+    void an_observer_changes_neither_the_calls_to_user_code_nor_the_result(OptionScenario probe, Form form) throws Exception {
         List<String> without = Trial.callsOf(form, probe, () -> policy(probe));
         List<String> with = Trial.callsOf(form, probe, () -> policy(probe).withObserver(OBSERVER));
 
@@ -100,7 +100,7 @@ class ObserverNeutralityTest {
 
     @ParameterizedTest
     @MethodSource("probes")
-    void an_observer_of_a_pipeline_does_not_affect_an_unobserved_stage(Probe probe) throws Exception {
+    void an_observer_of_a_pipeline_does_not_affect_an_unobserved_stage(OptionScenario probe) throws Exception {
         List<String> without = Trial.callsOf(stageUnder(FanOut.unlimited()), probe, () -> policy(probe));
         List<String> with = Trial.callsOf(stageUnder(FanOut.unlimited().withObserver(OBSERVER)), probe, () -> policy(probe));
 

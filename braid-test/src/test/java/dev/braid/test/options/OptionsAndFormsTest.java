@@ -87,7 +87,7 @@ class OptionsAndFormsTest {
         Set<String> options = methodsOfFanOut(method -> method.getReturnType() == FanOut.class);
 
         assertThat(TABLE.keySet()).extracting(Cell::option).hasSameElementsAs(options);
-        assertThat(Stream.concat(Probe.ALL.stream().map(Probe::option), Stream.of(SHORTHAND))).hasSameElementsAs(options);
+        assertThat(Stream.concat(OptionScenario.ALL.stream().map(OptionScenario::option), Stream.of(SHORTHAND))).hasSameElementsAs(options);
     }
 
     @Test
@@ -100,7 +100,7 @@ class OptionsAndFormsTest {
     }
 
     static Stream<Arguments> cells() {
-        return Probe.ALL.stream().map(Probe::option).distinct().flatMap(option -> Form.ALL.stream().map(form -> Arguments.of(option, form)));
+        return OptionScenario.ALL.stream().map(OptionScenario::option).distinct().flatMap(option -> Form.ALL.stream().map(form -> Arguments.of(option, form)));
     }
 
     @ParameterizedTest(name = "{0} in {1}")
@@ -113,7 +113,7 @@ class OptionsAndFormsTest {
         Set<String> without = Set.of();
         Set<String> with = Set.of();
         Effect observed = Effect.NONE;
-        for (Probe probe : Probe.ALL) {
+        for (OptionScenario probe : OptionScenario.ALL) {
             if (probe.option().equals(option) && observed == Effect.NONE) {
                 without = Trial.run(form, probe, probe::base);
                 with = Trial.run(form, probe, () -> probe.setOption().apply(probe.base()));

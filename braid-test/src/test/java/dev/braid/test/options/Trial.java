@@ -83,18 +83,18 @@ final class Trial {
     }
 
     /** Runs a form under the policy that {@code policy} creates, and returns the recorded events. */
-    static Set<String> run(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+    static Set<String> run(Form form, OptionScenario probe, TaskCallable<FanOut, ?> policy) throws Exception {
         return play(probe.workload(), form, probe, policy).notes;
     }
 
     /**
      * Runs flaky tasks in a form. Returns the calls to user code and the values that the caller received, sorted and including duplicates.
      */
-    static List<String> callsOf(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+    static List<String> callsOf(Form form, OptionScenario probe, TaskCallable<FanOut, ?> policy) throws Exception {
         return play(Workload.FLAKY, form, probe, policy).calls.stream().sorted().toList();
     }
 
-    private static Trial play(Workload workload, Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+    private static Trial play(Workload workload, Form form, OptionScenario probe, TaskCallable<FanOut, ?> policy) throws Exception {
         var trial = new Trial(workload);
         CURRENT.set(trial);
         VirtualTime.withSeed(1).run(() -> {

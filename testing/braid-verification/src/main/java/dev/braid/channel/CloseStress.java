@@ -26,7 +26,7 @@ public final class CloseStress {
     /** Races a close against a send to a buffer that has free space. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and available after the close, or neither")
-    @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received alalthough the send threw, or received too late")
+    @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received although the send threw, or received too late")
     @State
     public static class CloseAgainstSend extends ClosingChannel {
         private final Channel<Integer> channel = Channel.buffered(1);

@@ -39,7 +39,7 @@ public final class DeferredSignal {
     }
 
     /** Returns whether a signal or an exception has been deferred. */
-    public boolean isWaiting() {
+    public boolean isPending() {
         return deferred != null;
     }
 

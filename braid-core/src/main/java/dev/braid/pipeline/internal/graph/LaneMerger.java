@@ -267,7 +267,7 @@ public final class LaneMerger {
     }
 
     /** Like {@link #next(long)}, but the deadlock detector sees the wait. */
-    @Nullable Object nextWhileHeldBack(long nanos) throws Exception {
+    @Nullable Object nextUnderBackpressure(long nanos) throws Exception {
         opening.segment().enterWait(new Wait(this::isReady, this::writers, null));
         try {
             if (!gate.await(this::isReady, nanos)) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>return it, either as it is or as the input of a {@linkplain Signal#failed failed element},
  * <li>{@linkplain #lend lend} it to a function, and then {@linkplain #passOn pass on} what the function returns,
- * <li>{@linkplain #show show} it to a predicate or a consumer, and then {@linkplain #takeBack take it back} or release it,
+ * <li>{@linkplain #lendForInspection show} it to a predicate or a consumer, and then {@linkplain #takeBack take it back} or release it,
  * <li>let user code {@linkplain #receive receive} it,
  * <li>{@linkplain #release release} it. A stage does that for the elements that it still holds when it is
  *     {@linkplain PipelineCloser#release closed}.
@@ -61,7 +61,7 @@ public final class Ownership {
      * Returns the argument to pass to a predicate or consumer. The element then counts as received by user code, unless the stage calls
      * {@link #takeBack}.
      */
-    public static Object show(Object element) {
+    public static Object lendForInspection(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.lend();
             return tracked.wrapped();
@@ -69,7 +69,7 @@ public final class Ownership {
         return element;
     }
 
-    /** Undoes {@link #lend} or {@link #show} for an element that continues downstream unchanged, and returns the element. */
+    /** Undoes {@link #lend} or {@link #lendForInspection} for an element that continues downstream unchanged, and returns the element. */
     public static Object takeBack(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.takeBack();

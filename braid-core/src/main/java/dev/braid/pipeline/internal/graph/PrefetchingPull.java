@@ -32,8 +32,8 @@ public class PrefetchingPull extends Pull {
     }
 
     /** Like {@link #take(long)}, but for a reader that would wait again after a timeout. The deadlock detector counts it as waiting. */
-    protected final @Nullable Object takeWhileHeldBack(long nanos) throws Exception {
-        return merger.nextWhileHeldBack(nanos);
+    protected final @Nullable Object takeUnderBackpressure(long nanos) throws Exception {
+        return merger.nextUnderBackpressure(nanos);
     }
 
     /** Returns the segments from which the next element can come. */

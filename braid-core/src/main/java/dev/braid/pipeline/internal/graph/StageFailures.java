@@ -26,7 +26,7 @@ public final class StageFailures {
     }
 
     /** Returns whether {@code thrown} merely reports that the calling code has been cancelled. */
-    public static boolean isCausedByCancel(Throwable thrown) {
+    public static boolean isCausedByCancellation(Throwable thrown) {
         return (thrown instanceof InterruptedException
                         || thrown instanceof CancelledException
                         || thrown instanceof DeadlineExceededException)

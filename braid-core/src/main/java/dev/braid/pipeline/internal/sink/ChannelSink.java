@@ -35,7 +35,7 @@ public final class ChannelSink {
         Sender<Object> any = (Sender<Object>) out;
         pull.pushTo(element -> {
             try {
-                any.send(Ownership.show(element));
+                any.send(Ownership.lendForInspection(element));
             } catch (Throwable t) {
                 Ownership.takeBack(element); // nothing was sent
                 throw t;

@@ -1,7 +1,7 @@
 package dev.braid.pipeline.internal.sink;
 
 import dev.braid.internal.context.Failures;
-import dev.braid.internal.stream.ReaderForm;
+import dev.braid.internal.stream.ReaderKind;
 import dev.braid.internal.stream.ResultSource;
 import dev.braid.internal.stream.ResultSpliterator;
 import dev.braid.internal.stream.StreamRun;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GathererRun<T, R> {
 
-    private static final ReaderForm FORM =
-            new ReaderForm("gatherer", "the stream failed elsewhere, or its iterator was abandoned");
+    private static final ReaderKind FORM =
+            new ReaderKind("gatherer", "the stream failed elsewhere, or its iterator was abandoned");
 
     private final GathererExchange exchange;
     private final StreamRun run;

@@ -4,7 +4,7 @@ import dev.braid.Context;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.stream.PipelineRuns;
-import dev.braid.internal.stream.ReaderForm;
+import dev.braid.internal.stream.ReaderKind;
 import dev.braid.internal.stream.ResultSource;
 import dev.braid.internal.stream.StreamRun;
 import dev.braid.pipeline.internal.graph.BufferStage;
@@ -56,7 +56,7 @@ final class Outlet {
     }
 
     /** Creates an unstarted run that is read through {@code results}. */
-    StreamRun newRun(ReaderForm form, ResultSource results) {
+    StreamRun newRun(ReaderKind form, ResultSource results) {
         return PipelineRuns.read(opened.monitor(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
     }
 

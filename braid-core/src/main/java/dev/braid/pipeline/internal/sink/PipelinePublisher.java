@@ -26,7 +26,7 @@ public record PipelinePublisher<T>(PipelineDescription pipeline, PipelineSubscri
             if (opened != null) {
                 opened.close().attachTo(thrown);
             }
-            new LastSignal(subscriber).send(thrown);
+            new TerminalSignalSender(subscriber).send(thrown);
             return;
         }
         subscription.start();

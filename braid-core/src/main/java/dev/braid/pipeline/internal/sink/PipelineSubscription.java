@@ -49,7 +49,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     private final OpenedPipeline opened;
     private final Start start;
     private final Flow.Subscriber<Object> subscriber;
-    private final LastSignal lastSignal;
+    private final TerminalSignalSender lastSignal;
     private final LocalRun<?> run;
     private final Host host = CurrentContext.host();
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
@@ -98,7 +98,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         this.opened = opened;
         this.start = start;
         this.subscriber = subscriber;
-        this.lastSignal = new LastSignal(subscriber);
+        this.lastSignal = new TerminalSignalSender(subscriber);
         this.run = PipelineRuns.background(opened.monitor(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
     }
 
@@ -249,8 +249,8 @@ public final class PipelineSubscription implements Flow.Subscription {
 
     /** Logs a failure that occurred after the subscriber had cancelled, unless it is only the cancellation itself. */
     private static void logUndelivered(@Nullable Throwable thrown) {
-        if (thrown != null && (!StageFailures.isCausedByCancel(thrown) || thrown.getSuppressed().length > 0)) {
-            LastSignal.logUndelivered(thrown);
+        if (thrown != null && (!StageFailures.isCausedByCancellation(thrown) || thrown.getSuppressed().length > 0)) {
+            TerminalSignalSender.logUndelivered(thrown);
         }
     }
 

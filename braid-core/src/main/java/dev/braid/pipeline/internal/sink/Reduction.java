@@ -250,7 +250,7 @@ public final class Reduction {
             ReduceTask task = (ReduceTask) ended.task();
             switch (ended.outcome()) {
                 case Outcome.Success<Object>(var value, _) -> complete(task.span, List.of(value));
-                case Outcome.Failure<Object>(var failure, _) -> leaveOut(task, failure);
+                case Outcome.Failure<Object>(var failure, _) -> omitFailedTask(task, failure);
                 case Outcome.Cancelled<Object> _ -> throw new AssertionError("a cancelled task has no result");
             }
             gate.wake();
@@ -266,7 +266,7 @@ public final class Reduction {
      * Omits the elements of a task whose failure the policy tolerates. If the task was combining partial results, throws the failure
      * instead, because omitting them would also lose elements that did not fail.
      */
-    private void leaveOut(ReduceTask task, Throwable failure) throws Exception {
+    private void omitFailedTask(ReduceTask task, Throwable failure) throws Exception {
         if (task.size == resultTaskSize) {
             throw StageFailures.sneakyThrow(failure);
         }

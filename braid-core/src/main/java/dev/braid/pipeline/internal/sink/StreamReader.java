@@ -1,6 +1,6 @@
 package dev.braid.pipeline.internal.sink;
 
-import dev.braid.internal.stream.ReaderForm;
+import dev.braid.internal.stream.ReaderKind;
 import dev.braid.internal.stream.ResultSource;
 import dev.braid.internal.stream.ResultSpliterator;
 import dev.braid.pipeline.internal.graph.Gate;
@@ -24,7 +24,7 @@ public final class StreamReader implements ResultSource {
     public static <T> Stream<T> of(PipelineDescription pipeline) {
         Gate gate = new Gate();
         Outlet outlet = new Outlet(pipeline, gate);
-        return ResultSpliterator.of(outlet.newRun(ReaderForm.STREAM, new StreamReader(gate, outlet)), Spliterator.ORDERED);
+        return ResultSpliterator.of(outlet.newRun(ReaderKind.STREAM, new StreamReader(gate, outlet)), Spliterator.ORDERED);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class ChannelPull extends SourcePull {
 
     @Override
     public Object next() throws Exception {
-        tick();
+        checkpoint();
         segment.beforeWaiting();
         Optional<?> next = channel.receiveOrEmpty();
         return next.isPresent() ? emit(next.get()) : Signal.END;

@@ -36,7 +36,7 @@ public final class CollectionPull extends SourcePull {
         if (index == elements.length) {
             return Signal.END;
         }
-        tick();
+        checkpoint();
         return emit(elements[index++]);
     }
 
@@ -49,7 +49,7 @@ public final class CollectionPull extends SourcePull {
     public void pushTo(Downstream to) throws Exception {
         boolean wanted = true;
         while (wanted && index < elements.length) {
-            tick();
+            checkpoint();
             wanted = to.push(emit(elements[index++]));
         }
     }

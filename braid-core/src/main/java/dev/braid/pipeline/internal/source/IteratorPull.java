@@ -44,7 +44,7 @@ public final class IteratorPull extends SourcePull {
 
     @Override
     public Object next() throws Exception {
-        tick();
+        checkpoint();
         Iterator<?> from = iterator;
         if (from == null) {
             iterator = from = opener.get();

@@ -52,7 +52,7 @@ public final class LinePull extends SourcePull {
 
     @Override
     public Object next() throws Exception {
-        tick();
+        checkpoint();
         String line;
         try {
             line = reader.readLine();

@@ -49,7 +49,7 @@ public final class PublisherPull extends SourcePull {
 
     @Override
     public Object next() throws Exception {
-        tick();
+        checkpoint();
         Flow.Publisher<?> unsubscribed = publisher;
         if (unsubscribed != null) {
             publisher = null;

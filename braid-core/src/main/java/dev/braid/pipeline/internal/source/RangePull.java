@@ -26,7 +26,7 @@ public final class RangePull extends SourcePull {
         if (position >= end) {
             return Signal.END;
         }
-        tick();
+        checkpoint();
         return emit(position++);
     }
 
@@ -39,7 +39,7 @@ public final class RangePull extends SourcePull {
     public void pushTo(Downstream to) throws Exception {
         boolean wanted = true;
         while (wanted && position < end) {
-            tick();
+            checkpoint();
             wanted = to.push(emit(position++));
         }
     }

@@ -16,7 +16,7 @@ public abstract class SourcePull extends Pull {
      * Keeps the loop responsive; called before each element. An interrupt is noticed at once. A cancellation without an interrupt and the
      * end of the time slice are noticed within a few elements.
      */
-    final void tick() throws InterruptedException {
+    final void checkpoint() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -31,7 +31,7 @@ public final class UnfoldPull extends SourcePull {
 
     @Override
     public Object next() throws Exception {
-        tick();
+        checkpoint();
         Optional<Step> next = function.apply(state);
         if (next.isEmpty()) {
             return Signal.END;

@@ -71,7 +71,7 @@ final class BatchBuffer {
 
     /** Returns the next element to add to a batch, pulling it if necessary, or null if there is none. */
     private @Nullable Object peek(Callable<? extends @Nullable Object> weighing) throws Exception {
-        if (pulled == null && !deferred.isWaiting()) {
+        if (pulled == null && !deferred.isPending()) {
             pulled = deferred.next(weighing);
         }
         return pulled;

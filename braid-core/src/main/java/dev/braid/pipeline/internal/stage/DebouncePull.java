@@ -41,7 +41,7 @@ public final class DebouncePull extends PrefetchingPull {
             if (ready != null) {
                 return forward(ready);
             }
-            if (deferred.isWaiting()) {
+            if (deferred.isPending()) {
                 return deferred.release();
             }
             long remaining = quietEnd - now;

@@ -47,7 +47,7 @@ public final class FilterPull extends FusedPull {
     /** Passes the elements that {@code predicate} accepts. */
     public static Stage filter(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
-        Test test = element -> UserFunctions.test(untyped, Ownership.show(element), "filter");
+        Test test = element -> UserFunctions.test(untyped, Ownership.lendForInspection(element), "filter");
         return new FusedStage("filter", input, factory("filter", () -> test));
     }
 
@@ -80,7 +80,7 @@ public final class FilterPull extends FusedPull {
 
             @Override
             public boolean accepts(Object element) throws Exception {
-                passing = passing || !UserFunctions.test(untyped, Ownership.show(element), "dropWhile");
+                passing = passing || !UserFunctions.test(untyped, Ownership.lendForInspection(element), "dropWhile");
                 return passing;
             }
         }));

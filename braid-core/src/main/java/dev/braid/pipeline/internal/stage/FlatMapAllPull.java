@@ -19,7 +19,7 @@ public final class FlatMapAllPull extends FusedPull {
 
     private final TaskFunction<Object, Object, Exception> function;
     private final ElementFailures failures;
-    private final ExpandedElement expanded = new ExpandedElement();
+    private final ExpansionTracker expanded = new ExpansionTracker();
     private Iterator<?> inner = Collections.emptyIterator();
 
     /** The element from which {@link #inner} was built, or the end signal if there is none. */

@@ -25,7 +25,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     private final Queue<Object> results = new ArrayDeque<>();
 
     private final DeferredSignal deferred = new DeferredSignal();
-    private final ExpandedElement expanded = new ExpandedElement();
+    private final ExpansionTracker expanded = new ExpansionTracker();
 
     private @Nullable State<A> state;
     private boolean wantsMore = true;
@@ -49,7 +49,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
 
     @Override
     public Object next() throws Exception {
-        while (results.isEmpty() && !deferred.isWaiting() && !isFinished) {
+        while (results.isEmpty() && !deferred.isPending() && !isFinished) {
             Object next = wantsMore ? upstream.next() : Signal.END;
             if (Signal.isFailed(next)) {
                 return next;
@@ -60,7 +60,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
         if (result != null) {
             return emit(result);
         }
-        return deferred.isWaiting() ? deferred.release() : Signal.END;
+        return deferred.isPending() ? deferred.release() : Signal.END;
     }
 
     /** Passes an element or the end signal to the gatherer. Returns a failed element if the gatherer throws, and otherwise null. */

@@ -44,7 +44,7 @@ public final class IdleTimeoutPull extends PrefetchingPull {
                                 + (emitted() == 1 ? " element" : " elements") + "; check the source, or increase the timeout",
                         silence);
             }
-            next = takeWhileHeldBack(silenceNanos - silentNanos);
+            next = takeUnderBackpressure(silenceNanos - silentNanos);
         }
         return forward(next);
     }

@@ -56,7 +56,7 @@ final class RoutingBranches implements Branches {
     private volatile boolean stopped;
 
     /** The failure of the input; written by the task, read after the task has finished. */
-    private @Nullable Throwable pending;
+    private @Nullable Throwable inputFailure;
 
     private RoutingBranches(OpeningContext opening, String label, List<String> edges, Routing routing) {
         this.handling = opening.handlingFailures().failureHandling();
@@ -142,9 +142,9 @@ final class RoutingBranches implements Branches {
             if (CallerRun.isCancelledAfter(t)) {
                 throw t;
             }
-            pending = t;
+            inputFailure = t;
         }
-        if (pending != null || truncation.hasOccurred()) {
+        if (inputFailure != null || truncation.hasOccurred()) {
             lanes.forEach(Lane::truncate);
         }
         return true;
@@ -224,12 +224,12 @@ final class RoutingBranches implements Branches {
         if (input != null) {
             input.close(closing);
         }
-        closing.addSecondary(pending);
+        closing.addSecondary(inputFailure);
     }
 
     @Override
     public void throwPending() throws Exception {
-        Throwable thrown = pending == null ? task.failure() : pending;
+        Throwable thrown = inputFailure == null ? task.failure() : inputFailure;
         if (thrown != null && branches.stream().anyMatch(LanePull::hasEnded)) {
             throw StageFailures.sneakyThrow(thrown);
         }

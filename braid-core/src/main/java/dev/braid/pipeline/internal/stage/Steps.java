@@ -31,7 +31,7 @@ public final class Steps {
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
         return forElements("peek", input, element -> {
-            untyped.accept(Ownership.show(element));
+            untyped.accept(Ownership.lendForInspection(element));
             return Ownership.takeBack(element);
         });
     }
@@ -40,7 +40,7 @@ public final class Steps {
     public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         return forElements("takeWhile", input, element -> {
-            if (UserFunctions.test(untyped, Ownership.show(element), "takeWhile")) {
+            if (UserFunctions.test(untyped, Ownership.lendForInspection(element), "takeWhile")) {
                 return Ownership.takeBack(element);
             }
             Ownership.release(element);

@@ -46,7 +46,7 @@ final class TreeDigests {
     }
 
     private static List<Candidate> candidates(int files) {
-        Callable<FileTree> tree = onceUntilExit(files);
+        Callable<FileTree> tree = lazyTree(files);
         return GoProcess.combine(
                 digesters().map(digester -> new Candidate(digester.name(), () -> millis(digester, tree.call()))),
                 GoProcess.candidate(() -> body(tree.call()), files, LIMIT, 1, nanos -> nanos / 1e6));
@@ -67,7 +67,7 @@ final class TreeDigests {
     }
 
     /** Returns a supplier of a tree that is created on first use and deleted when this process exits. */
-    private static Callable<FileTree> onceUntilExit(int files) {
+    private static Callable<FileTree> lazyTree(int files) {
         return new Callable<>() {
             private @Nullable FileTree made;
 

@@ -113,7 +113,7 @@ public final class BatchStress {
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
     @State
     public static class TwoThieves extends StealState {
-        private final Worker other = CrewFixture.colleagueOf(worker);
+        private final Worker other = CrewFixture.newWorkerInCrewOf(worker);
         private final TaskRunCounts others = new TaskRunCounts();
 
         public TwoThieves() {
@@ -200,7 +200,7 @@ public final class BatchStress {
         private static final int TRIES = 32;
 
         final Worker worker = CrewFixture.worker();
-        final Worker thief = CrewFixture.colleagueOf(worker);
+        final Worker thief = CrewFixture.newWorkerInCrewOf(worker);
         final TaskRunCounts workers = new TaskRunCounts();
         final TaskRunCounts thieves = new TaskRunCounts();
 

@@ -18,7 +18,7 @@ final class CrewFixture {
     }
 
     /** Returns a new idle worker in the same crew as {@code colleague}. */
-    static Worker colleagueOf(Worker colleague) {
+    static Worker newWorkerInCrewOf(Worker colleague) {
         Crew crew = colleague.claimer == null ? crew() : colleague.claimer.crew;
         return workerOf(crew);
     }

@@ -62,7 +62,7 @@ public final class ForkStress {
 
         @Arbiter
         public void arbiter(IIZ_Result r) {
-            r.r1 = withOneEnd();
+            r.r1 = countFinishedOnce();
             r.r2 = late;
             r.r3 = source.isQuiet() && claimAndEnd(worker) == Claim.NONE;
         }
@@ -99,7 +99,7 @@ public final class ForkStress {
         @Arbiter
         public void arbiter(IIZ_Result r) {
             claimSome(worker);
-            r.r1 = withOneEnd();
+            r.r1 = countFinishedOnce();
             r.r2 = withSharedIndex();
             r.r3 = source.isQuiet() && source.claimed() == FORKS;
         }
@@ -110,10 +110,10 @@ public final class ForkStress {
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never quiet")
     @Outcome(expect = FORBIDDEN, desc = "quiet though a fork had not ended")
     @State
-    public static class QuietAgainstForkOfTheLast extends ForkState {
+    public static class QuietCheckAgainstNestedFork extends ForkState {
         private static final int TIMES = 64;
 
-        public QuietAgainstForkOfTheLast() {
+        public QuietCheckAgainstNestedFork() {
             source.add(0);
         }
 
@@ -138,10 +138,10 @@ public final class ForkStress {
     @Outcome(id = "2", expect = ACCEPTABLE, desc = "the owner sees all writes")
     @Outcome(expect = FORBIDDEN, desc = "the owner misses a fork's write")
     @State
-    public static class AwaitAgainstTheLastEnds extends ForkState {
+    public static class AwaitAgainstLastCompletion extends ForkState {
         private final int[] written = new int[2];
 
-        public AwaitAgainstTheLastEnds() {
+        public AwaitAgainstLastCompletion() {
             source.add(0);
             source.add(1);
         }
@@ -217,7 +217,7 @@ public final class ForkStress {
             return claim;
         }
 
-        int withOneEnd() {
+        int countFinishedOnce() {
             return count(ends, 1);
         }
 

@@ -52,7 +52,7 @@ public final class KeyedStress {
         @Arbiter
         public void arbiter(IIZ_Result r) {
             while (run(worker) == Claim.TASK) {} // no other thread is running, so any task that cannot be claimed now is lost
-            r.r1 = withOneEnd();
+            r.r1 = countFinishedOnce();
             r.r2 = keyCollisions.get();
             r.r3 = source.exhausted();
         }
@@ -66,14 +66,14 @@ public final class KeyedStress {
     @Outcome(id = "6, true", expect = ACCEPTABLE, desc = "each task ended once, and the source is quiet")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost or ended twice, so a join would hang")
     @State
-    public static class SetAsideAgainstClose extends KeyedState {
+    public static class DeferralAgainstClose extends KeyedState {
         private static int turn; // varies the timing of close(); lost updates do no harm
 
         private final ForkSource forks;
         private final Worker worker = CrewFixture.worker();
         private final Object first;
 
-        public SetAsideAgainstClose() {
+        public DeferralAgainstClose() {
             AtomicIntegerArray ends = new AtomicIntegerArray(TASKS);
             ForkSource forks = new ForkSource(fork -> ends.incrementAndGet((Integer) fork));
             super(forks, TASKS, ends);
@@ -104,7 +104,7 @@ public final class KeyedStress {
 
         @Arbiter
         public void arbiter(IZ_Result r) {
-            r.r1 = withOneEnd();
+            r.r1 = countFinishedOnce();
             r.r2 = forks.isQuiet() && run(worker) == Claim.NONE;
         }
     }
@@ -114,10 +114,10 @@ public final class KeyedStress {
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never exhausted")
     @Outcome(expect = FORBIDDEN, desc = "exhausted though a task waited for its key")
     @State
-    public static class ExhaustedAgainstSettingAside extends KeyedState {
+    public static class ExhaustedAgainstDeferral extends KeyedState {
         private final Worker worker = CrewFixture.worker();
 
-        public ExhaustedAgainstSettingAside() {
+        public ExhaustedAgainstDeferral() {
             super(new ListSource(List.of(0, 2)), 2);
             worker.begin();
             CrewFixture.claim(source, worker, 1);
@@ -199,7 +199,7 @@ public final class KeyedStress {
             return (Integer) ((KeyedSource.KeyedTask) held).task();
         }
 
-        int withOneEnd() {
+        int countFinishedOnce() {
             int count = 0;
             for (int task = 0; task < TASKS; task++) {
                 count += ends.get(task) == 1 ? 1 : 0;

@@ -34,7 +34,7 @@ public final class RateStress {
     @Outcome(id = "false, true, 0", expect = ACCEPTABLE, desc = "the waiting task gave up, and the turn is free")
     @Outcome(expect = FORBIDDEN, desc = "a turn was lost or added, or a queue entry or timer is left of a task that gave up")
     @State
-    public static class TurnAgainstAbandonedWait extends WaitState {
+    public static class TokenAgainstAbandonedWait extends WaitState {
         private static int turn; // alternates the order of token and cancellation; lost updates do no harm
 
         private final CancellableContext context = context();
@@ -59,7 +59,7 @@ public final class RateStress {
         @Arbiter
         public void arbiter(ZZI_Result r) {
             r.r3 = rate.waiting() + host.pendingTimers();
-            r.r2 = isTurnFree();
+            r.r2 = isTokenAvailable();
         }
     }
 
@@ -127,7 +127,7 @@ public final class RateStress {
         }
 
         /** Returns whether a token is available. Call this method last, because it leaves a waiter in the queue if there is no token. */
-        final boolean isTurnFree() {
+        final boolean isTokenAvailable() {
             host.refuseTimers();
             try {
                 return acquire(context());

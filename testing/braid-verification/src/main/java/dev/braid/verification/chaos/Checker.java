@@ -71,7 +71,7 @@ final class Checker {
 
     private final long start;
     private final long slack;
-    private final Troubles troubles;
+    private final FaultTimeline troubles;
     private final Set<String> mayBeRested;
     private final List<Entry> deaths;
     private final List<Entry> exceptions;
@@ -90,7 +90,7 @@ final class Checker {
         this.mayBeRested = mayBeRested;
         this.start = start;
         this.slack = slack.toNanos();
-        this.troubles = new Troubles(history, start, journal);
+        this.troubles = new FaultTimeline(history, start, journal);
         this.deaths = journal.stream().filter(entry -> entry.type() == Entry.Type.DOWN).toList();
         this.exceptions = journal.stream().filter(entry -> entry.type() == Entry.Type.CAUGHT).toList();
         this.calls = spans(journal, Entry.Type.CALL);
@@ -140,13 +140,13 @@ final class Checker {
         exceptions.forEach(this::checkMemberIsNamed);
         List<Span> withResource = runsByKind.getOrDefault(PlannedCall.Kind.RESOURCE, List.of());
         for (String member : Node.MEMBERS) {
-            beyond(Node.RESOURCE_TOTAL, at(member, withResource)).forEach(run -> report(run, "holds more of the resource than its member has"));
+            startedOverLimit(Node.RESOURCE_TOTAL, at(member, withResource)).forEach(run -> report(run, "holds more of the resource than its member has"));
         }
-        beyond(PlannedCall.SHARED_LIMIT, runsByKind.getOrDefault(PlannedCall.Kind.SHARED_LIMIT, List.of())).stream()
+        startedOverLimit(PlannedCall.SHARED_LIMIT, runsByKind.getOrDefault(PlannedCall.Kind.SHARED_LIMIT, List.of())).stream()
                 .filter(run -> troubles.isCalm(run.from(), run.from()))
                 .forEach(run -> report(run, "has begun beyond the shared limit"));
         deaths.stream()
-                .filter(death -> !troubles.kills(death.node(), death.time()))
+                .filter(death -> !troubles.explainsDeath(death.node(), death.time()))
                 .forEach(death -> findings.add(death.node() + " has died at " + seconds(death.time() - start) + " without a reason"));
         return findings;
     }
@@ -165,7 +165,7 @@ final class Checker {
 
     /** Returns whether the caller stayed alive and could reach every member throughout the call. */
     private boolean isUndisturbed(Span call) {
-        return Node.MEMBERS.stream().noneMatch(member -> troubles.separates(call.node(), member, call.from(), call.until())) && !hasDied(call);
+        return Node.MEMBERS.stream().noneMatch(member -> troubles.mayHaveLostContact(call.node(), member, call.from(), call.until())) && !hasDied(call);
     }
 
     private static boolean hasDied(Span span) {
@@ -191,7 +191,7 @@ final class Checker {
             report(call, "has failed without a reason: " + end.text());
         } else if (kind(call) == PlannedCall.Kind.DEADLINE && end.type() == Entry.Type.RETURNED) {
             long late = call.until() - call.from() - Long.parseLong(call.word(2)) * 1_000_000;
-            long allowed = CLEAN_UP + slack + troubles.pauses(call.node()) + (troubles.isCalm(call.from(), call.until()) ? 0 : 2 * REACH);
+            long allowed = CLEAN_UP + slack + troubles.totalPauseNanos(call.node()) + (troubles.isCalm(call.from(), call.until()) ? 0 : 2 * REACH);
             if (late < 0 || late > allowed) {
                 report(call, "P9: has ended " + seconds(late) + " after its deadline");
             }
@@ -206,9 +206,9 @@ final class Checker {
             return Node.MEMBERS.stream().anyMatch(member -> troubles.hasFullHeap(member, call.from(), call.until()));
         }
         if (failure.contains("was abandoned")) {
-            return members(call).stream().anyMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
+            return members(call).stream().anyMatch(member -> troubles.mayConsiderLost(call.node(), member, call.from(), call.until()));
         }
-        return members(call).stream().allMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
+        return members(call).stream().allMatch(member -> troubles.mayConsiderLost(call.node(), member, call.from(), call.until()));
     }
 
     private static boolean hitFullDisk(Span run) {
@@ -230,8 +230,8 @@ final class Checker {
      */
     private void checkJoin(Span call, Span run) {
         long late = run.until() - call.until();
-        boolean hadContact = !hasDied(call) && !hasDied(run) && !troubles.separates(call.node(), run.node(), call.from(), call.until());
-        if (call.end != null && late > (hadContact ? 0 : LEASE + CLEAN_UP + slack + troubles.pauses(run.node()))) {
+        boolean hadContact = !hasDied(call) && !hasDied(run) && !troubles.mayHaveLostContact(call.node(), run.node(), call.from(), call.until());
+        if (call.end != null && late > (hadContact ? 0 : LEASE + CLEAN_UP + slack + troubles.totalPauseNanos(run.node()))) {
             report(run, (run.from() > call.until() ? "P3: has begun after its call, and " : "P1: ")
                     + (run.end == null ? "has not ended" : "has ended " + seconds(late) + " after its call"));
         }
@@ -275,7 +275,7 @@ final class Checker {
         if (kind(call) == PlannedCall.Kind.AFFINITY || kind(call) == PlannedCall.Kind.HEDGED) {
             return;
         }
-        Predicate<String> isReached = member -> !troubles.separates(call.node(), member, call.from(), call.until());
+        Predicate<String> isReached = member -> !troubles.mayHaveLostContact(call.node(), member, call.from(), call.until());
         for (Span run : own) {
             List<String> failedAt = diskFailures(run, own);
             long untried = members(call).stream().filter(member -> !failedAt.contains(member)).count();
@@ -333,8 +333,8 @@ final class Checker {
     /** P8: checks that a call unaffected by faults exceeded neither its concurrency limit nor any member's slots. */
     private void checkLimits(Span call, List<Span> own) {
         if (isUndisturbed(call)) {
-            beyond(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
-            Node.MEMBERS.forEach(member -> beyond(Node.SLOTS, at(member, own)).forEach(run -> report(run, "P8: has begun beyond the slots")));
+            startedOverLimit(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
+            Node.MEMBERS.forEach(member -> startedOverLimit(Node.SLOTS, at(member, own)).forEach(run -> report(run, "P8: has begun beyond the slots")));
         }
     }
 
@@ -360,7 +360,7 @@ final class Checker {
     }
 
     /** Returns the task executions that started while at least {@code limit} others were running. */
-    private static List<Span> beyond(int limit, List<Span> runs) {
+    private static List<Span> startedOverLimit(int limit, List<Span> runs) {
         List<Span> beyond = new ArrayList<>();
         var ends = new PriorityQueue<Long>();
         for (Span run : runs.stream().sorted(Comparator.comparingLong(Span::from).thenComparingLong(Span::until)).toList()) {

@@ -61,10 +61,10 @@ final class ProcessTestbed extends Testbed {
 
     @Override
     void play(String node, long seed, long until, long poisonAt) {
-        order(node, "play " + seed + " " + until + " " + poisonAt);
+        sendCommand(node, "play " + seed + " " + until + " " + poisonAt);
     }
 
-    private void order(String node, String line) {
+    private void sendCommand(String node, String line) {
         try {
             process(node).getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process(node).getOutputStream().flush();
@@ -84,8 +84,8 @@ final class ProcessTestbed extends Testbed {
             case KILL -> signal(fault.node(), "KILL");
             case RESTART -> signal(fault.node(), "TERM");
             case PAUSE -> signal(fault.node(), "STOP");
-            case FULL_HEAP -> order(fault.node(), "fill-heap " + until);
-            case FULL_DISK -> order(fault.node(), "fill-disk " + until);
+            case FULL_HEAP -> sendCommand(fault.node(), "fill-heap " + until);
+            case FULL_DISK -> sendCommand(fault.node(), "fill-disk " + until);
             default -> {}
         }
     }
@@ -116,7 +116,7 @@ final class ProcessTestbed extends Testbed {
 
     /** Tells each node to write a thread dump to the log directory. */
     void dumpThreads() throws InterruptedException {
-        Node.ALL.forEach(node -> order(node, "dump " + logs.resolve(node + ".threads")));
+        Node.ALL.forEach(node -> sendCommand(node, "dump " + logs.resolve(node + ".threads")));
         Context.sleep(slack());
     }
 }

@@ -26,7 +26,7 @@ abstract class Testbed {
      * The number of histories during which callers may keep avoiding a member whose disk was full. Callers need several probes to notice
      * that the member has recovered.
      */
-    private static final int MAX_REST_HISTORIES = 4;
+    private static final int MAX_AVOIDANCE_HISTORIES = 4;
 
     /**
      * The outcome of running a history.
@@ -95,7 +95,7 @@ abstract class Testbed {
                     .orElse(until);
             play(node, history.seed(), until, poisonAt);
         }
-        strike(history, start, until);
+        injectFaults(history, start, until);
         List<String> unsettled = settle(history.seed()) ? List.of() : List.of("P4: these nodes have a call that hangs, or miss a member: "
                 + Node.ALL.stream().filter(node -> state(node) != Entry.Type.SETTLED).toList());
         for (long end = now() + MAX_LEASE.toNanos(); hasRunningTask() && now() - end < 0; ) {
@@ -104,7 +104,7 @@ abstract class Testbed {
         return report(history, start, unsettled);
     }
 
-    private void strike(History history, long start, long until) throws InterruptedException {
+    private void injectFaults(History history, long start, long until) throws InterruptedException {
         List<Fault> coming = new ArrayList<>(history.faults());
         List<Fault> active = new ArrayList<>();
         while (now() - until < 0 || !active.isEmpty()) {
@@ -158,7 +158,7 @@ abstract class Testbed {
 
     private synchronized Report report(History history, long start, List<String> others) {
         List<Entry> entries = List.copyOf(journal);
-        List<Fault> recent = played.reversed().stream().limit(MAX_REST_HISTORIES).flatMap(earlier -> earlier.faults().stream()).toList();
+        List<Fault> recent = played.reversed().stream().limit(MAX_AVOIDANCE_HISTORIES).flatMap(earlier -> earlier.faults().stream()).toList();
         var checker = new Checker(history, start, entries, slack(), nodesWith(Fault.Kind.FULL_DISK, recent));
         return new Report(history, entries, Stream.concat(others.stream(), checker.check().stream()).toList());
     }

@@ -236,14 +236,14 @@ final class CheckedRun {
             boolean flag = caller.isInterrupted();
             require(!flag || interrupted || inTask, "P5 the caller is left with an interrupt that was not its own");
             require(!interrupted || flag || isInterrupt(thrown), "P2 the caller's interrupt is lost");
-            require(!isInterrupt(thrown) || interrupted || inTask || isOwn(thrown), "P5 an InterruptedException without an interrupt");
+            require(!isInterrupt(thrown) || interrupted || inTask || isTaskOrSourceFailure(thrown), "P5 an InterruptedException without an interrupt");
         }
         if (thrown == null) {
             checkReturned(result);
         } else {
-            require(isOwn(thrown) || isFromCancel(thrown), "P2 an exception that no task threw: " + thrown);
+            require(isTaskOrSourceFailure(thrown) || isFromCancel(thrown), "P2 an exception that no task threw: " + thrown);
             require(thrown.getSuppressed().length <= 16, "P2 more than 16 suppressed exceptions");
-            require(!(thrown instanceof DeadlineExceededException) || isOwn(thrown) || inTask || shape.timeout() != 0,
+            require(!(thrown instanceof DeadlineExceededException) || isTaskOrSourceFailure(thrown) || inTask || shape.timeout() != 0,
                     "P9 a DeadlineExceededException without a deadline");
         }
     }
@@ -280,7 +280,7 @@ final class CheckedRun {
         int failed = 0;
         for (int i = 0; i < outcomes.size(); i++) {
             Outcome<?> outcome = (Outcome<?>) outcomes.get(i);
-            require(isOf(i, outcome, partial), "P6 an outcome does not match its task: " + outcome);
+            require(matchesTask(i, outcome, partial), "P6 an outcome does not match its task: " + outcome);
             failed += outcome instanceof Outcome.Failure ? 1 : 0;
         }
         int tolerated = shape.policies().tolerated();
@@ -289,10 +289,10 @@ final class CheckedRun {
         require(tolerated < 0 || failed <= tolerated + racing, "P2 more failures than tolerated: " + failed);
     }
 
-    private boolean isOf(int task, Outcome<?> outcome, boolean maybeCancelled) {
+    private boolean matchesTask(int task, Outcome<?> outcome, boolean maybeCancelled) {
         boolean matches = switch (outcome) {
             case Outcome.Success<?>(var value, _) -> Integer.valueOf(task).equals(value) && written[task] == task + 1;
-            case Outcome.Failure<?>(Throwable failure, _) -> isOwn(failure);
+            case Outcome.Failure<?>(Throwable failure, _) -> isTaskOrSourceFailure(failure);
             case Outcome.Cancelled<?> _ -> maybeCancelled;
         };
         return matches && outcome.attempts() <= shape.policies().retries() + 1;
@@ -309,7 +309,7 @@ final class CheckedRun {
             Fork<Integer> fork = driver.forks().of(i).orElse(null);
             if (fork != null) {
                 require(fork.state().isEnded(), "P1 a fork has not ended: " + fork);
-                require(isOf(i, fork.outcome(), true), "P6 an outcome does not match its fork: " + fork.outcome());
+                require(matchesTask(i, fork.outcome(), true), "P6 an outcome does not match its fork: " + fork.outcome());
                 failed += fork.state() == Fork.State.FAILED ? 1 : 0;
                 done += fork.state() == Fork.State.SUCCEEDED ? 1 : 0;
             }
@@ -330,7 +330,7 @@ final class CheckedRun {
     }
 
     /** Returns whether {@code thrown} is, or wraps, a failure of a task or of the source. */
-    private boolean isOwn(@Nullable Throwable thrown) {
+    private boolean isTaskOrSourceFailure(@Nullable Throwable thrown) {
         return thrown != null
                 && (failures.contains(thrown)
                         || (thrown instanceof FanOutException && failures.contains(thrown.getCause()))

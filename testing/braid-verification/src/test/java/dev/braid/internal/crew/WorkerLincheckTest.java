@@ -72,7 +72,7 @@ class WorkerLincheckTest {
 
         @Operation
         public String steal() {
-            Worker thief = CrewFixture.colleagueOf(worker);
+            Worker thief = CrewFixture.newWorkerInCrewOf(worker);
             thief.begin();
             return thief.stealFrom(worker) ? thief.index() + "+" + thief.claimed() : "nothing";
         }

@@ -1,0 +1,80 @@
+package dev.braid.pipeline.ownership;
+
+import dev.braid.Context;
+import dev.braid.TaskFunction;
+import dev.braid.pipeline.Pipeline;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.stream.Collector;
+
+/**
+ * A pipeline under construction.
+ *
+ * @param table the number of the ledger table whose rows the pipeline emits
+ */
+record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
+
+    /** The only exception that the functions in these pipelines throw. */
+    static final class Injected extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Injected(String what) {
+            super(what, null, true, false);
+        }
+    }
+
+    LedgerPipeline with(Pipeline<?> other) {
+        return new LedgerPipeline(ledger, widen(other), table);
+    }
+
+    LedgerPipeline then(Function<Pipeline<Object>, Pipeline<?>> stages) {
+        return with(stages.apply(pipeline));
+    }
+
+    /** Adds a parallel stage that calls {@code before} with each element, and then inserts a row into the table {@code into}. */
+    LedgerPipeline inserting(int into, TaskFunction<Object, ?, Exception> before) {
+        Ledger.Producer producer = ledger.new Producer(into);
+        return new LedgerPipeline(
+                ledger,
+                pipeline.parallel(producer.policy(), element -> {
+                    before.apply(element);
+                    work();
+                    return producer.insert();
+                }),
+                into);
+    }
+
+    /** Returns a shorter pipeline, in which another stage inserts into the same table. */
+    Pipeline<Object> sibling() {
+        return with(Pipeline.range(0, 5)).inserting(table, element -> element).pipeline;
+    }
+
+    Object receive(Object element) {
+        return ledger.receive(table, element);
+    }
+
+    Collector<Object, ?, Object> receiving() {
+        return Collector.<Object, Object>of(() -> Ledger.USED, (_, each) -> receive(each), (first, _) -> first);
+    }
+
+    /** Returns true for about one call in three, so that a function can occasionally fail or take a different path. */
+    boolean sometimes() {
+        return ledger.nextCall() % 3 == 0;
+    }
+
+    /** Simulates work by sleeping for up to 4 ms. */
+    void work() throws InterruptedException {
+        Context.sleep(Duration.ofMillis(ledger.nextCall() * 7L % 5));
+    }
+
+    /** Like {@link #work}, but for a function that must return its input even if it is cancelled. */
+    void workUninterruptibly() throws InterruptedException {
+        Context.shielded().run(this::work);
+    }
+
+    @SuppressWarnings("unchecked") // safe because a pipeline only produces elements and never accepts them
+    static Pipeline<Object> widen(Pipeline<?> pipeline) {
+        return (Pipeline<Object>) pipeline;
+    }
+}
