@@ -1,5 +1,6 @@
 package dev.braid.context;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -84,13 +85,5 @@ class CancelledCallTest {
 
         assertThat(results.get()).isEqualTo(tasks);
         assertThat(thrown.get()).isInstanceOf(CancelledException.class);
-    }
-
-    private static void awaitOrFail(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.deadline;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -82,7 +83,7 @@ class AttemptTimeoutTest {
             public long nanoTime() {
                 if (Thread.currentThread() == timer && readings.incrementAndGet() == 2) { // the timer reads the clock once per check
                     nextMayBegin.countDown();
-                    awaitUninterruptibly(nextHasBegun);
+                    awaitOrFail(nextHasBegun);
                 }
                 return super.nanoTime();
             }
@@ -97,12 +98,12 @@ class AttemptTimeoutTest {
                 .peek(task -> {
                     if (task == 1) {
                         ended.countDown();
-                        awaitUninterruptibly(nextMayBegin);
+                        awaitOrFail(nextMayBegin);
                     }
                 })
                 .iterator();
         var timer = Thread.ofVirtual().start(() -> {
-            awaitUninterruptibly(ended);
+            awaitOrFail(ended);
             busyHost.advance(ofSeconds(10));
             timerHasStopped.countDown();
         });
@@ -219,7 +220,7 @@ class AttemptTimeoutTest {
                 ContextNode context = first.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     timerFired.countDown();
-                    awaitUninterruptibly(second); // pauses the timer after it cancels the context, before it interrupts the thread
+                    awaitOrFail(second); // pauses the timer after it cancels the context, before it interrupts the thread
                 }
                 return super.nanoTime();
             }
@@ -256,7 +257,7 @@ class AttemptTimeoutTest {
                 ContextNode context = attempt.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     timerFired.countDown();
-                    awaitUninterruptibly(ended);
+                    awaitOrFail(ended);
                 }
                 return super.nanoTime();
             }
@@ -273,14 +274,6 @@ class AttemptTimeoutTest {
         ended.countDown();
 
         assertThat(Outcomes.failures(outcomes).getFirst()).isInstanceOf(TaskTimeoutException.class).hasSuppressedException(failure);
-    }
-
-    private static void awaitUninterruptibly(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 
     /** Tests with a virtual clock advance it to the next timer, so that must be the backoff timer rather than a leftover timeout. */

@@ -1,5 +1,6 @@
 package dev.braid.deadline;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,10 +33,6 @@ class ClockGoesBackTest {
     @AfterEach
     void no_timer_remains() {
         assertThat(host.pendingTimers()).isZero();
-    }
-
-    private static void untilCancelled() throws InterruptedException {
-        new CountDownLatch(1).await();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.braid.deadline;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -78,7 +79,7 @@ class PartialOnDeadlineTest {
     private <A> A atDeadline(Call<A> call) throws Exception {
         var blocked = new CountDownLatch(2);
         Thread clock = Thread.ofPlatform().start(() -> {
-            await(blocked);
+            awaitOrFail(blocked);
             host.advance(ofSeconds(3));
         });
         A result = host.call(() -> call.of(task -> work(task, blocked)));
@@ -88,14 +89,6 @@ class PartialOnDeadlineTest {
 
     private interface Call<A> {
         A of(TaskFunction<Integer, Integer, Exception> function) throws Exception;
-    }
-
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static void assertPartial(List<Outcome<Integer>> outcomes) {
@@ -165,7 +158,7 @@ class PartialOnDeadlineTest {
                 })
                 .iterator();
         Thread clock = Thread.ofPlatform().start(() -> {
-            await(inside);
+            awaitOrFail(inside);
             host.advance(ofSeconds(3));
         });
 
@@ -228,7 +221,7 @@ class PartialOnDeadlineTest {
                 var started = new CountDownLatch(1);
                 var passed = new CountDownLatch(1);
                 Thread clock = Thread.ofPlatform().start(() -> {
-                    await(started);
+                    awaitOrFail(started);
                     if (after) {
                         host.advance(ofSeconds(3));
                     }

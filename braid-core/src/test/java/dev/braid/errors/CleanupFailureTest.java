@@ -1,5 +1,6 @@
 package dev.braid.errors;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -47,13 +48,9 @@ class CleanupFailureTest {
         }));
     }
 
-    private static void untilInterrupted() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
-
     private static void throwWhenInterrupted(Exception thrown) throws Exception {
         try {
-            untilInterrupted();
+            untilCancelled();
         } catch (InterruptedException _) {
             throw thrown;
         }
@@ -63,7 +60,7 @@ class CleanupFailureTest {
         try (Closeable _ = () -> {
             throw new IOException("disk full");
         }) {
-            untilInterrupted();
+            untilCancelled();
         }
     }
 
@@ -235,7 +232,7 @@ class CleanupFailureTest {
             Throwable thrown = catchThrowable(() -> FOR_A_SECOND.run(() -> {
                 try (Stream<Integer> results = FanOut.unlimited().stream(List.of(0, 1), firstOnly)) {
                     assertThat(results.iterator().next()).isZero();
-                    untilInterrupted();
+                    untilCancelled();
                 }
             }));
 
@@ -254,7 +251,7 @@ class CleanupFailureTest {
         Stream<Integer> rows = Stream.iterate(0, _ -> {
             inside.countDown();
             try {
-                untilInterrupted();
+                untilCancelled();
             } catch (InterruptedException _) {
                 throw Exceptions.<RuntimeException>sneakyThrow(failure);
             }

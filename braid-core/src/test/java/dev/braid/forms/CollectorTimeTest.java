@@ -1,5 +1,6 @@
 package dev.braid.forms;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,20 +64,12 @@ class CollectorTimeTest {
                     },
                     summing(i -> {
                         if (i == 1) {
-                            untilOpen(second);
+                            awaitOrFail(second);
                         }
                     }));
 
             assertThat(sum).isEqualTo(3);
         });
-    }
-
-    private static void untilOpen(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Test

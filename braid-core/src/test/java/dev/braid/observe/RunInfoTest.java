@@ -1,5 +1,6 @@
 package dev.braid.observe;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -292,7 +293,7 @@ class RunInfoTest {
             public boolean hasNext() {
                 if (given == 1) {
                     blocked.countDown();
-                    awaitUninterrupted(checked);
+                    awaitOrFail(checked);
                 }
                 return given < 1;
             }
@@ -324,14 +325,6 @@ class RunInfoTest {
         FanOut.limit(1).withName("next").forEach(looking, _ -> {});
 
         assertThat(captured).containsExactly("0 true", "0 true", "0 true");
-    }
-
-    private static void awaitUninterrupted(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 
     // Forms

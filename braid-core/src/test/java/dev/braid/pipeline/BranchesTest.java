@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.pipeline.PipelineProbe.upTo;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,10 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Stages with several branches: broadcast, balance, partition and groupBy. */
 class BranchesTest {
-
-    private static Pipeline<Integer> upTo(int end) {
-        return Pipeline.from(IntStream.range(0, end).boxed().toList());
-    }
 
     // Broadcast
 

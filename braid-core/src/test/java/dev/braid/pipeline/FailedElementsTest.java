@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -363,7 +364,7 @@ class FailedElementsTest {
             });
 
             Throwable thrown = catchThrowable(() -> handler.of(oneToThree().parallel(FanOut.limit(2), i -> {
-                PipelineProbe.blockUntilInterrupted();
+                untilCancelled();
                 return i;
             })).forEach(_ -> arrived.incrementAndGet()));
 

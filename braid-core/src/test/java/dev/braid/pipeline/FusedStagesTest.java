@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.pipeline.PipelineProbe.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,10 +26,6 @@ class FusedStagesTest {
     /** Emits the infinite sequence 0, 1, 2 and so on. */
     private Pipeline<Integer> endless() {
         return Pipeline.from(IntStream.generate(requested::getAndIncrement).iterator());
-    }
-
-    private static Pipeline<Integer> upTo(int end) {
-        return Pipeline.from(IntStream.range(0, end).boxed().toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.pipeline.PipelineProbe.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -27,10 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests branches and groups that are attached lazily by a function during the run, for example to open a resource for each group. */
 class LazyBranchesTest {
-
-    private static Pipeline<Integer> upTo(int end) {
-        return Pipeline.from(IntStream.range(0, end).boxed().toList());
-    }
 
     // A writer for each key
 

@@ -1,5 +1,7 @@
 package dev.braid.pipeline;
 
+import static dev.braid.pipeline.PipelineProbe.upTo;
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -44,10 +46,6 @@ class ParallelTest {
                 case PER_KEY -> elements.parallelPer(element -> element, policy, function);
             };
         }
-    }
-
-    private static Pipeline<Integer> upTo(int end) {
-        return Pipeline.from(IntStream.range(0, end).boxed().toList());
     }
 
     private static List<Integer> numbers(int end) {
@@ -378,7 +376,7 @@ class ParallelTest {
                             throw new IOException("disk on fire");
                         } else if (i > 10) {
                             try {
-                                PipelineProbe.blockUntilInterrupted();
+                                untilCancelled();
                             } finally {
                                 interrupted.incrementAndGet();
                             }

@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -221,7 +222,7 @@ class PipelineAsGathererTest {
         assertThatThrownBy(() -> Stream.of(1, 2)
                         .peek(i -> {
                             if (i == 2) {
-                                await(started);
+                                awaitOrFail(started);
                                 throw new IllegalStateException("upstream");
                             }
                         })
@@ -232,13 +233,5 @@ class PipelineAsGathererTest {
                         .toList())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("upstream");
-    }
-
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -12,6 +12,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Propagator;
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Blocking;
 import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.io.StringReader;
@@ -184,7 +185,7 @@ class PipelinePolicyTest {
     @EnumSource(Boundary.class)
     void P9_the_earlier_of_two_deadlines_applies(Boundary boundary) {
         Simulation.inManySchedules(simulation -> {
-            var probe = new PipelineProbe(Place.SOURCE, 3, PipelineProbe::blockUntilInterrupted);
+            var probe = new PipelineProbe(Place.SOURCE, 3, Blocking::untilCancelled);
 
             Throwable thrown = catchThrowable(() -> Context.current().withTimeout(ofSeconds(7)).run(() -> probe.pipeline(boundary, 9)
                     .under(FanOut.unlimited().withTimeout(ofSeconds(60)))

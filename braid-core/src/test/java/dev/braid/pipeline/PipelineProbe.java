@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the calls to a pipeline's functions and the resources that are open. A test can inject an action, such as failing or blocking,
@@ -51,11 +52,6 @@ final class PipelineProbe {
 
     static PipelineProbe withoutAction() {
         return new PipelineProbe(Place.SOURCE, -1, () -> {});
-    }
-
-    /** Blocks until the thread is interrupted. */
-    static void blockUntilInterrupted() throws InterruptedException {
-        new CountDownLatch(1).await();
     }
 
     /** Wraps {@code function} so that its calls are recorded. */
@@ -122,5 +118,10 @@ final class PipelineProbe {
         assertThat(running).as("functions that run").hasValue(0);
         int closeCalls = place == Place.CLOSE ? closed.get() + 1 : closed.get();
         assertThat(closeCalls).as("closed").isEqualTo(opened.get());
+    }
+
+    /** Returns a pipeline of the integers from 0, inclusive, to {@code end}, exclusive. */
+    static Pipeline<Integer> upTo(int end) {
+        return Pipeline.from(IntStream.range(0, end).boxed().toList());
     }
 }

@@ -1,9 +1,11 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Blocking;
 import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.function.Predicate;
@@ -104,7 +106,7 @@ class PipelineShortCircuitSpecTest {
     @MethodSource("exact")
     void P1_an_early_stop_interrupts_a_blocked_source(Boundary boundary, EarlyEnd end) {
         Simulation.inFewSchedules(simulation -> {
-            var probe = new PipelineProbe(Place.SOURCE, NEEDED, PipelineProbe::blockUntilInterrupted);
+            var probe = new PipelineProbe(Place.SOURCE, NEEDED, Blocking::untilCancelled);
 
             end.run(probe.pipeline(boundary, ENDLESS));
 
@@ -119,7 +121,7 @@ class PipelineShortCircuitSpecTest {
         Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, () -> {
                 try {
-                    PipelineProbe.blockUntilInterrupted();
+                    untilCancelled();
                 } catch (InterruptedException e) {
                     throw new IOException("connection closed", e);
                 }

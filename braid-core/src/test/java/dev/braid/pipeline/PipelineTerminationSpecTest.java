@@ -10,6 +10,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Blocking;
 import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class PipelineTerminationSpecTest {
     @MethodSource("stops")
     void P1_P4_a_cancelled_pipeline_stops_all_its_work(Boundary boundary, Place waits, StopCause cause) {
         Simulation.inFewSchedules(simulation -> {
-            var probe = new PipelineProbe(waits, AT, PipelineProbe::blockUntilInterrupted);
+            var probe = new PipelineProbe(waits, AT, Blocking::untilCancelled);
             Thread caller = Thread.currentThread();
             CancellableContext parent = Context.current().withCancel();
             var reason = new IllegalStateException("enough");

@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.pipeline.PipelineProbe.upTo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,10 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the sinks, which are the terminal operations of a pipeline. */
 class SinksTest {
-
-    private static Pipeline<Integer> upTo(int end) {
-        return Pipeline.from(IntStream.range(0, end).boxed().toList());
-    }
 
     private static Pipeline<Integer> failingAfter(int count) {
         return Pipeline.generate(emitter -> {

@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -116,7 +117,7 @@ class SourcesTest {
                 throw new IllegalStateException("disk on fire");
             } else if (end == End.CANCELLED) {
                 parent.cancel();
-                PipelineProbe.blockUntilInterrupted();
+                untilCancelled();
             }
         })));
 

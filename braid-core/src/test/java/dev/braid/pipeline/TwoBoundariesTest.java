@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.pipeline.PipelineProbe.Place;
+import dev.braid.support.Blocking;
 import dev.braid.support.Simulation;
 import java.util.List;
 import java.util.function.Predicate;
@@ -103,7 +104,7 @@ class TwoBoundariesTest {
     @MethodSource("pairs")
     void P1_P4_cancellation_interrupts_a_blocked_function_between_the_two_stages(Boundary first, Boundary second) {
         Simulation.inFewSchedules(simulation -> {
-            var probe = new PipelineProbe(Place.AFTER, AT, PipelineProbe::blockUntilInterrupted);
+            var probe = new PipelineProbe(Place.AFTER, AT, Blocking::untilCancelled);
             var parent = Context.current().withCancel();
             simulation.runConcurrently(() -> {
                 Simulation.sleep(10);

@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -130,7 +131,7 @@ class UsingTest {
             Pipeline<Integer> pipeline = Pipeline.<String, Integer>using(
                     () -> "it",
                     _ -> Pipeline.unfold(0, _ -> {
-                        PipelineProbe.blockUntilInterrupted();
+                        untilCancelled();
                         return Optional.empty();
                     }),
                     _ -> {

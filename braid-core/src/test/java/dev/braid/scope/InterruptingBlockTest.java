@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,11 +27,6 @@ class InterruptingBlockTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("calls").interruptingBlock();
 
-    /** Simulates a blocking call outside Braid, such as a network request. */
-    private static void waitForever() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
-
     private static void untilWaiting(Thread thread) {
         while (thread.getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
@@ -40,7 +36,7 @@ class InterruptingBlockTest {
     @Test
     void P9_the_deadline_interrupts_a_block_that_is_waiting_outside_Braid() {
         Simulation.inManySchedules(simulation -> {
-            assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).scopeRun(scope -> waitForever()))
+            assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).scopeRun(scope -> untilCancelled()))
                     .isInstanceOf(DeadlineExceededException.class)
                     .hasMessage("calls: deadline of 1 s passed with 0 tasks done");
 
@@ -61,7 +57,7 @@ class InterruptingBlockTest {
                         throw failure;
                     });
                     try {
-                        waitForever();
+                        untilCancelled();
                     } catch (InterruptedException e) {
                         if (thrownByBlock instanceof RuntimeException unchecked) {
                             Thread.currentThread().interrupt(); // restores the flag, as is common
@@ -142,7 +138,7 @@ class InterruptingBlockTest {
                     throw failure;
                 });
                 scope.joinOutcomes(List.of());
-                waitForever();
+                untilCancelled();
             }));
 
             assertThat(thrown).isSameAs(failure);
@@ -160,7 +156,7 @@ class InterruptingBlockTest {
                             interrupted.add(Thread.currentThread().isInterrupted());
                         });
                         interrupted.add(Thread.currentThread().isInterrupted());
-                        waitForever();
+                        untilCancelled();
                     }))
                     .isInstanceOf(DeadlineExceededException.class);
 
@@ -178,7 +174,7 @@ class InterruptingBlockTest {
                     Simulation.sleep(1);
                     throw failure;
                 });
-                CALLS.scopeRun(inner -> CALLS.scopeRun(innermost -> CALLS.forEach(List.of(1, 2), task -> waitForever())));
+                CALLS.scopeRun(inner -> CALLS.scopeRun(innermost -> CALLS.forEach(List.of(1, 2), task -> untilCancelled())));
             }));
 
             assertThat(thrown).isSameAs(failure);
@@ -194,7 +190,7 @@ class InterruptingBlockTest {
             List<Boolean> cleanUps = new ArrayList<>();
             ScopeConsumer<Exception> waitingBlock = scope -> {
                 try {
-                    waitForever();
+                    untilCancelled();
                 } finally {
                     cleanUps.add(simulation.cleanUp());
                 }
@@ -233,7 +229,7 @@ class InterruptingBlockTest {
                 throw failure;
             });
             try {
-                waitForever();
+                untilCancelled();
             } finally {
                 caller.interrupt(); // an external interrupt arrives during the block's cleanup
             }
@@ -285,7 +281,7 @@ class InterruptingBlockTest {
                 }
                 switch (ending) {
                     case 0 -> scope.join();
-                    case 1 -> waitForever();
+                    case 1 -> untilCancelled();
                     default -> {}
                 }
             }));

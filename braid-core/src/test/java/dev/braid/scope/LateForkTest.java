@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,17 +34,9 @@ class LateForkTest {
     /** Uses a propagator to pause {@code fork} after the scope has accepted the call, but before the fork is registered. */
     private final FanOut crawl = FanOut.unlimited().withName("crawl").withPropagator(() -> {
         entered.countDown();
-        await(mayFork);
+        awaitOrFail(mayFork);
         return () -> () -> {};
     });
-
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts", e);
-        }
-    }
 
     /** Starts a thread and returns it once it is paused inside {@code fork}. Counting down {@link #mayFork} resumes it. */
     private Thread startFork(Scope<RuntimeException> scope, TaskCallable<Integer, RuntimeException> call) throws InterruptedException {
@@ -88,7 +81,7 @@ class LateForkTest {
         crawl.scopeRun(scope -> {
             Thread user = startFork(scope, () -> {
                 running.countDown();
-                await(done);
+                awaitOrFail(done);
                 return 1;
             });
             scope.join();
@@ -155,7 +148,7 @@ class LateForkTest {
         var atItsEnd = new CountDownLatch(1);
         FanOut observed = crawl.withObserver(observer(() -> {
             telling.countDown();
-            await(received);
+            awaitOrFail(received);
         }));
 
         Thread owner = Thread.ofVirtual().start(() -> {
@@ -172,7 +165,7 @@ class LateForkTest {
                 throw new AssertionError("nobody interrupts", e);
             }
         });
-        await(atItsEnd);
+        awaitOrFail(atItsEnd);
         while (owner.isAlive() && owner.getState() != Thread.State.WAITING) {
             Thread.onSpinWait();
         }

@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,7 +53,7 @@ class ScopeConcurrentCancelTest {
         List<Fork<?>> forks = new ArrayList<>();
         var ready = new CountDownLatch(1);
         Thread canceller = Thread.ofPlatform().start(() -> {
-            awaitQuietly(ready);
+            awaitOrFail(ready);
             context.cancel();
         });
 
@@ -73,13 +74,5 @@ class ScopeConcurrentCancelTest {
         canceller.join();
 
         assertThat(late).isZero();
-    }
-
-    private static void awaitQuietly(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -13,6 +14,7 @@ import dev.braid.Fork;
 import dev.braid.Outcome;
 import dev.braid.Scope;
 import dev.braid.ScopeConsumer;
+import dev.braid.support.Blocking;
 import dev.braid.support.ManualHost;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,11 +31,6 @@ class ScopeFailureTest {
     private static final FanOut ANY = FanOut.unlimited().withName("crawl");
 
     private final ManualHost host = new ManualHost();
-
-    /** Blocks until interrupted. */
-    private static void untilCancelled() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
 
     @Test
     void P2_a_join_throws_the_first_failure_unchanged_and_cancels_the_other_forks() {
@@ -313,7 +310,7 @@ class ScopeFailureTest {
         var found = new AtomicReference<String>();
 
         String result = ANY.scope(scope -> {
-            Fork<?> endless = scope.forkRun(ScopeFailureTest::untilCancelled);
+            Fork<?> endless = scope.forkRun(Blocking::untilCancelled);
             Fork<?> finder = scope.forkRun(() -> {
                 found.set("needle");
                 assertThat(scope.cancel(new CancelledException("found it"))).isTrue();

@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,10 +27,6 @@ class ScopePoliciesTest {
     private static final FanOut ANY = FanOut.unlimited().withName("crawl");
 
     private final ManualHost host = new ManualHost();
-
-    private static void untilCancelled() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
 
     @Test
     void P8_the_per_key_limit_applies_to_forks_without_blocking_other_keys() throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.braid.scope;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -25,10 +26,6 @@ class ScopeReportTest {
     private static final FanOut CALLS = FanOut.limit(2).withName("calls").withTimeout(Duration.ofSeconds(1));
 
     private final ManualHost host = new ManualHost();
-
-    private static void untilCancelled() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
 
     private static List<RunInfo> runs(String name) {
         return FanOut.running().stream().filter(run -> run.name().equals(name)).toList();

@@ -1,5 +1,7 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.awaitOrFail;
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -90,7 +92,7 @@ class CancelSpecTest {
         Throwable thrown = catchThrowable(() -> parent.run(() -> combination.run(8, task -> {
             started.countDown();
             try {
-                TaskBodies.untilCancelled();
+                untilCancelled();
             } finally {
                 Context.shielded().run(() -> {
                     inShield.addAndGet(FanOut.limit(2).map(List.of(1, 2), i -> i).size() / 2);
@@ -116,7 +118,7 @@ class CancelSpecTest {
         var seen = new AtomicReference<Boolean>();
         CancellableContext parent = Context.current().withCancel();
         Thread canceller = Thread.ofVirtual().start(() -> {
-            TaskBodies.awaitOrFail(shielded);
+            awaitOrFail(shielded);
             parent.cancel();
             cancelled.countDown();
         });
@@ -180,14 +182,14 @@ class CancelSpecTest {
         var reason = new IllegalStateException("enough");
         CancellableContext parent = Context.current().withCancel();
         Thread canceller = Thread.ofVirtual().start(() -> {
-            TaskBodies.awaitOrFail(started);
+            awaitOrFail(started);
             parent.cancel(reason);
         });
 
         Throwable ended = catchThrowable(() -> parent.run(() -> combination.run(combination.policy().withObserver(observer), 4, task -> {
             started.countDown();
             try {
-                TaskBodies.untilCancelled();
+                untilCancelled();
             } catch (InterruptedException e) {
                 if (task == 0) {
                     return 0;
@@ -229,7 +231,7 @@ class CancelSpecTest {
         int winner = FanOut.unlimited().withObserver(observer).firstSuccess(List.of(0, 1), task -> {
             if (task == 1) {
                 loserStarted.countDown();
-                TaskBodies.untilCancelled();
+                untilCancelled();
             }
             loserStarted.await();
             return task;
@@ -241,14 +243,14 @@ class CancelSpecTest {
 
     private static Thread cancelWhenStarted(CountDownLatch started, CancellableContext parent) {
         return Thread.ofVirtual().start(() -> {
-            TaskBodies.awaitOrFail(started);
+            awaitOrFail(started);
             parent.cancel();
         });
     }
 
     private static int swallowAnInterrupt() {
         try {
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return 0;
         } catch (InterruptedException e) {
             return 1;

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
@@ -49,7 +50,7 @@ class CleanUpFailureSpecTest {
     private static void waitAndFail(CountDownLatch waiting, Throwable cleanUp) throws Exception {
         waiting.countDown();
         try {
-            TaskBodies.untilCancelled();
+            untilCancelled();
         } finally {
             cleanUp(cleanUp);
         }

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.awaitIgnoringInterrupts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.CancellableContext;
@@ -13,6 +14,7 @@ import dev.braid.Scope;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Overflow;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Blocking;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +124,7 @@ class DiscardedSpecTest {
                         throw new IOException("disk on fire");
                     });
                 } finally {
-                    asking.forEach(DiscardedSpecTest::awaitDespiteInterrupts);
+                    asking.forEach(Blocking::awaitIgnoringInterrupts);
                 }
             }),
             Map.entry("pipeline, toList", (policy, tasks, function, receiver) ->
@@ -214,7 +216,7 @@ class DiscardedSpecTest {
                 };
                 Pipeline<Item> pipeline = Pipeline.from(tasks).parallel(policy, function).under(FanOut.unlimited().withObserver(observer));
                 pipeline.publisher().subscribe(receivingSome(receiver));
-                awaitDespiteInterrupts(ended);
+                awaitIgnoringInterrupts(ended);
             }));
 
     private static Map<String, Integer> byKey(List<Integer> tasks) {
@@ -240,7 +242,7 @@ class DiscardedSpecTest {
         try {
             results.forEach(receiver);
         } finally {
-            awaitDespiteInterrupts(closing);
+            awaitIgnoringInterrupts(closing);
         }
     }
 
@@ -263,16 +265,6 @@ class DiscardedSpecTest {
             }
         });
         return ended;
-    }
-
-    private static void awaitDespiteInterrupts(CountDownLatch latch) {
-        while (latch.getCount() > 0) {
-            try {
-                latch.await();
-            } catch (InterruptedException again) {
-                // Keep waiting. A task may interrupt the caller once per attempt.
-            }
-        }
     }
 
     /** Returns a subscriber that receives two elements and then cancels its subscription. */

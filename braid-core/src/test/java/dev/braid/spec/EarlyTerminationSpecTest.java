@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -50,7 +51,7 @@ class EarlyTerminationSpecTest {
                     if (task < wanted) {
                         allThere.await();
                     } else {
-                        TaskBodies.untilCancelled();
+                        untilCancelled();
                     }
                     return task;
                 } finally {
@@ -76,7 +77,7 @@ class EarlyTerminationSpecTest {
             running.incrementAndGet();
             try {
                 if (task > 0) {
-                    TaskBodies.untilCancelled();
+                    untilCancelled();
                 }
                 return task;
             } catch (InterruptedException e) {
@@ -110,7 +111,7 @@ class EarlyTerminationSpecTest {
             started.incrementAndGet();
             running.incrementAndGet();
             try {
-                TaskBodies.untilCancelled();
+                untilCancelled();
                 return task;
             } finally {
                 running.decrementAndGet();
@@ -165,7 +166,7 @@ class EarlyTerminationSpecTest {
                     allThere.await();
                     throw new IOException("disk on fire");
                 }
-                TaskBodies.untilCancelled();
+                untilCancelled();
                 return task;
             } finally {
                 TaskBodies.linger();

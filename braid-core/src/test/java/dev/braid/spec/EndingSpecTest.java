@@ -1,5 +1,7 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.awaitOrFail;
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -72,7 +74,7 @@ class EndingSpecTest {
         }
         FanOut underTest = policy;
         Thread ender = Thread.ofVirtual().start(() -> {
-            TaskBodies.awaitOrFail(allThere);
+            awaitOrFail(allThere);
             if (ending == Ending.INTERRUPT) {
                 caller.interrupt();
             } else if (ending == Ending.PARENT) {
@@ -89,7 +91,7 @@ class EndingSpecTest {
                     allThere.await();
                     throw new IOException("disk on fire");
                 }
-                TaskBodies.untilCancelled();
+                untilCancelled();
                 return task;
             } finally {
                 TaskBodies.linger();
@@ -146,7 +148,7 @@ class EndingSpecTest {
             if (task == 0) {
                 throw new IOException("disk on fire");
             }
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         }));
 

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -62,7 +63,7 @@ class FailureSpecTest {
                 throw failure;
             }
             try {
-                TaskBodies.untilCancelled();
+                untilCancelled();
             } catch (InterruptedException e) {
                 causes.add(Context.current().cause().orElse(e));
             }

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Context;
@@ -73,7 +74,7 @@ class InterruptSpecTest {
                     if (task == 0) {
                         throw new IOException("disk on fire");
                     }
-                    TaskBodies.untilCancelled();
+                    untilCancelled();
                     return task;
                 });
                 throw new AssertionError("no failure");

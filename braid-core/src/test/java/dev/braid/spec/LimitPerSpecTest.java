@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -106,7 +107,7 @@ class LimitPerSpecTest {
                 parent.cancel();
             }
             others.countDown();
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         })));
 

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -46,7 +47,7 @@ class ObservedSpecTest {
                     case DEADLINE -> {}
                 }
             }
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         })));
         boolean kept = Thread.interrupted();

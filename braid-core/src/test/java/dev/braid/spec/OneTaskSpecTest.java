@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -85,7 +86,7 @@ class OneTaskSpecTest {
                     case PARENT -> parent.cancel(new IllegalStateException("enough"));
                     case DEADLINE -> {}
                 }
-                TaskBodies.untilCancelled();
+                untilCancelled();
                 return task;
             } finally {
                 TaskBodies.linger();

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -64,7 +65,7 @@ class RemainingSpecTest {
 
         Throwable thrown = catchThrowable(() -> combination.run(policy, TASKS, task -> {
             started.add("crawl/" + task);
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         }));
 

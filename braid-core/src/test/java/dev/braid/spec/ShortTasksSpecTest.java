@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -40,7 +41,7 @@ class ShortTasksSpecTest {
             }
             if (task > SHORT) {
                 startedAfter.incrementAndGet();
-                TaskBodies.untilCancelled();
+                untilCancelled();
             }
             return task;
         }));

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -112,7 +113,7 @@ class SourceSpecTest {
         Throwable thrown = catchThrowable(() -> run(combination, tasks, task -> {
             running.incrementAndGet();
             try {
-                TaskBodies.untilCancelled();
+                untilCancelled();
                 return task;
             } finally {
                 TaskBodies.linger();
@@ -151,7 +152,7 @@ class SourceSpecTest {
                 reading.set(true);
                 parent.cancel();
                 try {
-                    TaskBodies.untilCancelled();
+                    untilCancelled();
                 } catch (InterruptedException e) {
                     TaskBodies.linger();
                     throw new IllegalStateException("no more", e);
@@ -162,7 +163,7 @@ class SourceSpecTest {
         });
 
         Throwable thrown = catchThrowable(() -> parent.run(() -> run(combination, tasks, task -> {
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         })));
 

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -95,7 +96,7 @@ class SuppressedSpecTest {
             }
             failed.await();
             parent.cancel();
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         })));
 
@@ -170,7 +171,7 @@ class SuppressedSpecTest {
         FanOut inner = FanOut.limit(1).withName("inner").withTimeout(Duration.ofMillis(1));
 
         Throwable thrown = catchThrowable(() -> combination.run(3, task -> {
-            inner.forEach(List.of(1), innerTask -> TaskBodies.untilCancelled());
+            inner.forEach(List.of(1), innerTask -> untilCancelled());
             return task;
         }));
 

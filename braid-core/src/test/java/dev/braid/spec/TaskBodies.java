@@ -7,24 +7,10 @@ final class TaskBodies {
 
     private TaskBodies() {}
 
-    /** Blocks until Braid interrupts the current thread. */
-    static void untilCancelled() throws InterruptedException {
-        new CountDownLatch(1).await();
-    }
-
     /** Keeps the task running a little longer, to expose a call that returns without waiting for its tasks. */
     static void linger() {
         for (int i = 0; i < 20; i++) {
             Thread.yield();
-        }
-    }
-
-    /** Waits without throwing checked exceptions; an interrupt fails the test. */
-    static void awaitOrFail(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
     }
 }

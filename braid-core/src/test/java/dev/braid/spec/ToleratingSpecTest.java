@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -62,7 +63,7 @@ class ToleratingSpecTest {
             if (task < 3) {
                 throw (IOException) failures[task];
             }
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         }));
 

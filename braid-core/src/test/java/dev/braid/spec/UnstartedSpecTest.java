@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static dev.braid.support.Blocking.untilCancelled;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMinutes;
 import static java.util.function.Function.identity;
@@ -16,6 +17,7 @@ import dev.braid.Rate;
 import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.support.Blocking;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +67,7 @@ class UnstartedSpecTest {
             if (task == 0) {
                 throw failure();
             }
-            TaskBodies.untilCancelled();
+            untilCancelled();
             return task;
         }));
 
@@ -144,7 +146,7 @@ class UnstartedSpecTest {
         Iterator<Integer> tasks = Stream.iterate(0, n -> n + 1).peek(n -> {
             if (n == 1) {
                 asked.countDown();
-                var _ = catchThrowable(TaskBodies::untilCancelled);
+                var _ = catchThrowable(Blocking::untilCancelled);
             }
         }).iterator();
 

@@ -1,5 +1,6 @@
 package dev.braid.internal.crew;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.internal.host.Host;
@@ -161,10 +162,10 @@ class CarrierYieldTest {
         @Override
         public void perform(Worker worker) {
             if (worker.index() == 0) {
-                Crews.await(otherStarted);
+                awaitOrFail(otherStarted);
             } else if (otherStarted.getCount() > 0) {
                 otherStarted.countDown();
-                Crews.await(otherMayProceed);
+                awaitOrFail(otherMayProceed);
             } else if (!yielded.isDone()) {
                 Crews.yieldAfterTask(Objects.requireNonNull(loops.get(worker)));
                 yielded.complete(Thread.currentThread());

@@ -1,5 +1,6 @@
 package dev.braid.internal.crew;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.internal.host.Host;
@@ -98,13 +99,13 @@ class CrewTest {
                 while (!worker.isCancelled()) {
                     Thread.onSpinWait();
                 }
-                Crews.await(closed); // wait until the enforcer's timer is scheduled
+                awaitOrFail(closed); // wait until the enforcer's timer is scheduled
                 worker.end();
             }
 
             @Override
             public void onIdle() {
-                Crews.await(joined); // stall after the crew has closed but before the caller is woken
+                awaitOrFail(joined); // stall after the crew has closed but before the caller is woken
             }
         };
         var crew = Crews.of(
@@ -286,7 +287,7 @@ class CrewTest {
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), carriers));
         crew.claimer().reserve(1);
         var owner = Thread.ofVirtual().start(() -> {
-            Crews.await(allWait);
+            awaitOrFail(allWait);
             work.finished = true;
             crew.claimer().release(1);
         });
@@ -345,7 +346,7 @@ class CrewTest {
         public Claim claim(Worker worker, int maxTasks) {
             if (next.compareAndSet(0, maxTasks)) {
                 worker.claimer().crew.ensureWorkers();
-                Crews.await(fourThreads);
+                awaitOrFail(fourThreads);
                 // Let the other workers claim what they can, until each is blocked either in its task or waiting for this claim.
                 threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(CrewTest::awaitParked);
                 worker.assign(0, maxTasks);
@@ -363,7 +364,7 @@ class CrewTest {
         public void perform(Worker worker) {
             begunTasks.add(worker.index());
             fourTasks.countDown();
-            Crews.await(fourTasks);
+            awaitOrFail(fourTasks);
             worker.end();
         }
 
@@ -439,10 +440,10 @@ class CrewTest {
         @Override
         public void perform(Worker worker) {
             switch ((int) worker.index()) {
-                case 0 -> Crews.await(secondLeaves);
+                case 0 -> awaitOrFail(secondLeaves);
                 case 1 -> {
                     secondRuns.countDown();
-                    Crews.await(thirdRuns);
+                    awaitOrFail(thirdRuns);
                 }
                 default -> thirdRuns.countDown();
             }
@@ -457,7 +458,7 @@ class CrewTest {
                 void detach() {
                     if (claims.get() == 2) {
                         secondLeaves.countDown();
-                        Crews.await(secondRuns);
+                        awaitOrFail(secondRuns);
                     }
                     super.detach();
                 }

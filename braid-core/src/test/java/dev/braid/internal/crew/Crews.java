@@ -77,13 +77,4 @@ public final class Crews {
     static CrewSettings settings(Host host, ThreadFactory threads, int limit) {
         return new CrewSettings(host, threads, limit, false, false, true, true, 1_000_000_000);
     }
-
-    /** Awaits the latch, and fails if the thread is interrupted. */
-    static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
-    }
 }

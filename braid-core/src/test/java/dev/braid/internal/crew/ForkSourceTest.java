@@ -1,5 +1,6 @@
 package dev.braid.internal.crew;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class ForkSourceTest {
         var mayDrop = new CountDownLatch(1);
         var slowSource = new ForkSource(task -> {
             dropping.countDown();
-            Crews.await(mayDrop);
+            awaitOrFail(mayDrop);
         });
         slowSource.add("a");
         Thread closer = Thread.ofVirtual().start(slowSource::close);

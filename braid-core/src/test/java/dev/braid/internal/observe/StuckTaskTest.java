@@ -1,5 +1,6 @@
 package dev.braid.internal.observe;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,20 +109,12 @@ class StuckTaskTest {
         }
     }
 
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts", e);
-        }
-    }
-
     @Test
     void a_task_that_finishes_while_the_warning_is_logged_is_not_reported_to_observers_as_stuck() throws Exception {
         logged.setListener(message -> {
             if (message.contains("was cancelled")) {
                 endTask();
-                await(ended);
+                awaitOrFail(ended);
             }
         });
         Thread caller = startCall(FanOut.limit(1).withObserver(observer("one", () -> {})));

@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import static dev.braid.support.Blocking.awaitOrFail;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -78,19 +79,11 @@ class StackFramesTest {
 
         static {
             INITIALIZING.countDown();
-            await(MAY_END);
+            awaitOrFail(MAY_END);
         }
 
         static int load(int number) {
             return number;
-        }
-    }
-
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts", e);
         }
     }
 
@@ -100,7 +93,7 @@ class StackFramesTest {
         var host = new ManualHost();
         FanOut policy = FanOut.limit(2).withName("load").withTimeout(ofSeconds(1)).withoutInterrupts();
         Thread clock = Thread.ofPlatform().start(() -> { // Use a platform thread, because the tasks pin their carriers.
-            await(INITIALIZING);
+            awaitOrFail(INITIALIZING);
             while (!isOneWaitingForTheOther()) {
                 Thread.onSpinWait();
             }

@@ -1,5 +1,6 @@
 package dev.braid.internal.stream;
 
+import static dev.braid.support.Blocking.awaitIgnoringInterrupts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
@@ -88,7 +89,7 @@ class LeakedStreamTest {
         StreamRun run = run(i -> {
             if (i > 0) {
                 running.countDown();
-                awaitUninterruptibly(taskMayEnd);
+                awaitIgnoringInterrupts(taskMayEnd);
             }
             return i;
         });
@@ -99,18 +100,6 @@ class LeakedStreamTest {
         assertThat(ends).as("P1: the run has not ended before its task").hasValue(0);
         taskMayEnd.countDown();
         ended.await();
-    }
-
-    private static void awaitUninterruptibly(CountDownLatch latch) {
-        boolean open = false;
-        while (!open) {
-            try {
-                latch.await();
-                open = true;
-            } catch (InterruptedException e) {
-                // ignored on purpose
-            }
-        }
     }
 
     @Test
