@@ -18,7 +18,7 @@ class ChannelWaiter {
     /** The thread has not parked yet, and checks the state before it does. */
     private static final int AWAKE = -1;
 
-    /** The thread is parked, or about to be: a claimer must wake it. */
+    /** The thread is parked or about to park, so the thread that claims it must wake it. */
     private static final int PARKED = -2;
 
     /** The thread was interrupted, was cancelled or timed out, and can no longer be claimed. */
@@ -38,7 +38,7 @@ class ChannelWaiter {
 
     private final @Nullable Cancellation cancellation = Cancellation.ofCaller();
 
-    /** One of the above, or the index of the claimed case. Changed by CAS, as described above. */
+    /** {@link #AWAKE}, {@link #PARKED}, {@link #GAVE_UP}, or the index of the claimed case. Changed only by CAS. */
     private volatile int state = AWAKE;
 
     ChannelWaiter() {
@@ -118,7 +118,7 @@ class ChannelWaiter {
         throwIfCancelled();
     }
 
-    /** Throws if the calling thread's context is cancelled and the cancellation is not signaled by an interrupt. */
+    /** Throws if the calling thread's context is cancelled, unless that context signals cancellation by interrupting the thread. */
     static void throwIfCancelled() {
         Cancellation cancellation = Cancellation.ofCaller();
         if (cancellation != null) {

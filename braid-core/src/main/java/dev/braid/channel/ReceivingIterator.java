@@ -11,7 +11,7 @@ final class ReceivingIterator<T> implements Iterator<T> {
 
     private final Channel<T> channel;
 
-    /** Received by {@link #hasNext} and not yet returned. */
+    /** The element that {@link #hasNext} has received but {@link #next()} has not yet returned. */
     private @Nullable T next;
 
     private boolean ended;

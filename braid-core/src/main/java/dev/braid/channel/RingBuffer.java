@@ -11,8 +11,8 @@ final class RingBuffer extends Buffer {
     private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(Object[].class);
 
     /**
-     * The minimum capacity at which spinning threads wait for a batch of slots. In a smaller buffer, the slots are already available by the
-     * first check.
+     * The minimum capacity at which spinning threads wait for a batch of slots. A smaller buffer needs no batching, because the other side
+     * can fill or empty it before the spinning thread's first check.
      */
     private static final int MIN_CAPACITY_FOR_BATCHING = 8;
 

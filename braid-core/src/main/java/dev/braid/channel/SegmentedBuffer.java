@@ -35,7 +35,10 @@ final class SegmentedBuffer extends Buffer {
 
         final @Nullable Object[] slots = new Object[LENGTH];
 
-        /** The next chunk, which a sender links once all slots have been used. A receiver that reads null has no more elements yet. */
+        /**
+         * The next chunk. A sender sets this field once all slots in this chunk have been used. If a receiver reads null, no further
+         * elements have been sent yet.
+         */
         volatile @Nullable Chunk next;
     }
 

@@ -19,7 +19,7 @@ class InterruptSpecTest {
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndSending")
     void a_send_on_an_interrupted_thread_throws_and_sends_nothing(ChannelKind kind, ThreadKind thread, SendMethod method) {
         Channel<String> channel = kind.open();
-        // With a receiver waiting, the send below could otherwise complete immediately.
+        // A receiver is waiting, so the send below would complete immediately if its thread were not interrupted.
         TestThread<String> receiver = TestThread.call(thread, channel::receive).awaitParked();
 
         TestThread<Boolean> sender = TestThread.run(thread, () -> {
@@ -137,7 +137,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void an_interrupt_after_a_receive_keeps_the_element_and_leaves_the_thread_interrupted(
+    void an_interrupt_after_a_receive_does_not_undo_it_and_leaves_the_thread_interrupted(
             ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.open();

@@ -108,7 +108,7 @@ enum ReceiveMethod {
         };
     }
 
-    /** Thrown for methods that report a drained channel without an exception. */
+    /** Thrown by {@link #receive} if the underlying method reports a drained channel by returning normally. */
     static final class DrainedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

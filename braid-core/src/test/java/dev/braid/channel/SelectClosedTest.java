@@ -144,7 +144,7 @@ class SelectClosedTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_throws_if_a_counted_sender_is_closed(ThreadKind thread) throws InterruptedException {
+    void a_select_throws_when_sending_through_a_closed_sender_of_an_open_channel(ThreadKind thread) throws InterruptedException {
         Channel<String> channel = Channel.rendezvous();
         Sender<String> closed = channel.sender();
         Sender<String> open = channel.sender();

@@ -29,7 +29,8 @@ class SelectFunctionsTest {
     private final Channel<String> orders = Channel.buffered(2);
     private final Channel<Integer> alarms = Channel.buffered(2);
 
-    // These methods compile only if the select is inferred to throw just InterruptedException and at most one other checked exception.
+    // These methods compile only if the compiler infers exactly which checked exception, if any, the select throws besides
+    // InterruptedException.
 
     private String throwsNothing() throws InterruptedException {
         return select(
@@ -83,7 +84,7 @@ class SelectFunctionsTest {
     }
 
     @Test
-    void select_consumes_the_element_and_rethrows_an_exception_from_the_function_unwrapped() throws Exception {
+    void an_exception_from_the_function_is_rethrown_unwrapped_and_the_element_is_still_consumed() throws Exception {
         orders.send("fail");
         orders.send("one");
 

@@ -218,8 +218,8 @@ enum SmallHeapProgram {
     }
 
     /**
-     * Creates 200 channels and keeps them all reachable. Their buffers are allocated up front, and would far exceed the heap unless
-     * released.
+     * Lazily creates 200 channels and keeps them all reachable. Each channel allocates its whole buffer when it is created, so the buffers
+     * would far exceed the heap unless they are released.
      */
     private static Iterable<Channel<Integer>> channels() {
         List<Channel<Integer>> kept = new ArrayList<>();

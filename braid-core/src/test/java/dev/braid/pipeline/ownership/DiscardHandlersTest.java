@@ -134,7 +134,7 @@ class DiscardHandlersTest {
 
     @ParameterizedTest
     @MethodSource("cachedNumbers")
-    void a_computed_small_number_that_equals_the_input_is_not_mistaken_for_the_input_and_discarded(Object one) {
+    void an_input_is_not_discarded_when_a_function_consumes_it_and_returns_an_equal_cached_number(Object one) {
         inManySchedules(_ -> {
             var calls = new Calls();
             Pipeline<Object> orders = producing(calls.handler("orders"), one);
@@ -188,7 +188,7 @@ class DiscardHandlersTest {
 
     @ParameterizedTest
     @EnumSource(Nesting.class)
-    void closingDiscarded_on_any_stage_covers_every_stage_without_a_handler(Nesting nesting) {
+    void closingDiscarded_on_one_stage_also_applies_to_all_stages_that_have_no_handler(Nesting nesting) {
         inManySchedules(_ -> {
             var calls = new Calls();
             Pipeline<Object> nested = nesting.around(nesting.around(producing(PLAIN, calls.open(2))));
@@ -277,7 +277,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void branches_that_return_the_same_name_each_undo_their_own_write() {
+    void each_branch_discards_its_own_result_when_both_return_the_same_file_name() {
         inManySchedules(_ -> {
             var calls = new Calls();
 

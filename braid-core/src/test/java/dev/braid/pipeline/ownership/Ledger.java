@@ -144,8 +144,8 @@ final class Ledger {
     }
 
     /**
-     * The discard handler of a parallel sink. The sink has no results of its own, but like any stage's handler, this one also applies to
-     * the results of nested stages, except for IDs.
+     * The discard handler of a parallel sink. The sink has no results of its own, but its handler also applies to the results of nested
+     * stages, except for IDs, just as a stage's handler does.
      */
     synchronized void discardInSink(Object result) {
         switch (result) {
@@ -160,7 +160,7 @@ final class Ledger {
         return ++calls;
     }
 
-    /** Checks that every result so far has had exactly one owner. */
+    /** Checks that every result so far has been either received or discarded exactly once, but not both. */
     synchronized void check(String when) {
         rows.values().stream().filter(row -> row.discarded != (row.received ? 0 : 1)).forEach(row -> faults.add(when + ": " + row));
     }

@@ -45,7 +45,7 @@ record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
                 into);
     }
 
-    /** Returns a shorter pipeline, in which another stage inserts into the same table. */
+    /** Returns a separate five-element pipeline whose parallel stage inserts rows into the same table as this pipeline. */
     Pipeline<Object> sibling() {
         return with(Pipeline.range(0, 5)).inserting(table, element -> element).pipeline;
     }

@@ -166,7 +166,8 @@ class ResultOwnerSpecTest {
         Pipeline<?> failing = source.concat(Pipeline.unfold(0, _ -> {
             throw new Injected("source");
         }));
-        return new LedgerPipeline(ledger, LedgerPipeline.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
+        return new LedgerPipeline(
+                ledger, LedgerPipeline.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
             if (element.equals(late) && ending == Ending.TASK_FAILS) {
                 throw new Injected("task");
             }

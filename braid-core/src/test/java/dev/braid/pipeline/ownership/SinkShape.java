@@ -79,7 +79,8 @@ record SinkShape(String name, Call call) {
         }
     }
 
-    private static void reduce(LedgerPipeline line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes) throws InterruptedException {
+    private static void reduce(LedgerPipeline line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes)
+            throws InterruptedException {
         Optional<Object> result = in.reduce(policy, (a, b) -> {
             line.receive(List.of(a, b));
             line.work();

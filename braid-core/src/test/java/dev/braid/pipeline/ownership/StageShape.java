@@ -155,7 +155,8 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
         }
         all.add(of("parallelPer whose key throws, tolerated", (line, in) ->
                 in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
-        all.add(of("distinct whose key throws, to recover", (line, in) -> LedgerPipeline.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
+        all.add(of("distinct whose key throws, to recover", (line, in) ->
+                LedgerPipeline.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
         all.add(of("groupBy whose key throws, dropped", (line, in) ->
                 in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
         return all;

@@ -28,7 +28,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
 
     /** Specifies which of the expected items are emitted. */
     enum Amount {
-        /** The stream never stops in this way. */
+        /** The outcome that this amount describes, completion or failure, cannot occur. */
         NONE,
         /** Any subset of the items. */
         SOME,

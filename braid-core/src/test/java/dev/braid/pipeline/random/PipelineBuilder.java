@@ -200,7 +200,8 @@ final class PipelineBuilder {
             case TAKE_WHILE -> in.takeWhile(element -> fn.acceptsMost(callAndGetValue(fn, element)));
             case DROP_WHILE -> in.dropWhile(element -> fn.acceptsMost(callAndGetValue(fn, element)));
             case SCAN -> in.scan(new Element(0), (state, element) -> new Element(fn.combined(state.value(), callAndGetValue(fn, element))));
-            case WEIGHT_BATCH -> in.batchByWeight(5, element -> (long) fn.bucketOf(callAndGetValue(fn, element), 4)).flatMap(Pipeline::from);
+            case WEIGHT_BATCH -> in.batchByWeight(5, element -> (long) fn.bucketOf(callAndGetValue(fn, element), 4))
+                    .flatMap(Pipeline::from);
             case FLAT_MAP -> in.flatMap(element -> {
                 List<Integer> inner = ReferenceModel.inner(fn, callAndGetValue(fn, element));
                 return Pipeline.using(

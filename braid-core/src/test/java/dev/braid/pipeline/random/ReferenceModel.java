@@ -393,7 +393,7 @@ final class ReferenceModel {
         return in.known() ? Sequences.take(in, n) : in;
     }
 
-    /** Returns the part of a flow that the consumer {@code fn} accepts, given that it may fail. */
+    /** Returns the part of a flow that the consumer {@code fn} processes before it fails, or the whole flow if it never fails. */
     static Flow consumed(Flow in, Fn fn) {
         return in.each(values(fn, false, List::of));
     }

@@ -82,7 +82,9 @@ final class RunMonitor {
                         host.sleep(time);
                     } catch (InterruptedException e) {
                         if (Thread.currentThread() == interruptedCaller) {
-                            throw e; // forEachOnCaller would rethrow a translated interrupt, as a plain loop does
+                            // Do not translate the caller's own interrupt. Like a plain loop, forEachOnCaller would rethrow the translated
+                            // exception instead of reporting the interrupt.
+                            throw e;
                         }
                         throw new InjectedFailure("translated");
                     }

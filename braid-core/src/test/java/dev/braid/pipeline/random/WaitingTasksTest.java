@@ -106,7 +106,8 @@ class WaitingTasksTest {
      */
     private static Pipeline<Integer> addWaitingSource(
             Pipeline<Integer> in, Random random, List<CountDownLatch> received, List<String> stages) {
-        int behind = 8 + random.nextInt(20); // at least the distance to the furthest later task that a task may wait for
+        // To avoid a deadlock, this distance must exceed the distance between a task and any later task that it waits for.
+        int behind = 8 + random.nextInt(20);
         stages.add("source waits for " + behind + " behind");
         return in.map(element -> {
             if (element >= behind && element % 7 == 0) {
@@ -121,8 +122,8 @@ class WaitingTasksTest {
         int limit = random.nextInt(5); // 0 means unlimited
         int window = 1 + random.nextInt(8);
         int order = random.nextInt(3);
-        // A task may wait only for later tasks that can start before it finishes. With per-key ordering, it waits for no later task,
-        // because that task might be queued behind the same key.
+        // A task may wait only for later tasks that can start before it finishes. With per-key ordering, it never waits for a later task,
+        // which might have the same key and so be unable to start.
         int ahead = order == 2 ? 0 : random.nextInt(limit == 0 ? window + 1 : Math.min(limit, window));
         int behind = 1 + random.nextInt(3);
         List<Boolean> waits = Stream.generate(random::nextBoolean).limit(ELEMENTS).toList();

@@ -41,8 +41,8 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
     }
 
     /**
-     * Checks that {@code joined}, which the user built from {@code branches}, uses each of them exactly once. Returns false if some
-     * branches are left for functions to use during the run.
+     * Checks that the pipeline {@code joined}, which the user built from {@code branches}, uses each branch exactly once. An unused branch
+     * is allowed if a user function may still read it during the run, and this method then returns false.
      */
     public static boolean requireUsed(Stage joined, List<? extends Stage> branches, String method) {
         IdentityHashMap<Stage, Integer> uses = new IdentityHashMap<>();

@@ -86,7 +86,7 @@ final class DeadlockDetector {
 
     // Threads keep running while the check reads their segments one by one, so a single pass may combine states from different moments. The
     // segments that appear stuck are therefore rechecked until two passes agree and each segment is still in its original wait. None of
-    // them can then have made progress since the first pass, so the last pass saw a consistent snapshot.
+    // them can then have made progress since the first pass, so the final pass saw a consistent snapshot.
     private void check() {
         // Clear the flag first. This check may miss a wait that starts from now on, so such a wait must schedule another check.
         isScheduled.set(false);

@@ -42,7 +42,7 @@ public final class LaneMerger {
     private final int capacity;
     private final Gate gate = new Gate();
 
-    /** The feeders that were added before the run started. */
+    /** The feeders that were added before the reader requested its first element. */
     private final List<Callable<?>> firstFeeders = new ArrayList<>();
 
     /** The segments of {@link #firstFeeders}. */
@@ -147,7 +147,7 @@ public final class LaneMerger {
         this.maxBacklog = capacity;
     }
 
-    // Called by feeders, or before the run starts
+    // Called by feeders, or before the feeders start
 
     /** Opens a stage and adds a feeder that copies the stage's elements into a lane. Returns the opened stage. */
     public Pull add(Stage stage) {
@@ -266,7 +266,7 @@ public final class LaneMerger {
         return next();
     }
 
-    /** Like {@link #next(long)}, but the deadlock detector sees the wait. */
+    /** Like {@link #next(long)}, but also registers the wait with the deadlock detector. */
     @Nullable Object nextUnderBackpressure(long nanos) throws Exception {
         opening.segment().enterWait(new Wait(this::isReady, this::writers, null));
         try {
@@ -324,7 +324,7 @@ public final class LaneMerger {
             } else {
                 remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
                 if (remainingTurn == 0) {
-                    return null; // the input remains current, so the reader will check it without an announcement
+                    return null; // the input remains current, so the reader keeps checking it and its writer need not announce it
                 }
                 continue;
             }
@@ -363,8 +363,8 @@ public final class LaneMerger {
     }
 
     /**
-     * Returns the segments that may still produce elements. If all have finished, returns the segment that finished last, because the end
-     * signal is then in flight and {@link Backpressure} still has to find out what delayed it.
+     * Returns the segments that may still produce elements. If all have finished, returns the segment that finished last. The end signal is
+     * still on its way to the reader at that point, and {@link Backpressure} needs that segment to find out what delayed the signal.
      */
     List<Segment> writers() {
         List<Segment> active = inputs.stream()

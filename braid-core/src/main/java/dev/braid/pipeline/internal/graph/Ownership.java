@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>return it, either as it is or as the input of a {@linkplain Signal#failed failed element},
  * <li>{@linkplain #lend lend} it to a function, and then {@linkplain #passOn pass on} what the function returns,
- * <li>{@linkplain #lendForInspection show} it to a predicate or a consumer, and then {@linkplain #takeBack take it back} or release it,
+ * <li>{@linkplain #lendForInspection lend it for inspection} to a predicate or a consumer, and then {@linkplain #takeBack take it back} or
+ *     release it,
  * <li>let user code {@linkplain #receive receive} it,
  * <li>{@linkplain #release release} it. A stage does that for the elements that it still holds when it is
  *     {@linkplain PipelineCloser#release closed}.
@@ -161,7 +162,10 @@ public final class Ownership {
         return results.isEmpty() ? list : TrackedElement.containing(list, results);
     }
 
-    /** Returns the element if it is tracked, or else the tracked input of a failed element; otherwise null. */
+    /**
+     * Returns {@code element} if it is a tracked element. For a failed element, returns its input if that is tracked. Otherwise returns
+     * null.
+     */
     static @Nullable TrackedElement trackedIn(@Nullable Object element) {
         return (element instanceof Signal failed ? failed.element() : element) instanceof TrackedElement tracked ? tracked : null;
     }

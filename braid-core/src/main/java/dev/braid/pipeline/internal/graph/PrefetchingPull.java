@@ -31,7 +31,10 @@ public class PrefetchingPull extends Pull {
         return merger.next(nanos);
     }
 
-    /** Like {@link #take(long)}, but for a reader that would wait again after a timeout. The deadlock detector counts it as waiting. */
+    /**
+     * Like {@link #take(long)}, but for a reader that will simply wait again after a timeout. The deadlock detector therefore treats the
+     * reader as blocked.
+     */
     protected final @Nullable Object takeUnderBackpressure(long nanos) throws Exception {
         return merger.nextUnderBackpressure(nanos);
     }

@@ -66,7 +66,7 @@ public final class Segment {
 
     /**
      * Tells the deadlock detector which segment has to start this one. The starting thread clears this field to drop the reference to that
-     * segment. Otherwise, each {@code groupBy} group would keep all its predecessors reachable.
+     * segment. Otherwise, each {@code groupBy} group would keep all the groups that it replaced reachable.
      */
     private volatile @Nullable Wait startWait;
 
@@ -160,7 +160,7 @@ public final class Segment {
 
     /**
      * Marks this segment as finished and runs its end actions. Called by any thread when the input is exhausted, after a failure, or when
-     * no more elements are wanted. Retries on {@code OutOfMemoryError}, because it needs little memory and other threads would otherwise
+     * no more elements are wanted. Retries on {@code OutOfMemoryError}, because the allocations are small and other threads would otherwise
      * wait forever.
      */
     public void end() {
@@ -236,7 +236,8 @@ public final class Segment {
             String message = deadlock;
             if (message != null) {
                 deadlock = null; // the thread may run this segment again for another element
-                deadlocks.scheduleCheck(); // this segment may only have been blocked by the cycle, in which case the cycle still exists
+                // This segment may have been waiting on the deadlock cycle without being part of it, so the cycle may still exist.
+                deadlocks.scheduleCheck();
                 throw new IllegalStateException(message);
             }
         }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The description of a stage that splits one input into branches. The stage that joins the branches opens it.
  *
- * @param hasBuffers whether a task puts the elements into a buffer for each branch; otherwise the branches take them from the input
+ * @param hasBuffers true if a task fills a buffer for each branch; false if the branches pull directly from the input
  */
 public record SplitterStage(String label, Stage input, boolean hasBuffers) implements Stage {
 

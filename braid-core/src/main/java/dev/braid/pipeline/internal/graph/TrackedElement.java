@@ -20,11 +20,14 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
     /** The results that this element carries; never empty. */
     private final List<PendingResult> results;
 
-    /** The {@link #argument()}; null until a function needs it. */
+    /** The cached result of {@link #argument()}, or null until that method is first called. */
     @GuardedBy("this")
     private @Nullable Object argument;
 
-    /** The number of user function calls that were given the value and have not passed it on. Retries and hedging cause multiple calls. */
+    /**
+     * The number of calls to user functions that received the value and have not returned it as their result. With retries or hedging,
+     * there can be more than one.
+     */
     @GuardedBy("this")
     private int loans;
 

@@ -76,7 +76,9 @@ final class WaitGraph {
         }
     }
 
-    /** Adds the segments for which a node waits. They may be idle, and so wait for others in turn. */
+    /**
+     * Adds the segments that {@code first} is waiting for. These segments may be idle and waiting for others, which are added transitively.
+     */
     private void addWait(Vertex first) {
         Deque<Vertex> added = new ArrayDeque<>(List.of(first));
         for (Vertex node = added.poll(); node != null; node = added.poll()) {

@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results that one {@code distinct} stage has kept. Discarding a duplicate would undo the kept result too, so duplicates are not
- * discarded, whether the stage drops them or the pipeline stops before they reach it.
+ * The results that one {@code distinct} stage has kept. A duplicate refers to the same resource as the kept result, so its discard handler
+ * would undo the kept result too. Duplicates are therefore never discarded, whether the stage drops them or the pipeline stops before they
+ * reach the stage.
  *
  * <p>This class remembers only IDs, paths, and objects that are their own keys, which the stage keeps in memory anyway. Any other object
  * may have been recycled through a pool by the time a task returns it again.

@@ -14,7 +14,7 @@ final class NestingLevel {
      */
     private DiscardHandler handlers = DiscardHandler.NONE;
 
-    /** Whether this is a group that gets no more elements; written by the task that evicts it. */
+    /** Whether this level is a group that has been evicted and receives no more elements. Written by the evicting task. */
     private volatile boolean evicted;
 
     NestingLevel(@Nullable NestingLevel outer) {

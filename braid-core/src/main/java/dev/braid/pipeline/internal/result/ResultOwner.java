@@ -61,8 +61,8 @@ public final class ResultOwner {
      * Returns whether the stage must track {@code value}, which its function returned for {@code input}. Not called if the function passed
      * on a tracked input.
      *
-     * <p>If the function returns an untracked input, that input normally becomes a result. Inside a {@code broadcast}, this applies only to
-     * IDs, such as the name of an uploaded file, because any other object is shared with the other branches.
+     * <p>If the function returns its untracked input, that input is normally tracked as a result. Inside a {@code broadcast}, it is tracked
+     * only if it is an ID, such as the name of an uploaded file, because any other object is shared with the other branches.
      */
     public boolean owns(Object value, Object input) {
         return handler.handles(value) && (!inBroadcast || value != input || ResultIds.isId(value));

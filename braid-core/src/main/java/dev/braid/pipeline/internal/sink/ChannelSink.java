@@ -29,7 +29,7 @@ public final class ChannelSink {
         out.close();
     }
 
-    /** Sends all elements of {@code pull}. */
+    /** Sends all elements from {@code pull} to {@code out}. */
     @SuppressWarnings("unchecked")
     public static @Nullable Object drain(Pull pull, Sender<?> out) throws Exception {
         Sender<Object> any = (Sender<Object>) out;

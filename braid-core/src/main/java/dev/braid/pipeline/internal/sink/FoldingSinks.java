@@ -104,7 +104,8 @@ public final class FoldingSinks {
             }
         };
         pull.pushTo(accumulator);
-        return (A) Ownership.keepForCaller(accumulator.state); // if reduce() had only one element, it may still be tracked
+        // If reduce() had only one element, the state is that element and may still be tracked.
+        return (A) Ownership.keepForCaller(accumulator.state);
     }
 
     /** Returns the number of elements. */

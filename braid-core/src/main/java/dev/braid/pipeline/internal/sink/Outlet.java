@@ -41,7 +41,10 @@ final class Outlet {
      */
     private volatile boolean isExhausted;
 
-    /** The failure that terminated the pipeline before any cancellation; the pipeline may still be closing. Used by the task only. */
+    /**
+     * The failure that terminated the pipeline, if it occurred before any cancellation. The run may still be cancelled while the pipeline
+     * is closing. Used only by the task.
+     */
     private @Nullable Throwable failure;
 
     /** The exception that a stage threw after the run was cancelled. Used by the task only. */
@@ -117,7 +120,8 @@ final class Outlet {
         try {
             pull.pushTo(lane::put);
         } catch (Throwable thrown) {
-            if (!Context.current().isCancelled()) { // a cancelled function may throw any exception
+            // After cancellation, a user function may throw any exception, which does not count as a failure.
+            if (!Context.current().isCancelled()) {
                 failure = thrown;
                 throw thrown;
             }

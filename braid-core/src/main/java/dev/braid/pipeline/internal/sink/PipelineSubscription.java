@@ -191,7 +191,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         try {
             return pull.next();
         } catch (Throwable thrown) {
-            Context.current().throwIfCancelled(); // a cancelled function may throw any exception
+            Context.current().throwIfCancelled(); // report the cancellation instead, because a cancelled function may throw any exception
             throw thrown;
         }
     }

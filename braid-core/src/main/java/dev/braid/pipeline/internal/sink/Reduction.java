@@ -58,7 +58,10 @@ public final class Reduction {
      */
     private boolean inputEnded;
 
-    /** Spans that had enough results when they were added; they may have been taken or joined with others since. */
+    /**
+     * The spans that had enough results to form a task when they were queued. A span may since have become a task or been joined with
+     * another span.
+     */
     @GuardedBy("this")
     private final Deque<Span> ready = new ArrayDeque<>();
 
@@ -68,7 +71,7 @@ public final class Reduction {
         private Span before = this;
         private Span after = this;
 
-        /** The waiting results; null while a task combines them, and when the span has been removed. */
+        /** The results that are waiting to be combined. Null while a task is combining this span, and after the span has been removed. */
         private @Nullable List<Object> waiting;
     }
 

@@ -27,7 +27,7 @@ final class TerminalSignalSender implements Callable<@Nullable Object>, Flow.Sub
         this.subscriber = subscriber;
     }
 
-    /** Records that the subscriber is about to receive its subscription. This call must happen before the call to {@link #send}. */
+    /** Records that the subscriber is about to receive its subscription. This call must happen-before the call to {@link #send}. */
     void markSubscribed() {
         subscribed = true;
     }

@@ -36,7 +36,10 @@ public final class PublisherPull extends SourcePull {
                 Trait.UNREPEATABLE);
     }
 
-    /** Describes the input of a processor, whose inbox the user subscribes to a publisher. Can be run only once. */
+    /**
+     * Describes the input of a processor. The user, rather than this source, subscribes {@code inbox} to a publisher. The source can be run
+     * only once.
+     */
     public static Stage ofProcessor(SubscriberInbox inbox) {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, capacity) -> {

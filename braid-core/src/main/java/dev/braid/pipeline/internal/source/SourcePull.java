@@ -13,8 +13,8 @@ public abstract class SourcePull extends Pull {
     private final TimeSlice slice = new TimeSlice();
 
     /**
-     * Keeps the loop responsive; called before each element. An interrupt is noticed at once. A cancellation without an interrupt and the
-     * end of the time slice are noticed within a few elements.
+     * Checks for an interrupt or cancellation, and may yield the carrier when the time slice has expired. Called before each element. An
+     * interrupt is detected immediately, whereas the context and the time slice are checked only every few elements.
      */
     final void checkpoint() throws InterruptedException {
         if (Thread.interrupted()) {
@@ -28,7 +28,7 @@ public abstract class SourcePull extends Pull {
     private void checkContextAndSlice() {
         Context context = Context.current();
         if (context.isCancelled()) {
-            context.throwIfCancelled(); // called only when cancelled, because it would otherwise also yield the carrier
+            context.throwIfCancelled(); // guarded by isCancelled(), because this call may yield the carrier if the context is not cancelled
         }
         Host host = CurrentContext.host();
         long now = host.workNanos();

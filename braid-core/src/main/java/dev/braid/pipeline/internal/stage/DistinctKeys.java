@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of a {@code distinct} or {@code distinctWithin} stage in one run: the keys that it has seen, and the results that it kept. */
 final class DistinctKeys {
 
-    /** Null if each element is its own key. */
+    /** Computes an element's key, or is null if each element is its own key. */
     private final @Nullable TaskFunction<Object, Object, Exception> keyFunction;
 
     /** Remembers a key, and returns whether it is new. */

@@ -24,7 +24,7 @@ final class ExpansionTracker {
         return Ownership.lend(element);
     }
 
-    /** Returns the element for an object that the function has emitted. */
+    /** Converts an object that the function has emitted to a pipeline element, which is tracked if the object is the tracked input. */
     Object toElement(Object emitted) {
         if (input == null) {
             return emitted;

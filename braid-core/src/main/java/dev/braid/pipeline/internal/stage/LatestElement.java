@@ -25,7 +25,10 @@ final class LatestElement {
     /** The failed elements that arrived after {@link #held}. */
     private final Queue<Object> behind = new ArrayDeque<>();
 
-    /** Adds an element or a failed element. Returns the element that it replaces, which the caller must release, or null. */
+    /**
+     * Adds a regular or failed element. Returns the previously held element if it was replaced, and otherwise null. The caller must release
+     * the replaced element.
+     */
     @Nullable Object add(Object next) {
         if (next instanceof Signal) {
             (held == null ? ready : behind).add(next);

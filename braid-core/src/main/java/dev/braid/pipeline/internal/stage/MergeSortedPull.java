@@ -23,10 +23,13 @@ public final class MergeSortedPull extends Pull {
 
     private final List<SortedInput> inputs = new ArrayList<>();
 
-    /** The inputs whose next element is not known. */
+    /** The inputs whose next element has not been read yet. */
     private final Deque<SortedInput> unread;
 
-    /** The next elements of the other inputs, in reverse order: the last one is returned first. */
+    /**
+     * The next element of each input that is not in {@link #unread}. The list is sorted in descending order, so elements are emitted from
+     * its end.
+     */
     private final List<Head> heads = new ArrayList<>();
 
     private final Comparator<Head> lastFirst;
@@ -80,7 +83,7 @@ public final class MergeSortedPull extends Pull {
         return emit(first.element);
     }
 
-    /** Inserts an element. Any comparison may throw, so the list is modified only after the last one. */
+    /** Inserts an element in sorted order. The comparator may throw, so the list is modified only after all comparisons. */
     private void insert(Head head) {
         // The search never finds a match, because each input has only one head.
         heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head);

@@ -92,7 +92,7 @@ final class RoutingBranches implements Branches {
         }));
     }
 
-    /** Routes elements that {@code predicate} accepts, and failed ones, to the first branch, and the rest to the second. */
+    /** Routes an element to the first branch if it has failed or {@code predicate} accepts it, and otherwise to the second branch. */
     static JoinPull.BranchesFactory byPredicate(TaskFunction<Object, Object, Exception> predicate) {
         return (opening, edges) -> new RoutingBranches(opening, "partition", edges, new Routing(1, (element, failures, lanes) -> {
             Object routed = element;
@@ -220,7 +220,7 @@ final class RoutingBranches implements Branches {
     @Override
     public void close(PipelineCloser closing) {
         task.close(closing);
-        lanes.forEach(lane -> lane.close(closing)); // a function may not have started to read its branch
+        lanes.forEach(lane -> lane.close(closing)); // includes any lane that no stage has started reading
         if (input != null) {
             input.close(closing);
         }

@@ -19,7 +19,7 @@ final class StepPull extends FusedPull {
     @FunctionalInterface
     interface ElementStep<T> {
 
-        /** Returns what to pass on: an element, a {@link Signal}, or null to drop it. */
+        /** Returns the element or {@link Signal} to emit, or null to drop the element. */
         @Nullable Object apply(T next) throws Exception;
     }
 

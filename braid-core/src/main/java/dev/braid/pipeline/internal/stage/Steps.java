@@ -19,7 +19,7 @@ import java.util.Objects;
 /** Factory methods for the stages that consist of a single {@linkplain StepPull step}. */
 public final class Steps {
 
-    /** Receives the input element of the stage that failed, and the failure. */
+    /** A callback that receives a dropped element, which is the input of the stage that failed, together with its exception. */
     @FunctionalInterface
     public interface DropListener {
         void accept(Object element, Throwable failure) throws Exception;
@@ -78,7 +78,8 @@ public final class Steps {
     public static Stage outcomes(Stage input) {
         return StageDescription.of("outcomes", input, (opening, _) -> {
             OpeningContext handling = opening.handlingFailures();
-            Pull parallel = input.unnamed().openOutcomes(handling.forStage(input)); // a parallel stage knows the number of attempts
+            // Let a parallel stage create the outcomes, because it knows the number of attempts.
+            Pull parallel = input.unnamed().openOutcomes(handling.forStage(input));
             if (parallel != null) {
                 return handling.register(input, parallel);
             }

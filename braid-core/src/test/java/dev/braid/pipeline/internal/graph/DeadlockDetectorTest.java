@@ -23,7 +23,7 @@ class DeadlockDetectorTest {
     }
 
     @Test
-    void waits_are_not_checked_on_registration_but_together_in_one_delayed_check() {
+    void registered_waits_are_checked_together_after_a_delay() {
         Simulation.inManySchedules(_ -> {
             var checks = new AtomicInteger();
             var deadlocks = new DeadlockDetector();
