@@ -317,7 +317,7 @@ class BranchesTest {
                 .isEqualTo(50_000); // retaining state for each inner pipeline would make the run progressively slower
     }
 
-    /** Every branch of the inner split leads back to the same outer branch, which must not be rejected as being used twice. */
+    /** Both branches of the inner split read from the same outer branch. This must not count as using the outer branch twice. */
     @Test
     void a_branch_may_be_split_again() throws Exception {
         Pipeline<Integer> numbers = Pipeline.of(1, 2, 3);
@@ -335,9 +335,9 @@ class BranchesTest {
         assertThat(numbers.groupBy(x -> x, 3, (_, group) -> group.<Integer>broadcast(x -> x, x -> x)).count()).isEqualTo(6);
     }
 
-    /** The check for branches that are used twice also follows the input of an inner split. */
+    /** A branch may be used only once, and serving as the input of an inner split counts as a use. */
     @Test
-    void a_branch_that_is_split_and_also_used_directly_is_rejected() {
+    void splitting_a_branch_and_also_using_it_directly_is_rejected() {
         assertThatThrownBy(() -> Pipeline.of(1).broadcast(2, all -> all.get(0)
                         .merge(all.get(1).<Integer>broadcast(x -> x, x -> x), all.get(1))))
                 .isInstanceOf(IllegalArgumentException.class)

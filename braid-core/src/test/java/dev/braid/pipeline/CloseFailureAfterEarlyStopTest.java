@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A short input fits into a buffer, so its resource is closed before the reader stops early. A failure to close must still be thrown. */
+/**
+ * A failure to close a resource is thrown even if the reader stops early. This also holds for an input that is short enough to fit into a
+ * buffer, whose resource is closed before the reader stops.
+ */
 class CloseFailureAfterEarlyStopTest {
 
     private static Pipeline<Long> audited(Pipeline<Long> rows) {
@@ -62,7 +65,7 @@ class CloseFailureAfterEarlyStopTest {
     }
 
     @Test
-    void a_failure_to_close_that_became_a_failed_element_is_not_thrown() throws InterruptedException {
+    void a_close_failure_is_not_thrown_if_it_is_handled_as_a_failed_element() throws InterruptedException {
         List<Throwable> dropped = new ArrayList<>();
 
         long count = Pipeline.of("a", "b").flatMap(_ -> audited(Pipeline.range(0, 3))).dropFailed(dropped::add).count();

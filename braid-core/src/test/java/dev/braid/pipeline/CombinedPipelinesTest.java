@@ -170,7 +170,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void mergeSorted_stops_emitting_when_it_reaches_a_failure_in_either_input() {
+    void mergeSorted_stops_emitting_when_it_reaches_a_failure_in_an_input() {
         List<Integer> arrived = new ArrayList<>();
         Pipeline<Integer> failing = Pipeline.of(1, 2, 3).peek(i -> {
             if (i == 3) {

@@ -39,7 +39,10 @@ class DeadlockTest {
 
     static Stream<Arguments> stuck() {
         return Stream.of(
-                Arguments.of("fused", zipped(branch -> branch, DeadlockTest::lagging), "broadcast → zip (branch 0) is full with 256 elements"),
+                Arguments.of(
+                        "fused",
+                        zipped(branch -> branch, DeadlockTest::lagging),
+                        "broadcast → zip (branch 0) is full with 256 elements"),
                 Arguments.of(
                         "behind a buffer that is too small",
                         zipped(branch -> branch.buffer(1000), DeadlockTest::lagging),

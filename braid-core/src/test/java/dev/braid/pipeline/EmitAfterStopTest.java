@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Threads that Braid cannot cancel keep calling a generator's {@code emit} after the pipeline has stopped. */
+/** Tests how {@code emit} treats threads that Braid cannot cancel and that keep emitting after the pipeline has stopped. */
 class EmitAfterStopTest {
 
     private static final int BACKLOG = 10_000;
@@ -66,7 +66,7 @@ class EmitAfterStopTest {
     }
 
     @Test
-    void P4_a_dispatcher_that_delivers_its_backlog_before_it_unsubscribes_is_delayed_by_at_most_100_ms() {
+    void P4_delivering_a_backlog_after_the_pipeline_stops_delays_a_dispatcher_by_at_most_100_ms() {
         Simulation.inManySchedules(simulation -> {
             var unsubscribed = new CompletableFuture<Throwable>();
 
@@ -116,7 +116,7 @@ class EmitAfterStopTest {
     }
 
     @Test
-    void P4_an_interrupt_aborts_a_producers_pause() {
+    void P4_a_producer_can_be_interrupted_while_emit_pauses_it() {
         Simulation.inManySchedules(simulation -> {
             var stopped = new CompletableFuture<Throwable>();
 

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class FailedElementsInTimedStagesTest {
 
-    /** Returns the stages that keep only the latest element. Their timers never coincide with an arrival, which occurs every 2 s. */
+    /**
+     * Returns the stages that keep only the latest element. Elements arrive every 2 s, so the odd durations ensure that no timer expires
+     * just as an element arrives.
+     */
     static Stream<Named<UnaryOperator<Pipeline<Long>>>> thinningStages() {
         return Stream.of(
                 Named.of("sample", in -> in.sample(ofSeconds(1_001))),

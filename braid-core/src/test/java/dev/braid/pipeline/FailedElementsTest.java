@@ -199,7 +199,7 @@ class FailedElementsTest {
     @EnumSource(Boundary.class)
     void a_failed_element_passes_through_any_stage_and_keeps_its_position_in_ordered_stages(Boundary boundary) {
         if (boundary == Boundary.GENERATE) {
-            return; // a generator runs a separate pipeline
+            return; // a generator runs a separate pipeline, which a failed element would fail
         }
         Simulation.inManySchedules(_ -> {
             Pipeline<Integer> elements = Pipeline.from(IntStream.range(0, 100).boxed().toList()).map(i -> {
@@ -443,7 +443,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void zip_does_not_lose_a_failed_element_without_a_partner() throws Exception {
+    void zip_emits_a_failed_element_even_if_the_other_pipeline_is_exhausted() throws Exception {
         List<Outcome<Integer>> outcomes = Pipeline.of(1, 2)
                 .map(x -> {
                     if (x == 2) {

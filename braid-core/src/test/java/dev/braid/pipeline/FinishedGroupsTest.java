@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The unread results of evicted groups apply backpressure, like those of open groups. */
+/** Unread results apply backpressure to the source of {@code groupBy}, even if their group has been evicted. */
 class FinishedGroupsTest {
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The sink that runs on the calling thread. */
+/** Tests {@code forEachOnCaller}, the sink that runs on the calling thread. */
 class ForEachOnCallerTest {
 
     private static final Pipeline<Integer> NUMBERS = Pipeline.range(0, 1_000).map(Long::intValue);
@@ -41,7 +41,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_consumer_receives_all_elements_inside_the_callers_lock(Boundary boundary) throws Exception {
+    void the_consumer_receives_all_elements_on_the_thread_that_holds_the_callers_lock(Boundary boundary) throws Exception {
         var lock = new Object();
         List<Integer> received = new ArrayList<>();
 
@@ -131,7 +131,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void the_deadline_message_shows_the_caller_only_if_it_is_not_waiting_for_a_stage() {
+    void the_deadline_message_shows_where_the_caller_is_blocked_unless_it_waits_for_a_stage() {
         inFewSchedules(_ -> {
             assertThatThrownBy(() -> NUMBERS.under(FIVE_SECONDS).forEachOnCaller(_ -> block()))
                     .hasMessageContaining("a sequential stage was in java.util.concurrent.CountDownLatch.await");
@@ -227,7 +227,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void dropFailed_does_not_swallow_an_interrupt_that_aborts_closing_a_failed_source() {
+    void dropFailed_does_not_swallow_an_interrupt_that_arrives_while_a_failed_source_is_closing() {
         inFewSchedules(simulation -> {
             Pipeline<Integer> failing = Pipeline.unfold(0, _ -> {
                 throw new IOException("unreadable");
@@ -241,7 +241,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_interrupt_stops_the_caller_even_if_it_never_waits_for_input_and_no_element_reaches_the_sink(Boundary boundary) {
+    void an_interrupt_stops_the_caller_even_while_it_is_busy_filtering_out_every_element(Boundary boundary) {
         inFewSchedules(simulation -> {
             Pipeline<Integer> pipeline = boundary.applyTo(NUMBERS).peek(_ -> Context.shielded().run(() -> sleep(2))).filter(_ -> false);
             interruptCallerAt(simulation, 3);

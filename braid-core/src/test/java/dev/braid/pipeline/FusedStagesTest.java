@@ -119,7 +119,7 @@ class FusedStagesTest {
     }
 
     @Test
-    void scan_emits_the_intermediate_result_after_each_element() throws Exception {
+    void scan_emits_the_running_result_after_each_element() throws Exception {
         Pipeline<String> pipeline = upTo(4).scan("x", (before, i) -> before + i);
 
         assertThat(pipeline.toList()).containsExactly("x0", "x01", "x012", "x0123");

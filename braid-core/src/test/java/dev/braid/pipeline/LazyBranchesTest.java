@@ -144,7 +144,7 @@ class LazyBranchesTest {
         }
     }
 
-    // Other functions that read branches or groups
+    // Other ways to read a branch or group from a function
 
     private static Pipeline<Integer> withResource(Pipeline<Integer> elements) {
         return Pipeline.<AutoCloseable, Integer>using(() -> () -> {}, _ -> elements);
@@ -196,7 +196,7 @@ class LazyBranchesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("leavingOneUnread")
-    void P4_a_branch_or_group_that_no_function_reads_is_rejected(String how, UnaryOperator<Pipeline<Integer>> stages) {
+    void P4_leaving_a_branch_or_group_unread_is_rejected(String how, UnaryOperator<Pipeline<Integer>> stages) {
         Simulation.inManySchedules(_ -> assertThatThrownBy(() -> stages.apply(upTo(700)).count())
                 .as(how)
                 .isInstanceOf(IllegalArgumentException.class)

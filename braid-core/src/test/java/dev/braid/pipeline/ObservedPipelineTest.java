@@ -153,7 +153,7 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void tolerated_failures_and_exhausted_retries_of_an_unobserved_stage_are_failed_elements() throws Exception {
+    void an_unobserved_stage_reports_tolerated_failures_and_exhausted_retries_as_failed_elements() throws Exception {
         FanOut store = STORE.toleratingAll()
                 .withPermits(Permits.adaptive(1, 2))
                 .withRetry(Retry.times(0).onResult(Long.valueOf(3)::equals));

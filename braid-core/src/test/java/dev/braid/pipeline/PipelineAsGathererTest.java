@@ -120,7 +120,7 @@ class PipelineAsGathererTest {
     /** The JDK fuses adjacent gatherers. If the second gatherer is greedy, the first cannot see that a later stage has stopped. */
     @ParameterizedTest
     @MethodSource("adjacentGatherers")
-    void an_early_stop_reaches_the_run_through_the_gatherers_that_follow(UnaryOperator<Stream<Integer>> following) {
+    void an_early_stop_propagates_through_downstream_gatherers_to_the_run(UnaryOperator<Stream<Integer>> following) {
         var read = new AtomicInteger();
         Stream<Integer> rows = Stream.of("file")
                 .gather(Pipeline.gatherer(files -> files.flatMap(_ -> Pipeline.from(MANY).peek(_ -> read.incrementAndGet()))));
@@ -130,7 +130,7 @@ class PipelineAsGathererTest {
     }
 
     @Test
-    void the_gatherer_that_follows_gets_every_element_and_runs_its_finisher() {
+    void a_downstream_gatherer_receives_every_element_and_runs_its_finisher() {
         assertThat(Stream.of(1, 2, 3).gather(Pipeline.<Integer, Integer>gatherer(in -> in)).gather(Gatherers.windowFixed(2)))
                 .containsExactly(List.of(1, 2), List.of(3));
     }

@@ -76,7 +76,7 @@ class PipelinePolicyTest {
 
     /** Returns whether the functions upstream of the boundary stage run under a different policy from the rest of the pipeline. */
     private static boolean hasOwnPolicy(Boundary boundary) {
-        return boundary == Boundary.GENERATE; // the generator runs a separate pipeline
+        return boundary == Boundary.GENERATE; // the generator runs them in a separate pipeline
     }
 
     @ParameterizedTest
@@ -206,7 +206,7 @@ class PipelinePolicyTest {
             return true;
         });
 
-        if (boundary == Boundary.GENERATE) { // a generator runs a separate pipeline
+        if (boundary == Boundary.GENERATE) { // the generator's inner pipeline has its own policy
             assertThat(observed).contains("ann");
         } else {
             assertThat(observed).containsExactly("ann");

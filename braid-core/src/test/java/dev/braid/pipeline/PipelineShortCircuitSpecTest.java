@@ -70,7 +70,8 @@ class PipelineShortCircuitSpecTest {
     }
 
     static Stream<Arguments> closing() {
-        // In a generator, a failure to close is thrown by an interrupted function, so it is ignored.
+        // GENERATE is excluded. An early stop interrupts the generator, and any exception that it then throws is ignored, including a
+        // failure to close.
         return combined(boundary -> boundary != Boundary.GENERATE, _ -> true);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks how many elements have been read from the source but not processed when a pipeline stops early. The expected bounds come from the
- * Javadoc of {@link Pipeline}.
+ * table of lost elements in the {@linkplain dev.braid.pipeline package documentation}.
  */
 class ReadAheadTest {
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random chains of stages with short tasks, some of which fail or block. Every sink, whether it pulls elements or has them pushed to it,
- * receives the same elements as a loop over a list.
+ * Tests random chains of stages with short tasks, some of which fail or block. Every sink, whether it pulls or is pushed to, must receive
+ * the elements that result from applying the same operations sequentially to a list.
  */
 @Tag("slow")
 class ShortTasksInChainsTest {
@@ -111,7 +111,7 @@ class ShortTasksInChainsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("chains")
-    void P7_all_sinks_receive_the_elements_that_a_loop_computes(List<Step> chain) throws Exception {
+    void P7_every_sink_receives_the_same_elements_as_a_sequential_computation(List<Step> chain) throws Exception {
         List<Long> expected = LongStream.range(0, ELEMENTS).boxed().toList();
         for (Step step : chain) {
             expected = step.reference().apply(expected);

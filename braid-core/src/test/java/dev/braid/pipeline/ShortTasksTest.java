@@ -183,7 +183,7 @@ class ShortTasksTest {
                 })
                 .forEach(x -> {
                     if (x == MANY) {
-                        ahead.await(); // the window has 4 slots
+                        ahead.await(); // the window of 4 lets tasks run up to 4 elements ahead of the sink
                     }
                 });
 
@@ -373,7 +373,7 @@ class ShortTasksTest {
 
     @ParameterizedTest(name = "{0}, limit {2}")
     @MethodSource("formsAndLimits")
-    void P5_an_interrupt_flag_that_a_short_task_leaves_set_is_cleared(String name, Form form, int limit) throws Exception {
+    void P5_the_interrupt_flag_is_cleared_if_a_short_task_leaves_it_set(String name, Form form, int limit) throws Exception {
         long count = form.of(Pipeline.range(0, 2 * MANY), FanOut.limit(limit), x -> {
                     if (x % 1_000 == 999) {
                         Thread.currentThread().interrupt();

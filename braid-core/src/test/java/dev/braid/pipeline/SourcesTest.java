@@ -166,7 +166,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_stream_whose_close_throws_fails_the_pipeline_after_all_its_elements() {
+    void a_failure_to_close_a_stream_is_thrown_after_all_its_elements_are_delivered() {
         List<Integer> arrived = new ArrayList<>();
         Stream<Integer> stream = Stream.of(1, 2).onClose(() -> {
             throw new IllegalStateException("disk on fire");
@@ -344,7 +344,7 @@ class SourcesTest {
     }
 
     @Test
-    void a_channel_that_was_closed_with_a_cause_fails_the_pipeline_after_all_its_elements() throws Exception {
+    void closing_a_channel_with_a_cause_fails_the_pipeline_after_its_elements_are_delivered() throws Exception {
         Channel<Integer> channel = Channel.buffered(3);
         var cause = new IOException("disk on fire");
         channel.send(1);

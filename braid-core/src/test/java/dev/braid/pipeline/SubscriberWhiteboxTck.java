@@ -25,7 +25,7 @@ public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<In
         return new ProbedSubscriber(pipeline.subscriber(), pipeline.thread(), probe);
     }
 
-    /** Reports the signals of a subscriber to the probe. */
+    /** Forwards each signal to the subscriber and reports it to the probe. */
     private record ProbedSubscriber(
             Flow.Subscriber<Integer> subscriber, Thread thread, WhiteboxSubscriberProbe<Integer> probe)
             implements Flow.Subscriber<Integer> {
@@ -37,7 +37,7 @@ public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<In
 
                 @Override
                 public void triggerRequest(long elements) {
-                    // the subscriber has already requested more than this
+                    // Nothing to do, because the pipeline has already requested more elements than the TCK asks for.
                 }
 
                 @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** If any call to a key's methods throws, the pipeline terminates and throws that exception. */
+/** If a key's {@code hashCode} or {@code equals} throws at any point, the pipeline terminates and throws that exception. */
 class ThrowingKeysTest {
 
     private static final FanOut POLICY = FanOut.limit(3);

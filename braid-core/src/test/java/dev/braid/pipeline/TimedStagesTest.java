@@ -232,10 +232,12 @@ class TimedStagesTest {
     @Test
     void idleTimeout_also_applies_while_waiting_for_the_first_element_or_for_completion() {
         Simulation.inManySchedules(simulation -> {
-            assertThat(failureOf(emittingAt(simulation, 6, 7).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 0 elements");
+            assertThat(failureOf(emittingAt(simulation, 6, 7).idleTimeout(ofSeconds(5)), simulation))
+                    .hasMessageContaining("after 0 elements");
             assertThat(simulation.seconds()).isEqualTo(5);
 
-            assertThat(failureOf(emittingAt(simulation, 6, 99).idleTimeout(ofSeconds(5)), simulation)).hasMessageContaining("after 1 element;");
+            assertThat(failureOf(emittingAt(simulation, 6, 99).idleTimeout(ofSeconds(5)), simulation))
+                    .hasMessageContaining("after 1 element;");
             assertThat(simulation.seconds()).isEqualTo(11);
         });
     }
@@ -252,7 +254,10 @@ class TimedStagesTest {
         });
     }
 
-    /** The ways to split a source into a watched branch and a sibling branch that receives most or all of the elements. */
+    /**
+     * The ways to split a source into two branches: one that {@code idleTimeout} watches, and a sibling that receives most or all of the
+     * elements.
+     */
     enum Split {
         BROADCAST,
         PARTITION,

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@code Pipeline.using}, which opens a resource for each run and always closes it. {@link PipelineTerminationSpecTest} covers more ways in which
- * a run can terminate.
+ * Tests {@code Pipeline.using}, which opens a resource for each run and always closes it. {@link PipelineTerminationSpecTest} covers more
+ * ways in which a run can terminate.
  */
 class UsingTest {
 

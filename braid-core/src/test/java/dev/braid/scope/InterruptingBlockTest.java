@@ -46,7 +46,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void P2_the_first_failure_interrupts_the_block_and_is_thrown_instead_of_the_exception_from_the_block() {
+    void P2_the_first_failure_interrupts_the_block_and_is_thrown_regardless_of_what_the_block_throws() {
         Simulation.inManySchedules(simulation -> {
             for (Throwable thrownByBlock : List.of(new IllegalStateException("no reply"), new InterruptedException())) {
                 var failure = new IOException("disk on fire");
@@ -60,7 +60,7 @@ class InterruptingBlockTest {
                         untilCancelled();
                     } catch (InterruptedException e) {
                         if (thrownByBlock instanceof RuntimeException unchecked) {
-                            Thread.currentThread().interrupt(); // restores the flag, as is common
+                            Thread.currentThread().interrupt(); // restores the interrupt flag, as user code often does
                             throw unchecked;
                         }
                         throw e;
@@ -98,7 +98,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void a_failure_that_a_join_has_thrown_does_not_interrupt_the_block() {
+    void a_failure_does_not_interrupt_the_block_if_join_has_already_thrown_it() {
         Simulation.inManySchedules(simulation -> CALLS.scopeRun((Scope<IOException> scope) -> {
             scope.forkRun(() -> {
                 Simulation.sleep(1);
@@ -129,7 +129,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void a_failure_that_joinOutcomes_did_not_return_interrupts_the_block() {
+    void a_failure_still_interrupts_the_block_if_joinOutcomes_did_not_return_it() {
         Simulation.inManySchedules(simulation -> {
             var failure = new IOException("disk on fire");
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests forks that race with joining or exiting the scope. They come from a user-created thread that runs in the scope's context, but that
- * the scope does not wait for.
+ * Tests forks that race with joining or exiting the scope. These forks come from a user-created thread that runs in the scope's context.
+ * The scope does not wait for that thread.
  */
 class LateForkTest {
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A part started by another part is treated like a part started by the block, even if the block has already returned. */
+/**
+ * Tests late parts, which are started by other parts. They are treated like parts started by the block, even if the block has already
+ * returned.
+ */
 class LatePartsTest {
 
     private static final FanOut POLICY = FanOut.unlimited().withTimeout(ofSeconds(10));
@@ -75,7 +78,7 @@ class LatePartsTest {
     }
 
     @Test
-    void missing_includes_parts_that_are_started_while_it_is_waiting() {
+    void Parts_missing_includes_parts_that_are_started_while_it_is_waiting() {
         inManySchedules(_ -> {
             List<String> missing = POLICY.parts(parts -> {
                 order(parts, Kind.OPTIONAL, Kind.OPTIONAL, 60);

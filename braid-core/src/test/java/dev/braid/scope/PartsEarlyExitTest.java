@@ -48,7 +48,7 @@ class PartsEarlyExitTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P1_the_call_returns_without_waiting_for_the_deadline(FanOut policy) {
+    void P1_after_cancelOptional_the_call_returns_without_waiting_for_the_deadline(FanOut policy) {
         Simulation.inManySchedules(simulation -> {
             String result = policy.parts(page -> {
                 var product = page.required("product", () -> after(1, "sold out"));

@@ -37,7 +37,7 @@ class PartsLendingTest {
 
     private final Permits pool = Permits.of(1);
 
-    /** The number of queries in progress. Only one thread of a simulation runs at a time. */
+    /** The number of queries in progress. It needs no synchronization, because a simulation runs only one thread at a time. */
     private int queries;
 
     @AfterEach

@@ -53,7 +53,7 @@ class PartsTest {
         throw new AssertionError("nobody counts down");
     }
 
-    /** Also checks that the compiler infers {@code IOException} and the type of each part. */
+    /** Assembles a page from four parts. This also checks that the compiler infers {@code IOException} and the type of each part. */
     private static Page page(TaskCallable<List<String>, IOException> reviews, TaskCallable<String, InterruptedException> seller)
             throws IOException, InterruptedException {
         return PAGE.parts(page -> {
@@ -203,7 +203,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_parts_inside_a_task_returns_the_fallback_when_the_enclosing_deadline_passes() throws Exception {
+    void P9_a_parts_call_inside_a_task_returns_the_fallback_when_the_enclosing_deadline_passes() throws Exception {
         FanOut requests = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline();
 
         List<Outcome<String>> results = host.call(() -> requests.outcomes(List.of("/tea"), _ -> FanOut.unlimited().parts(page -> {
@@ -256,7 +256,7 @@ class PartsTest {
     }
 
     @Test
-    void only_the_block_may_call_missing() {
+    void only_the_block_may_call_Parts_missing() {
         assertThatThrownBy(() -> PAGE.parts(page -> {
                     page.required("count", () -> page.missing().size());
                     return "answer";
@@ -265,7 +265,7 @@ class PartsTest {
                 .hasMessageStartingWith("Parts.missing of page: called by a task of the scope");
     }
 
-    /** A block that produces a resource in a call that fails, because either a part or the block itself throws. */
+    /** A {@code parts} block that uses {@code resource} as a result. The call then fails, because a part or the block itself throws. */
     interface Use {
 
         Object apply(Parts page, AutoCloseable resource) throws Exception;
@@ -340,7 +340,7 @@ class PartsTest {
     }
 
     @Test
-    void P9_a_part_that_reports_its_timeout_after_the_deadline_does_not_mask_the_deadline() {
+    void P9_a_task_timeout_that_surfaces_after_the_deadline_does_not_mask_the_deadline_exception() {
         FanOut pages = FanOut.unlimited().withTaskTimeout(ofSeconds(1)).withTimeout(ofSeconds(2));
 
         Simulation.inManySchedules(simulation -> assertThatThrownBy(() -> pages.parts(page -> page.required("slow", () -> {
@@ -351,7 +351,7 @@ class PartsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_block_can_still_wait_after_a_fallback_has_replaced_a_late_part(boolean readsAfterDeadline) {
+    void the_block_can_still_wait_on_a_channel_after_an_optional_part_has_missed_the_deadline(boolean readsAfterDeadline) {
         Simulation.inManySchedules(simulation -> {
             Channel<String> rendered = Channel.rendezvous();
             simulation.runConcurrently(() -> {

@@ -229,7 +229,7 @@ class ScopeAttemptsTest {
     // all and race
 
     @Test
-    void all_applies_the_policy() {
+    void FanOut_all_applies_the_policy() {
         Simulation.inManySchedules(simulation -> {
             Permits permits = Permits.of(1);
             FanOut policy = ANY.withRetry(Retry.times(1).backoff(ofSeconds(10)))

@@ -80,7 +80,7 @@ class ScopeBlockWaitTest {
                                 new CountDownLatch(1).await();
                             });
                         } catch (InterruptedException e) {
-                            // interrupted when the test ends
+                            // Expected: the test interrupts this thread to make it release the permit.
                         }
                     });
                     taken.await();
@@ -111,7 +111,7 @@ class ScopeBlockWaitTest {
         }
     }
 
-    /** This holds for every kind of wait, even if the cancellation closes the channel that the block is waiting on. */
+    /** The fork's failure is thrown for every kind of wait, even if the cancellation closes the channel that the block is waiting on. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
     void P2_a_waiting_block_throws_the_first_failure_of_its_forks(String name, Wait wait) {

@@ -372,7 +372,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void a_failure_that_joinOutcomes_did_not_return_is_thrown_when_the_block_ends() {
+    void a_failure_is_thrown_on_scope_exit_if_joinOutcomes_did_not_return_it() {
         assertThatThrownBy(() -> ANY.scopeRun((Scope<IOException> scope) -> {
                     scope.forkRun(() -> {
                         throw new IOException("disk on fire");

@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The exceptions for incorrect use of a scope. */
+/** Tests the exceptions that are thrown when a scope is used incorrectly. */
 @SuppressWarnings("NullAway") // passes null on purpose
 class ScopeMisuseTest {
 

@@ -49,7 +49,7 @@ class ScopePoliciesTest {
         assertThat(peak).hasValue(1);
     }
 
-    /** For example, a site that does not answer must not delay the pages of other sites. */
+    /** In a crawler, for example, an unresponsive site must not delay requests to other sites. */
     @Test
     void P4_a_large_backlog_of_forks_for_one_key_does_not_delay_other_keys() throws InterruptedException {
         FanOut.limit(2).withLimitPer(String::length, 1).scopeRun(scope -> {

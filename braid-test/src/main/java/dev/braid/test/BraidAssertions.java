@@ -66,9 +66,9 @@ public final class BraidAssertions {
                 : Optional.of(new AssertionError("the block finished, but leaked the following:\n" + leaks));
     }
 
-    /** Throws if the caller runs in a context, which would use its own host instead of {@code host}. */
+    /** Throws if the caller is already inside a context. Such a context keeps its own host, so {@code host} could not track its threads. */
     private static void requireWatched(LeakTrackingHost host) {
-        var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // makes the current host read its clock
+        var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // computing a deadline reads the clock of the host in use
         if (!host.isClockRead()) {
             throw new IllegalStateException("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
         }

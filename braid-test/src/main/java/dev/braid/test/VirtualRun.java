@@ -20,7 +20,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
     private final VirtualTimeHost host;
     private final Thread caller;
 
-    // Written by the block's thread or the carrier, read after the carrier has ended.
+    // These fields are written by the block's thread or the carrier thread, and read after the carrier thread has terminated.
     private boolean ended;
     private boolean interrupted;
     private boolean withinMaxSteps;

@@ -48,14 +48,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>{@link Thread#sleep}, {@link java.util.concurrent.locks.LockSupport#parkNanos} and all other timed waits in the JDK take real time,
  *     as do timeouts in {@code dev.braid.channel} and the timed methods of executors and futures. The virtual clock is frozen during such a
- *     wait, but for at most one second if a timer is pending. So a short wait misses an event that is due earlier in virtual time; wait
- *     without a timeout instead. The seed does not control when the thread resumes, so the run may not be reproducible, and the suppressed
- *     exception warns about this.
+ *     wait, but for at most one second if a timer is pending. A short timed wait can therefore time out even though the awaited event is
+ *     due sooner in virtual time, so wait without a timeout instead. The seed does not control when the thread resumes, so the run may not
+ *     be reproducible, and the suppressed exception warns about this.
  * <li>{@link java.util.concurrent.locks.Lock} and related classes are deterministic when used without timeouts, but a contended
  *     {@code synchronized} block may not be. If its owner sleeps, the run also pauses for a second of real time.
  * <li>An executor or a context that was created outside the block, as in a field or {@code @BeforeEach}, keeps the real clock, so waiting
- *     for it looks like a deadlock. As a policy's base context, it is ignored. Create them inside the block, and do not keep them in a
- *     static field, because their timers never fire after the block.
+ *     for it looks like a deadlock. If such a context is a policy's base context, it is ignored. Create executors and contexts inside the
+ *     block, and do not keep them in a static field, because their timers never fire after the block.
  * <li>{@link System#nanoTime} and {@link Instant#now()} return real time. Use {@link #elapsed()}, {@link #now()} or {@link #clock()} to
  *     read virtual time.
  * <li>Waiting for a socket, a process or a thread started by other code looks like a deadlock. If a timer is pending, the clock jumps to it
@@ -149,7 +149,10 @@ public final class VirtualTime {
         requireHost("spend").spend(time);
     }
 
-    /** Returns a factory for threads that run in virtual time, for code that starts its own. They must exit before the block finishes. */
+    /**
+     * Returns a factory for threads that run in virtual time, for use by code that starts its own threads. These threads must exit before
+     * the block finishes.
+     */
     public static ThreadFactory threads() {
         return requireHost("threads").threads("thread");
     }

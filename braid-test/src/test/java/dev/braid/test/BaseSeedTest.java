@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** The system property {@code braid.seed.base}, which makes a whole build repeatable. */
+/** Tests the system property {@code braid.seed.base}, which makes a whole build reproducible. */
 class BaseSeedTest {
 
     private static final String BASE = "braid.seed.base";
@@ -94,7 +94,7 @@ class BaseSeedTest {
         return failure.getSuppressed()[0].toString();
     }
 
-    /** Run only by {@link #seedsOfRepetitions}. */
+    /** A deliberately failing test that only {@link #seedsOfRepetitions} runs. */
     static class Failing {
 
         @RepeatedTest(5)

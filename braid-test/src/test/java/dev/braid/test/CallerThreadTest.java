@@ -286,7 +286,7 @@ class CallerThreadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 100})
-    void P4_a_pipeline_whose_buffers_are_too_small_fails(int buffer) {
+    void P4_a_pipeline_reports_a_deadlock_if_its_elements_do_not_fit_in_its_buffers(int buffer) {
         List<Integer> numbers = IntStream.range(0, 200).boxed().toList();
         assertDeadlock(() -> Pipeline.from(numbers).map(task -> task).buffer(buffer).toList(), "pipeline");
     }

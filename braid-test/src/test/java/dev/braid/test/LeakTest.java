@@ -154,7 +154,7 @@ class LeakTest {
     }
 
     @Test
-    void in_real_time_an_exception_from_the_block_is_rethrown_with_leaks_suppressed() {
+    void in_real_time_leaks_are_added_as_suppressed_exceptions_if_the_block_throws() {
         assertThatThrownBy(() -> assertNothingLeaks(() -> {
                     Context.current().withTimeout(Duration.ofHours(1)).onCancel(cause -> {});
                     throw new IOException("broken");
@@ -193,7 +193,10 @@ class LeakTest {
      */
     private record OpenStream(Stream<Integer> stream, Iterator<Integer> reader) {}
 
-    /** Returns a stream whose window fills up. Its tasks take long enough for CPU-bound workers to move to platform threads. */
+    /**
+     * Returns an open stream that has stalled because its window is full. Its tasks take long enough that, under {@code forComputing()},
+     * the workers move to platform threads.
+     */
     private static OpenStream stallStream(FanOut policy) throws InterruptedException {
         Stream<Integer> stream = policy.withWindow(4).stream(Stream.generate(() -> 2), millis -> {
             Context.sleep(Duration.ofMillis(millis));

@@ -88,7 +88,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_stage_whose_results_wait_for_a_slow_task_is_blocked_on_its_window() throws Exception {
+    void a_slow_task_makes_an_ordered_stage_block_on_its_window() throws Exception {
         Pipeline.from(ELEMENTS).parallel(policy.withName("ordered"), element -> work(element, element % 40 == 0 ? 1_000 : 1)).count();
 
         assertThat(tenths(stage("ordered").forWindow())).isEqualTo(10);

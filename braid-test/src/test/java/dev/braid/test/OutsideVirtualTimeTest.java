@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how virtual time interacts with threads and monitors that it does not control. */
 class OutsideVirtualTimeTest {
 
-    /** This matters for the JDK's socket pollers, which start when a virtual thread makes the first socket call. */
+    /** For example, the JDK's socket pollers start in virtual time if the first socket call on a virtual thread happens there. */
     @Test
     void a_thread_that_a_library_starts_in_virtual_time_keeps_working_afterward() throws Exception {
         var request = new CountDownLatch(1);

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Waits for backoff, rate limits, hedging and permits take no real time in virtual time, and still finish in the correct order. */
+/** In virtual time, waits for backoff, rate limits, hedging and permits take no real time, but still finish in the correct order. */
 class PoliciesInVirtualTimeTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("calls");

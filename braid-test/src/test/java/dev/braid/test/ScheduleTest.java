@@ -107,7 +107,10 @@ class ScheduleTest {
                 Case.receive(ready.get(2), name -> name));
     }
 
-    /** Tasks are claimed in batches only in runs without observers. The batch size depends on how fast a thread's tasks finish. */
+    /**
+     * Runs without observers need their own test, because only they claim tasks in batches. The batch size depends on how fast a thread's
+     * tasks finish.
+     */
     @Test
     void the_same_seed_gives_the_same_order_of_short_tasks_without_observers() throws InterruptedException {
         Set<List<Integer>> orders = new HashSet<>();

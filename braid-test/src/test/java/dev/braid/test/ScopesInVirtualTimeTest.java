@@ -34,7 +34,7 @@ class ScopesInVirtualTimeTest {
 
     private final RecordingObserver observer = new RecordingObserver();
 
-    /** Forks a task that visits a page, which takes a minute, and then the two pages that it links to. There are 100 pages. */
+    /** Forks a task that takes a minute to visit a page and then forks tasks for the page's two links. There are 100 pages in total. */
     private static void visit(Scope<RuntimeException> scope, int page, Set<Integer> seen) {
         if (page < 100 && seen.add(page)) {
             scope.forkRun(page, number -> {

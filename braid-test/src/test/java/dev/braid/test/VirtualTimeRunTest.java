@@ -243,7 +243,7 @@ class VirtualTimeRunTest {
     @Test
     void a_long_wait_in_real_time_is_not_reported_as_a_deadlock() throws InterruptedException {
         String woken = VirtualTime.call(() -> {
-            Thread.sleep(1_500); // exceeds the 1 s for which the scheduler waits before it checks for timers
+            Thread.sleep(1_500); // longer than the 1 s that the scheduler waits for a sleeping thread before checking for timers
             return "woken";
         });
 
@@ -251,7 +251,7 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void a_wait_in_real_time_does_not_keep_a_deadline_from_passing() {
+    void a_virtual_deadline_expires_even_while_tasks_wait_in_real_time() {
         assertThatThrownBy(() -> VirtualTime.run(() -> UNLIMITED
                         .withTimeout(Duration.ofDays(1))
                         .forEach(List.of(1, 2), task -> Thread.sleep(Duration.ofDays(2)))))

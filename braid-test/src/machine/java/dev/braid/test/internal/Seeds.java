@@ -22,7 +22,9 @@ public final class Seeds {
         return property(BASE).map(base -> scramble(scramble(base) + name.hashCode())).orElseGet(() -> new SplittableRandom().nextLong());
     }
 
-    /** Returns the seed of one schedule. */
+    /**
+     * Returns the value of {@code braid.seed} if that property is set, and otherwise a seed {@linkplain #derive derived} from {@code name}.
+     */
     public static long ofSchedule(String name) {
         return property(REPLAYED).orElseGet(() -> derive(name));
     }

@@ -36,7 +36,7 @@ final class VirtualThreads {
     /** The JDK flag that marks a blocked thread whose monitor has been released, or null if this JDK has no such flag. */
     private static final @Nullable VarHandle ON_WAITING_LIST = findWaitingListFlag();
 
-    /** The value of {@code Thread.NO_INHERIT_THREAD_LOCALS}: the thread inherits no thread-locals. */
+    /** The value of {@code Thread.NO_INHERIT_THREAD_LOCALS}, which stops a new thread from inheriting thread-locals. */
     private static final int INHERITS_NOTHING = 1 << 2;
 
     private VirtualThreads() {}

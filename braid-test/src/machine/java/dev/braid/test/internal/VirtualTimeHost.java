@@ -128,7 +128,7 @@ public final class VirtualTimeHost implements Host {
             ScheduledAction due = timers.removeFirst();
             unfinishedTimers++;
             Runnable action = guard(due.action);
-            // Each timer runs in a new thread, so that other threads may run before it, as they may before a real timer thread.
+            // Run each timer on a new thread so that the scheduler may run other threads first, just as a real timer can fire late.
             unstarted("timer", () -> {
                 if (!due.cancelled) {
                     action.run();

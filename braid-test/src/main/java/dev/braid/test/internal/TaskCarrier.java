@@ -77,7 +77,7 @@ final class TaskCarrier {
         RunThreads run = next.run;
         while (next != null) {
             run(next);
-            // Drain the run's threads even if it has finished, so that the queue does not keep the run reachable.
+            // Drain the run's queued threads even if the run has finished, so that the queue does not keep the run reachable.
             next = next(candidate -> candidate.run == run);
         }
         return true;
@@ -122,7 +122,7 @@ final class TaskCarrier {
     /** Creates the threads of one run. */
     private final class RunThreads implements ThreadFactory {
 
-        /** The {@link #depth} at which the run was called. */
+        /** The carrier's nesting {@linkplain TaskCarrier#depth depth} when the run was started. */
         final int depth;
 
         RunThreads(int depth) {

@@ -77,7 +77,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void a_type_that_the_first_reference_accepts_is_not_rejected() throws Exception {
+    void a_second_reference_is_accepted_if_the_first_has_a_wider_parameter_type() throws Exception {
         RemoteFunction<Number, Number, Exception> wide = AmbiguousMethodReferenceTest::same;
         RemoteFunction<Integer, Integer, Exception> narrow = AmbiguousMethodReferenceTest::same;
 
@@ -86,7 +86,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void a_bound_reference_is_checked() throws Exception {
+    void an_ambiguous_bound_reference_is_rejected() throws Exception {
         RemoteFunction<String, String, Exception> first = new Box("a")::join;
         RemoteFunction<Integer, String, Exception> second = new Box("a")::join;
 
@@ -95,7 +95,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void the_receiver_of_a_bound_reference_is_checked() throws Exception {
+    void a_second_bound_reference_with_a_different_receiver_type_is_rejected() throws Exception {
         Shape shape = new Circle();
         Serializable text = "x";
         RemoteFunction<Object, Boolean, Exception> first = shape::equals;
@@ -106,7 +106,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void an_unbound_reference_is_checked() throws Exception {
+    void an_ambiguous_unbound_reference_is_rejected() throws Exception {
         RemoteFunction<Circle, Integer, Exception> first = Shape::sides;
         RemoteFunction<Square, Integer, Exception> second = Shape::sides;
 
@@ -115,7 +115,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void a_constructor_reference_is_checked() throws Exception {
+    void an_ambiguous_constructor_reference_is_rejected() throws Exception {
         RemoteFunction<String, Box, Exception> first = Box::new;
         RemoteFunction<Integer, Box, Exception> second = Box::new;
 
@@ -124,7 +124,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void a_consumer_is_checked() throws Exception {
+    void an_ambiguous_reference_is_also_rejected_as_a_consumer() throws Exception {
         RemoteConsumer<Integer, Exception> first = AmbiguousMethodReferenceTest::show;
         RemoteConsumer<String, Exception> second = AmbiguousMethodReferenceTest::show;
 
@@ -133,7 +133,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void references_inside_functions_elements_and_results_are_checked() {
+    void ambiguous_references_inside_functions_elements_and_results_are_rejected() {
         var captured = SHOW_INTEGER;
 
         assertRejected("::show", () -> remote().map(List.of(1), number -> captured.apply(number + 1)));

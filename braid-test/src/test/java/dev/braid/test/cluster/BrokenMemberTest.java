@@ -88,7 +88,7 @@ class BrokenMemberTest {
 
     @ParameterizedTest
     @CsvSource({"2, 1", "10, 1", "10, 3"})
-    void without_retries_broken_members_fail_at_most_their_share_and_are_logged_once(int members, int broken) throws Exception {
+    void without_retries_a_broken_member_fails_at_most_its_share_of_tasks_and_is_logged_once(int members, int broken) throws Exception {
         List<String> log = LogLines.record(() -> VirtualTime.withSeed(1).run(() -> {
             var outcomes = CALLS.on(cluster(members)).outcomes(numbers(400), _ -> workUnless(Members.current().charAt(1) - '0' < broken));
 
@@ -214,8 +214,8 @@ class BrokenMemberTest {
     }
 
     /**
-     * The {@code braid} command declines a job on a full member in this way. If declined jobs counted as successes, the only member with a
-     * free slot could look broken by comparison.
+     * The {@code braid} command throws {@code CancellationException} to decline a job on a full member. If declined jobs counted as
+     * successes, the only member with a free slot could look broken by comparison.
      */
     @VirtualTimeTest(schedules = 3)
     void a_task_that_cancels_itself_counts_as_neither_a_success_nor_a_failure_for_its_member() throws Exception {

@@ -197,7 +197,7 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
-    void a_timeout_can_be_retried() throws Exception {
+    void a_task_that_times_out_can_be_retried() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         List<String> results = CALLS.withTaskTimeout(ofSeconds(1)).withRetry(Retry.times(1).onTimeout()).on(cluster).map(List.of("x"), task ->

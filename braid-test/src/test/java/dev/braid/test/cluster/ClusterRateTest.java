@@ -268,7 +268,7 @@ class ClusterRateTest {
     }
 
     @VirtualTimeTest
-    void short_tasks_are_still_sent_in_advance_on_a_slow_network() throws Exception {
+    void short_rate_limited_tasks_are_still_sent_ahead_to_hide_network_latency() throws Exception {
         CALLS.withRate(Rate.of(1_000, ofSeconds(1))).on(new LossyEngine(1, 0)).forEach(numbers(1_000), _ -> {});
 
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // sending one task per slot per round trip would take 10 s
@@ -285,6 +285,7 @@ class ClusterRateTest {
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(5));
     }
 
+    /** The local task may have taken its token for other work, so a rerun of its remote task must not wait for the quota to refill. */
     @ParameterizedTest
     @CsvSource({"PT1M, PT1S", "PT1H, PT0S"})
     @InVirtualTime

@@ -11,7 +11,7 @@ import dev.braid.test.junit.VirtualTimeTest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Exhausted retries and retry listeners on a cluster. */
+/** Tests exhausted retries and retry listeners on a cluster. */
 class ClusterRetryTest {
 
     private static final ScopedValue<String> TENANT = ScopedValue.newInstance();

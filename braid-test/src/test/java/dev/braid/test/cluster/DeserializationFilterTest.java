@@ -67,7 +67,7 @@ class DeserializationFilterTest {
     }
 
     @VirtualTimeTest
-    void a_rejected_result_fails_its_task_without_running_it_again() {
+    void a_task_fails_and_is_not_rerun_if_its_result_is_rejected() {
         assertThatThrownBy(() -> CALLS.on(engine("!java.util.BitSet")).map(List.of(1), _ -> Journal.record(BitSet::new)))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContainingAll("the result of calls/0", "the serialization filter rejects java.util.BitSet", "allow it");

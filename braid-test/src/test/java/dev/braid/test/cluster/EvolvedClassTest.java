@@ -26,8 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests members on which the class of an element or result is missing or has a different version. One such task must not fail the whole
- * call.
+ * Tests members on which the class of an element or result is missing or has a different version. Such a mismatch must not fail the whole
+ * call if another member can run the task.
  */
 @ExtendWith(Journal.class)
 class EvolvedClassTest {
@@ -105,7 +105,7 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest
-    void an_element_that_the_only_tagged_member_cannot_read_fails_at_once() {
+    void a_task_fails_immediately_if_the_only_tagged_member_cannot_deserialize_its_element() {
         TestCluster cluster = clusterOf("old");
         Members.withLoader(new MemberLoader("new"), () -> cluster.start("new", MemberProfile.ofSlots(1).withTag("gpu")));
 

@@ -98,7 +98,8 @@ class LargeObjectsTest {
                 cluster.slow("a", bytesPerSecond);
 
                 List<String> log = LogLines.record(
-                        () -> assertThat(transfer(cluster, place, 20 * bytesPerSecond)).isEqualTo(Arrays.hashCode(bytes(20 * bytesPerSecond))));
+                        () -> assertThat(transfer(cluster, place, 20 * bytesPerSecond))
+                                .isEqualTo(Arrays.hashCode(bytes(20 * bytesPerSecond))));
 
                 assertThat(log).isEmpty();
                 assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(20), ofSeconds(21));
@@ -127,7 +128,8 @@ class LargeObjectsTest {
             TestCluster cluster = TestCluster.of("a");
             cluster.slow("a", MEGABYTE);
 
-            assertThatThrownBy(() -> FanOut.unlimited().withTimeout(ofSeconds(1)).forEach(numbers(3), _ -> transfer(cluster, place, 5 * MEGABYTE)))
+            assertThatThrownBy(
+                    () -> FanOut.unlimited().withTimeout(ofSeconds(1)).forEach(numbers(3), _ -> transfer(cluster, place, 5 * MEGABYTE)))
                     .isInstanceOf(DeadlineExceededException.class);
 
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
@@ -137,7 +139,7 @@ class LargeObjectsTest {
         });
     }
 
-    /** The first result is in transit when the call fails, and the second is returned afterward. */
+    /** The result of task 0 is still in transit when task 1 fails the call, and task 2 returns its result after that. */
     @VirtualTimeTest
     void the_large_results_of_a_failed_call_reach_its_discard_handler() throws InterruptedException {
         TestCluster cluster = TestCluster.of("a");

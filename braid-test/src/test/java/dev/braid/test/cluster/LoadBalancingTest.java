@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How callers spread their tasks over the members. */
+/** Tests how callers spread their tasks across the members. */
 @ExtendWith(Journal.class)
 class LoadBalancingTest {
 
@@ -53,7 +53,7 @@ class LoadBalancingTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void members_that_another_caller_keeps_busy_are_avoided_until_they_are_idle_again() throws Exception {
+    void a_caller_avoids_members_while_they_are_busy_with_the_tasks_of_another_caller() throws Exception {
         TestCluster cluster = Members.numbered(4, MemberProfile.ofSlots(2).withTag("busy"));
         Members.start(cluster, "idle", MemberProfile.ofSlots(2));
         BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withTag("busy").map(nCopies(8, 5_000), LoadBalancingTest::work));

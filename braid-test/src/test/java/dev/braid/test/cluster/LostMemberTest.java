@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Members that die, hang and join while tasks run. */
+/** Tests members that crash, hang or join while tasks are running. */
 @ExtendWith(Journal.class)
 class LostMemberTest {
 

@@ -79,7 +79,7 @@ class MissingClassesTest {
         server.close();
     }
 
-    /** An element whose class the member "b" does not have. */
+    /** An element whose class cannot be loaded by member "b". */
     private record OnlyAtA(int number) implements Serializable {}
 
     private static void startWithoutOnlyAtA(TestCluster cluster) {

@@ -21,7 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A caller that is suspended, as by Ctrl-Z, must not mistake its own pause for unresponsive members and fail the call. */
+/**
+ * Tests callers that are suspended or lose contact with their members. A caller that is suspended, as by Ctrl-Z, must not mistake its own
+ * pause for unresponsive members and fail the call. If contact is lost for too long, the caller's lease expires and the member cancels the
+ * caller's tasks.
+ */
 @ExtendWith(Journal.class)
 class PausedCallerTest {
 

@@ -121,7 +121,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void P2_a_replacement_has_the_jdk_superclass_and_the_message_of_the_original() {
+    void P2_a_replacement_is_an_instance_of_the_JDK_superclass_and_keeps_the_original_message() {
         Throwable thrown = received(_ -> new HttpException());
 
         assertThat(thrown).hasMessage("status 503");
@@ -146,7 +146,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void a_superclass_that_requires_a_cause_can_be_the_replacement() {
+    void a_JDK_superclass_is_used_as_the_replacement_even_if_its_constructor_requires_a_cause() {
         Throwable thrown = received(_ -> new UncheckedHttpException());
 
         assertThat(thrown).isExactlyInstanceOf(UncheckedIOException.class).hasMessage("wrapped").hasCauseInstanceOf(DriverException.class);

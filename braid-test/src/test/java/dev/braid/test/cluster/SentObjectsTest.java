@@ -50,7 +50,7 @@ class SentObjectsTest {
                 new File(Path.of("x"), Optional.of("root")));
     }
 
-    /** Returns a path as {@code Files.list} would, with a name that is not valid UTF-8. */
+    /** Returns a path whose name is not valid UTF-8. {@code Files.list} can return such paths. */
     private static Path latin1Path() {
         return Path.of(URI.create("file:///archive/caf%E9.txt"));
     }

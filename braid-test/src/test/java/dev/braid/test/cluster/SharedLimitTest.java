@@ -75,7 +75,8 @@ class SharedLimitTest {
     @VirtualTimeTest(schedules = 5)
     void joining_members_do_not_delay_tasks_if_the_same_member_keeps_enforcing_the_limit() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
-        List<String> others = numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::limitStaysOnMemberA).limit(5).toList();
+        List<String> others =
+                numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::limitStaysOnMemberA).limit(5).toList();
         Thread joins = BackgroundThread.start(() -> {
             for (String member : others) {
                 Context.sleep(ofMillis(300));

@@ -35,7 +35,7 @@ class ObserverNeutralityTest {
 
     private static final Retry RETRY = retry(1);
 
-    /** The options whose standard probes are skipped here, because they already include an observer. */
+    /** The options whose standard scenarios are skipped here, because those scenarios already include an observer. */
     private static final Set<String> OBSERVED = Set.of("withObserver", "withTaskNames", "withGrace");
 
     private static final List<OptionScenario> MORE_PROBES = List.of(
@@ -74,7 +74,10 @@ class ObserverNeutralityTest {
         return new OptionScenario(name, Workload.FLAKY, FanOut.unlimited(), setOption);
     }
 
-    /** Builds the probe's policy and then adds the retry rule and the discard action, unless the probe sets its own. */
+    /**
+     * Builds the scenario's policy and then adds the retry rule and the discard action. The scenarios in {@link #MORE_PROBES} keep their
+     * own retry rule, and the scenarios for the discard options keep their own action.
+     */
     private static FanOut policy(OptionScenario probe) throws Exception {
         FanOut policy = probe.setOption().apply(probe.base().withRetry(RETRY));
         FanOut retrying = MORE_PROBES.contains(probe) ? policy : policy.withRetry(RETRY);

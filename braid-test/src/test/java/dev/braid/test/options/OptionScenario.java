@@ -75,7 +75,8 @@ record OptionScenario(
             new OptionScenario("withPropagator", Workload.SUCCEED, ANY, policy -> policy.withPropagator(NotingSnapshot::new)),
             new OptionScenario("withObserver", Workload.SUCCEED, ANY, policy -> policy.withObserver(new NotingObserver())),
             new OptionScenario("closingDiscarded", Workload.SUCCEED, RETRYING, FanOut::closingDiscarded),
-            new OptionScenario("handlingDiscarded", Workload.SUCCEED, RETRYING, policy -> policy.handlingDiscarded(Result.class, Result::close)),
+            new OptionScenario(
+                    "handlingDiscarded", Workload.SUCCEED, RETRYING, policy -> policy.handlingDiscarded(Result.class, Result::close)),
             new OptionScenario(
                     "handlingUnstarted",
                     Workload.SUCCEED,

@@ -44,7 +44,7 @@ class OptionsAndFormsTest {
     /** The methods of {@code FanOut} that are neither options nor forms. */
     private static final Set<String> QUERIES = Set.of("running", "joinRuns", "keyed");
 
-    /** An option that needs no probe, because it is shorthand for {@code forComputing} plus a machine-dependent {@code limit}. */
+    /** An option that needs no scenario, because it is shorthand for {@code forComputing} plus a machine-dependent {@code limit}. */
     private static final String SHORTHAND = "perCore";
 
     /** The options that have no effect on {@code forEachOnCaller}, as noted in the text above the table. */
@@ -83,7 +83,7 @@ class OptionsAndFormsTest {
     }
 
     @Test
-    void every_option_has_a_table_row_and_a_probe() {
+    void every_option_has_a_table_row_and_a_scenario() {
         Set<String> options = methodsOfFanOut(method -> method.getReturnType() == FanOut.class);
 
         assertThat(TABLE.keySet()).extracting(Cell::option).hasSameElementsAs(options);
@@ -100,7 +100,10 @@ class OptionsAndFormsTest {
     }
 
     static Stream<Arguments> cells() {
-        return OptionScenario.ALL.stream().map(OptionScenario::option).distinct().flatMap(option -> Form.ALL.stream().map(form -> Arguments.of(option, form)));
+        return OptionScenario.ALL.stream()
+                .map(OptionScenario::option)
+                .distinct()
+                .flatMap(option -> Form.ALL.stream().map(form -> Arguments.of(option, form)));
     }
 
     @ParameterizedTest(name = "{0} in {1}")

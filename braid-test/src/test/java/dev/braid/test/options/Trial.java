@@ -117,7 +117,10 @@ final class Trial {
         return Objects.requireNonNull(CURRENT.get());
     }
 
-    /** Returns more items for the short workload, because tasks are queued on a member only after enough of them have proved short. */
+    /**
+     * Returns the items for a clustered run. The short workload needs many items, because tasks are queued on a member only after enough of
+     * them have proved short.
+     */
     static List<Item> itemsForCluster() {
         return current().workload == Workload.SHORT ? IntStream.range(0, 100).mapToObj(Item::new).toList() : ITEMS;
     }
@@ -140,7 +143,10 @@ final class Trial {
         note(event + " " + failure.getClass().getSimpleName() + (isNamed ? " with a name" : ""));
     }
 
-    /** Called by a scope's block after forking. For the stubborn workload, waits until it is interrupted or {@code time} has passed. */
+    /**
+     * Called by a scope's block after forking. With the stubborn workload, blocks until the thread is interrupted or {@code time} has
+     * passed.
+     */
     static void waitInBlock(Duration time) {
         if (current().workload == Workload.STUBBORN) {
             waitForInterrupt(time);
