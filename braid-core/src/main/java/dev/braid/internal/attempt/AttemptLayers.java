@@ -87,7 +87,7 @@ public final class AttemptLayers {
         LimitSet limits = limitsOf(shared);
         for (PermitRequest permits : limits.permits()) {
             permits.requireNoneHeld(parent);
-            permits.requireNoneHeld(CurrentContext.node()); // may differ from the parent when the calling code reads a stream
+            permits.requireNoneHeld(CurrentContext.node()); // the current context may differ from the parent while reading a stream
         }
         if (limits.permits().isEmpty()) {
             return new RateLayer(limits.rates(), elementOf, requester, function);

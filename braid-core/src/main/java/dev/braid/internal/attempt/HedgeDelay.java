@@ -21,13 +21,13 @@ public final class HedgeDelay {
 
     private final long initial;
 
-    /** Empty if the delay is fixed. */
+    /** A ring buffer of recent latencies; empty if the delay is fixed. */
     private final long[] latencies;
 
     @GuardedBy("this")
     private long added;
 
-    /** Written under the lock, read without it: a slightly stale value does no harm. */
+    /** The current delay. It is written under the lock and read without it, because a slightly stale value does no harm. */
     private volatile long nanos;
 
     private HedgeDelay(long initial, int samples) {

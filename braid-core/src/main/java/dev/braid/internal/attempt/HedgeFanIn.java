@@ -94,7 +94,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
         super.onCancelled(task, index, cause, thrown);
     }
 
-    /** Returns the permits that the deciding attempt holds until the outcome of the task is recorded; null if none. */
+    /** Returns the permits of the attempt that decided the task's outcome, to be held until that outcome is recorded; null if none. */
     synchronized @Nullable HoldingContext held() {
         return held;
     }

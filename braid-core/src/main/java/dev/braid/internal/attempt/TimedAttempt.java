@@ -38,7 +38,7 @@ final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
         worker.run().watch(this, Durations.nanos(timeout));
     }
 
-    /** Finishes the attempt. Returns its context if it was cancelled; otherwise null, and nothing can cancel the attempt anymore. */
+    /** Finishes the attempt, after which it can no longer be cancelled. Returns its context if it was cancelled, and null otherwise. */
     @Nullable ContextNode finish() {
         leave(worker, outer);
         ContextNode own = contextIfCreated();

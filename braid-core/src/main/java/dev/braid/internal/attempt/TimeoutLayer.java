@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Gives each attempt a timeout. Exceeding it cancels only the attempt, not its run. If the timer fires after the attempt has finished, it
  * has no effect.
  *
- * <p>Braid interrupts a timed-out attempt just like a cancelled one, and cancellation is normally neutral (P6). A timeout nevertheless
- * counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result: {@code map} cannot succeed with a
- * result missing, and a trace without an error would be misleading.
+ * <p>Braid interrupts a timed-out attempt just like a cancelled one, and cancellation is normally not a failure (guarantee P6). A timeout
+ * nevertheless counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result: {@code map} cannot
+ * succeed with a result missing, and a trace without an error would be misleading.
  *
  * <p>The clock decides whether an attempt that throws has timed out, because a client that was given the remaining time may give up before
  * Braid's timer fires. Its exception is then the timeout's <em>original failure</em>, which retry rules match too. An {@link Error} is

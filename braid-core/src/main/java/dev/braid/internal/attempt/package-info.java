@@ -1,15 +1,15 @@
 /**
- * The policies that wrap a task's function: retries, hedging, permits, rate limits and timeouts. Each is one small class:
- * {@code RetryLayer}, {@code HedgeLayer}, one of {@code PermitsLayer}, {@code RateLayer} and {@code JointLimitsLayer}, and
- * {@code TimeoutLayer}.
+ * The policies that wrap a task's function: retries, hedging, permits, rate limits and timeouts. Each is a small layer class. From
+ * outermost to innermost, they are {@code RetryLayer}, {@code HedgeLayer}, a layer for shared limits ({@code PermitsLayer},
+ * {@code RateLayer} or {@code JointLimitsLayer}), and {@code TimeoutLayer}.
  *
- * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest, and {@link dev.braid.FanOut} gives the reasons. A run
- * whose policy has none of them calls the function directly. All of them wait on the task's own thread, using a {@code Waiter}, so
- * cancelling the task also aborts the wait.
+ * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how the layers nest, and the
+ * {@linkplain dev.braid##nesting-order API documentation} gives the reasons. A run that needs no layers calls the function directly. All
+ * layers wait on the task's own thread, using a {@code Waiter}, so cancelling the task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
- * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which
- * {@code AttemptAccess} unwraps. {@code TimedAttempt} is an attempt with a timeout. Permits and rates are in the {@code limit} package.
+ * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which {@code AttemptAccess} unwraps.
+ * {@code TimedAttempt} is an attempt with a timeout. Permits and rate limits are in the {@code limit} package.
  */
 @NullMarked
 package dev.braid.internal.attempt;

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's {@code onCancel} action. Starting and removing the action race, and only one of them succeeds. The action runs in a shield,
+ * A user's {@code onCancel} action. The action is either started or removed, whichever happens first. The action runs in a shield,
  * because it performs cleanup, and the cancelling thread may itself belong to a task that has just been interrupted. Exceptions from the
  * action are logged.
  */

@@ -45,7 +45,7 @@ public final class CancellationReports {
     /** The message of the note that {@link #mark} adds. The note is a plain Throwable, so every member of a cluster can deserialize it. */
     private static final String MARK = "Braid cancelled this call because its task was cancelled";
 
-    /** Compiled by the first thread that needs it. A static initializer could run out of memory, and would then never be retried. */
+    /** Compiled lazily, because a static initializer could run out of memory and would then never be retried. */
     private static volatile @Nullable Pattern knownMessages;
 
     /** Bounds the traversal of a cause chain, which may be circular. */

@@ -45,8 +45,8 @@ public final class ContextLink extends CancelListener {
 
     /**
      * Called when an additional listener starts to rely on this link. While the chain of links is incomplete, a cancellation might not
-     * reach that listener, so the top context's in-progress count is raised until the chain is complete. Raising it for every new link
-     * would make all calls write to a field that all tasks read.
+     * reach that listener, so the outermost cancellable context's count of cancellations in progress is raised until the chain is complete.
+     * Raising it for every new link would make all calls write to a field that all tasks read.
      */
     synchronized void share() {
         if (incomplete && !countedInProgress) {

@@ -27,7 +27,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     private final boolean shielding;
     private final ContextPropagators propagators;
 
-    /** The innermost enclosing context whose code holds a resource and waits for the code in this one. */
+    /** The innermost enclosing context that holds a resource, such as permits, while it waits for this context's code to finish. */
     private final @Nullable HoldingContext enclosingHolder;
 
     /** Created when an exception first needs it; written under this object's lock. */
@@ -78,8 +78,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns the enclosing context; null if there is none. That is the parent or, for a shield or a detached context, which have no
-     * parent, the context that it was derived from. It only shows what the code is nested in; cancellation does not follow it.
+     * Returns the enclosing context, or null if there is none. This is normally the parent. Shields and detached contexts have no parent,
+     * so they return the context that they were derived from. The relationship only describes nesting, and does not propagate cancellation.
      */
     public final @Nullable ContextNode enclosingContext() {
         return enclosingContext;
@@ -104,8 +104,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns the context of the larger call that this context's timeout is nested in, or null if there is none. That is the owner of the
-     * enclosing deadline. A task's context overrides this method to fall back to its run.
+     * Returns the context of the outer call, which is the {@linkplain #deadlineOwner owner} of the enclosing context's deadline. Returns
+     * null if there is no such deadline, except that a task's context overrides this method to return its run's context in that case.
      */
     public @Nullable ContextNode enclosingCall() {
         return enclosingContext == null || enclosingContext.deadlineNanos() == NO_DEADLINE ? null : enclosingContext.deadlineOwner();
@@ -205,8 +205,9 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns whether {@code thrown}, which a task has just thrown, counts as a result of the deadline (P6). A client that was given the
-     * remaining time may fail before the cancellation reaches its task. A task that has exceeded its own timeout has failed regardless.
+     * Returns whether {@code thrown}, which a task has just thrown, counts as a result of the deadline (guarantee P6). A client that was
+     * given the remaining time may fail before the cancellation reaches its task. A task that has exceeded its own timeout has failed
+     * regardless.
      */
     public final boolean isOverdue(Throwable thrown) {
         return !(thrown instanceof TaskTimeoutException) && hasExpired();

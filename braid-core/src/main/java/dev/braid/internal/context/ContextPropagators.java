@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The propagators that a context carries ({@link dev.braid.Context#withPropagator}). Runs apply them like the policy's own. This class
- * applies them to shields and detached contexts, and only logs their exceptions there, because cleanup must run regardless.
+ * The propagators that a context carries ({@link dev.braid.Context#withPropagator}). A run applies them in the same way as its policy's
+ * propagators. This class applies them to shields and detached contexts, where their exceptions are only logged, because cleanup must run
+ * regardless.
  */
 public final class ContextPropagators {
 

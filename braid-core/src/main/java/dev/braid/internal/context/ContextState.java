@@ -47,8 +47,8 @@ abstract class ContextState {
     private volatile int inProgress;
 
     /**
-     * Whether this context is linked to its parent, so that an ancestor's cancellation stays in progress until it has reached this context.
-     * Written before any code runs in this context.
+     * Whether this context is linked to its parent. If it is, an ancestor's cancellation counts as in progress until it has reached this
+     * context. Written before any code runs in this context.
      */
     private volatile boolean linked;
 
@@ -107,13 +107,15 @@ abstract class ContextState {
     }
 
     /**
-     * Returns whether this context or an ancestor is recorded as cancelled; cancels nothing itself. A cancellation counts as soon as its
-     * context has a cause, however far it has propagated. The search continues to the top only while a cancellation is propagating. At any
-     * other time, every cancellation has reached all linked descendants, so a linked context that is still active proves that none of its
-     * ancestors is cancelled.
+     * Returns whether this context or an ancestor is recorded as cancelled. Has no side effects. An ancestor counts as cancelled as soon as
+     * its cause is set, even if the cancellation has not reached this context yet.
+     *
+     * <p>If no cancellation is propagating, the search stops at the first linked context that is still active. Any earlier cancellation
+     * would have reached that context, so none of its ancestors can be cancelled.
      */
     public final boolean isCancelledHereOrAbove() {
-        boolean allReached = top.inProgress == 0; // read first: a cancellation that is complete by now has marked its descendants
+        // Read the count first: any cancellation that has finished by this point has already marked its linked descendants.
+        boolean allReached = top.inProgress == 0;
         for (ContextState node = this; node != null && isCancellable(node); node = node.parent) {
             ContextEnd known = node.end;
             if (known == null && allReached && node.linked) {
@@ -146,7 +148,8 @@ abstract class ContextState {
      * context, and for a linked context the timer or the cancelling thread may be late.
      */
     public final void applyOverdueCancellation() {
-        if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) { // no ancestor has an earlier deadline
+        // Checking this context's deadline is enough, because no ancestor has an earlier deadline.
+        if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) {
             return;
         }
         try {

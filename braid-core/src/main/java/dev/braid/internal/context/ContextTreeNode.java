@@ -249,7 +249,7 @@ public abstract class ContextTreeNode extends ContextState {
             closing = link;
             link = null;
         }
-        setCompleted(); // set last, so that a thread that sees the context completed and not cancelled never sees it cancelled later
+        setCompleted(); // set last, so that a context that appears completed but not cancelled can never become cancelled later
         ContextLink.close(closing);
         if (remaining != null) {
             try {
@@ -269,7 +269,7 @@ public abstract class ContextTreeNode extends ContextState {
         return link != null || (listeners != null && !listeners.isEmpty());
     }
 
-    /** Returns the nearest ancestor that has not completed normally, if it can be cancelled; otherwise null. */
+    /** Returns the nearest ancestor that has not completed normally, or null if that ancestor cannot be cancelled. */
     final @Nullable ContextTreeNode cancellableParent() {
         ContextState parent = activeParent();
         return isCancellable(parent) ? (ContextTreeNode) parent : null; // ContextState has no other subclass

@@ -12,8 +12,8 @@ public interface DeferredMessage {
     }
 
     /**
-     * Formats the message with the names that are known so far. Runs no user code: an {@code onCancel} action or a sibling may read the
-     * message while the cancelled task still holds a lock that its name function needs.
+     * Formats the message with the names that are known so far. Runs no user code: an {@code onCancel} action or a sibling task may read
+     * the message while the cancelled task still holds a lock that its name function needs.
      */
     String text();
 

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the failures of one run after its first, and suppresses them in the exception that the run throws. */
+/** Collects all but the first of a run's failures, and adds them as suppressed exceptions to the exception that the run throws. */
 public final class Failures {
 
     /** The maximum number of suppressed exceptions per exception, including any that it already had. */
@@ -20,7 +20,8 @@ public final class Failures {
     static final int MAX_VISITED = 10_000;
 
     /**
-     * Replaced under the lock by each addition; initially null. Most runs have no failures, and should neither allocate nor lock for them.
+     * A copy-on-write list, replaced under the lock. It is initially null, because most runs have no failures and should neither allocate
+     * nor lock.
      */
     private volatile @Nullable List<Throwable> laterFailures;
 
@@ -111,8 +112,8 @@ public final class Failures {
     }
 
     /**
-     * Logs each exception in {@code thrown} that {@linkplain #holdsError contains an error}, because the call throws nothing that could
-     * report it.
+     * Logs each exception in {@code thrown} that {@linkplain #holdsError contains an error}. Used when the call throws no exception in
+     * which the errors could be suppressed.
      */
     public static void logErrors(String run, List<Throwable> thrown, @Nullable Throwable except) {
         for (Throwable each : thrown) {

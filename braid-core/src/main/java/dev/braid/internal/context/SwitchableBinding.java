@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a loop alternate between its own context and an enclosing one. Entering that context for each element would make a publisher three
- * times slower. Used by one thread, which must be in a context.
+ * Lets a loop alternate between its own context and an enclosing one. Calling {@code Context.call} for each element instead would make a
+ * publisher three times slower. Used by one thread, which must be in a context.
  */
 public final class SwitchableBinding implements ThreadContext {
 

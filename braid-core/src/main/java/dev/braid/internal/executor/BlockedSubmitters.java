@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that wait for space in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
- * no task finishes, which is a deadlock if one of them holds a lock that the tasks need. Not thread-safe; guarded by its owner.
+ * no task finishes. Such a stall is a deadlock if a blocked thread holds a lock that the tasks need. Not thread-safe; guarded by its owner.
  *
  * <p>Slow tasks are indistinguishable from a deadlock. After a stall resolves, the next stall is therefore logged only if it lasts twice as
  * long. The threshold is reset when the executor becomes idle. That keeps slow tasks from flooding the log, and a later deadlock is still

@@ -67,7 +67,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     void fail(Throwable thrown) {
         future.fail(thrown);
         if (future.isCancelled()) {
-            Failures.logErrors(policy.label(), List.of(thrown), null); // errors from the task's cleanup
+            Failures.logErrors(policy.label(), List.of(thrown), null); // a cancelled future cannot report errors from the task's cleanup
         }
     }
 }

@@ -71,8 +71,8 @@ final class Invocation<V extends @Nullable Object> {
 
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
-            // Skip a duplicate of the returned result only if it is compared by value. Any other object may have been released to a pool
-            // and acquired again by this task.
+            // Do not discard a result that equals the one that invokeAny returned. This applies only to results that are compared by value,
+            // because the caller may have released any other object to a pool, from which this task then acquired it.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
         }
 

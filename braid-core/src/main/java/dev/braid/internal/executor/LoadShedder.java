@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a command at submission if it would overflow the bounded queue of a permit pool. A later rejection could not be reported to the
- * submitter. A task with a future counts toward the bound, but is left for the pool to reject.
+ * submitter. A task with a future counts toward the bound, but is rejected later by the pool, because its future can report the rejection.
  *
  * <p>A task that has to wait for the concurrency limit, a per-key limit or an earlier pool does not lengthen the queue; see
  * {@link PermitDemand}. Keys must therefore be computed at submission. The run gets a {@link KeyGroup} in place of each key, so that the
@@ -137,7 +137,7 @@ final class LoadShedder {
         }
     }
 
-    /** Keeps the hash code from submission, so that a key can be removed even if its task has changed it. */
+    /** A key with its hash code at submission time, so that it can be removed from the map even if the task has mutated it. */
     private record HashedKey(Object key, int hash) {
 
         @Override

@@ -50,7 +50,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     // Methods called by SubmissionGate
 
-    /** Adds a task; returns false if the run is over. The caller must then call {@link #update()}. */
+    /** Adds a task; returns false if the run has finished. After adding a task, the caller must call {@link #update()}. */
     boolean add(SubmittedTask task) {
         task.enter(this);
         return queue.add(task);

@@ -24,7 +24,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     private final long deadline;
     private final CancellableTask cancellable = new Cancellable();
 
-    /** The task's parent context; replaced by the parent of its run when it is queued. */
+    /** The task's parent context. When the task is queued, this is replaced with the run's parent context. */
     private ContextNode parent;
 
     /**
@@ -99,7 +99,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
         ContextNode own = cancellable.contextIfCreated();
-        // A run whose context is within the task's context is the task's own nested run.
+        // If runContext is nested in the task's context, it belongs to the task's own nested run.
         return own != null && runContext.isWithin(own) ? runContext : own;
     }
 

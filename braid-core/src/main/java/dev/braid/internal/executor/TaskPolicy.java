@@ -89,7 +89,7 @@ final class TaskPolicy {
         return policy.run().deadlineNanos(parent);
     }
 
-    /** Calls {@code function} for {@code task}, which {@code worker} runs in the calling thread. */
+    /** Calls {@code function} for {@code task}, in a nested run if the policy requires one. Called on {@code worker}'s thread. */
     <V extends @Nullable Object> V call(TaskWorker worker, SubmittedTask task, Callable<V> function) throws Exception {
         if (taskPlan == null) {
             return function.call();

@@ -11,9 +11,9 @@ import java.util.random.RandomGenerator;
  * Provides a run's clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
  * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control it.
  *
- * <p>Users' tests run on the same virtual-time host as Braid's own. For that, this package is exported to {@code dev.braid.test}, which
- * binds its host to {@link #CURRENT}. A registered accessor would be static mutable state, and a public way to set the host would be an API
- * to maintain.
+ * <p>Users' tests run on the same virtual-time host as Braid's own. To allow that, this package is exported to {@code dev.braid.test},
+ * which binds its host to {@link #CURRENT}. The alternatives are worse: registering an accessor would require static mutable state, and a
+ * public setter would be another API to maintain.
  */
 public interface Host extends Executor {
 
@@ -128,7 +128,10 @@ public interface Host extends Executor {
         LockSupport.park(blocker);
     }
 
-    /** Returns the number of carrier threads. Test hosts return 0, so that results are never held back until a timer fires. */
+    /**
+     * Returns the number of carrier threads. Test hosts return 0 to disable result batching, which could delay a result until a timer
+     * fires.
+     */
     default int carriers() {
         return 0;
     }

@@ -3,8 +3,8 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result that a collector or a pipeline's sink is building. If it fills the heap, any thread can drop it. Leaving that to the thread
- * that builds it would not work: cancelling and waking that thread need memory too.
+ * The result that a collector or a pipeline's sink is building. If it fills the heap, any thread can drop it. The building thread cannot be
+ * asked to drop it, because it takes memory to cancel and wake that thread.
  */
 public final class PartialResult<S extends @Nullable Object> implements AutoCloseable {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class PlatformDelegate {
 
     /**
-     * The maximum number of idle platform threads. If they counted toward the limit on CPU-bound threads instead, stalled runs would force
-     * other runs onto the carriers.
+     * The maximum number of idle platform threads. They do not count toward the limit on CPU-bound threads, because stalled runs could then
+     * use up that limit and force other runs to compute on virtual threads.
      */
     private static final int MAX_IDLE = 256;
 

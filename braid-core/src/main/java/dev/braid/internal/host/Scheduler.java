@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If actions
  * were slow for a whole period, it adds a thread. The number of added threads doubles each period as long as the threads are blocked or
- * throughput keeps rising, which is not the case if actions compete for the CPU or for a lock. As a result, one blocked action delays the
- * others by at most two periods, and n blocked actions delay them by about log n periods.
+ * throughput keeps rising. (Throughput does not rise if actions compete for the CPU or for a lock.) As a result, one blocked action delays
+ * the others by at most two periods, and n blocked actions delay them by about log n periods.
  */
 final class Scheduler {
 

@@ -9,10 +9,10 @@ package dev.braid.internal.host;
  */
 public final class TimeSlice {
 
-    /** How long a slice lasts: long compared with yielding, which costs about 50 µs, and short compared with the jitter of a timer. */
+    /** The length of a slice. It is much longer than a yield, which costs about 50 µs, but short compared with timer jitter. */
     public static final long NANOS = 2_000_000;
 
-    /** How long a batch may take: long compared with claiming it, and short compared with a slice. */
+    /** The target duration of a batch. It is much longer than the time needed to claim a batch, but much shorter than a slice. */
     public static final long BATCH_NANOS = 100_000;
 
     private static final long SHORT_STRIDE_NANOS = 25_000;

@@ -82,8 +82,8 @@ public abstract class Watchdog {
     }
 
     /**
-     * Cancels the pending timer. Returns false if the timer is running its check, which stops the timer itself if there is nothing to
-     * check.
+     * Cancels the pending timer. Returns false if the timer has already fired, in which case it will stop by itself if its check finds no
+     * work.
      */
     private synchronized boolean cancelTimer() {
         if (!pending || timer == null) {

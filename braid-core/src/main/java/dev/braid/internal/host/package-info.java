@@ -4,7 +4,8 @@
  * <p>In production, timers and callbacks each have a {@code Scheduler}. A timer's action must not block or call user code, which
  * includes {@code toString}, {@code getMessage} and the logging backend. It passes such work to
  * {@link dev.braid.internal.host.Host#execute}; code that is only sometimes reached from a timer uses
- * {@link dev.braid.internal.host.SystemHost#runOffTimer}. The caller of user code sets the context class loader itself.
+ * {@link dev.braid.internal.host.SystemHost#runOffTimer}. An action that calls user code is responsible for setting the context class
+ * loader.
  *
  * <p>{@code SystemHost} is the production host. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
@@ -15,7 +16,7 @@
  * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether they are slow
  * or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the channel
  * that its target is blocked on, and any stream that the channel wraps. Another thread then takes over the timers within about 100 ms,
- * although the rest of that one cancellation still waits. All these threads are daemons, and exit after 10 idle seconds.
+ * although the cancellation that blocked remains stalled. All these threads are daemons, and exit after 10 idle seconds.
  */
 @NullMarked
 package dev.braid.internal.host;

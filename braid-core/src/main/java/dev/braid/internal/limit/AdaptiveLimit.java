@@ -26,8 +26,8 @@ package dev.braid.internal.limit;
  * happens every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. The latter probe distinguishes a service that has
  * merely become slower from a service that can handle less concurrency.
  *
- * <p>A <b>{@linkplain CollapseDetector collapse}</b> halves the permits in use. If the next successes are as fast as before, the cause was
- * an outage rather than overload, and the earlier limit is restored.
+ * <p>A <b>{@linkplain CollapseDetector collapse}</b> lowers the limit to half the number of permits in use. If the next successes are as
+ * fast as before, the cause was an outage rather than overload, and the earlier limit is restored.
  */
 final class AdaptiveLimit {
 

@@ -17,14 +17,14 @@ final class CallHistory {
 
     private final Pricing pricing;
 
-    /** The most recently finished calls, each mapped to the value of {@link #arrivals} when it finished. */
+    /** The most recently finished calls, each mapped to the value of {@link #arrivals} at the time when the call finished. */
     private final SequencedMap<CallState, Long> calls = new LinkedHashMap<>();
 
     private long arrivals;
 
     /**
-     * The longest time that any call has run without fully succeeding. It is kept after the sample is evicted, so that hanging calls are
-     * not granted extra time again.
+     * The longest time that any call has run without fully succeeding. It is kept after the sample is evicted, so that calls that are known
+     * to hang are not mistaken for slow calls again and granted extra time.
      */
     private long longestUnsuccessfulNanos;
 

@@ -66,8 +66,8 @@ final class DurationEstimate {
     }
 
     /**
-     * Assumes that calls that outlast all samples need twice as long as the longest sample. Each successive estimate then allows them more
-     * time, until they finish.
+     * Assumes that no call hangs, and that any call that outlasts all samples needs twice as long as the longest sample. Each successive
+     * estimate then allows such calls more time, until they finish.
      */
     void assumeNoneHangs() {
         if (curve.getLast().chance < 1) {

@@ -68,9 +68,9 @@ public final class JointAcquisition {
     }
 
     /**
-     * Waits until the attempt may start. If a queue is full or {@link Waiter#await()} throws, this method throws without consuming any
-     * tokens. Whether or not it throws, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then release the
-     * {@link #holder()}.
+     * Waits until the attempt may start. Throws, without consuming any tokens, if a queue is full or the {@linkplain Waiter#await() wait}
+     * is interrupted or cancelled. Whether or not it throws, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then
+     * release the {@link #holder()}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         while (!tryTakeAll()) {

@@ -42,8 +42,8 @@ public final class MemberContext extends ContextNode {
     }
 
     /**
-     * Logs a warning about pauses that have no effect. Called only when a task finishes, because a task may pause a rate limit before it
-     * first uses it.
+     * Logs a warning for each {@code Rate.pause} call that had no effect. The check waits until a task finishes, because the task may pause
+     * a rate limit first and use it afterward.
      */
     public void warnOfIgnoredPauses() {
         if (paused.isEmpty()) {

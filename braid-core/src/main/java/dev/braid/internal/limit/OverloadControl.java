@@ -188,8 +188,8 @@ final class OverloadControl {
     private boolean isTooLate(QueueEntry entry, CallHistory history) {
         long now = entry.host().nanoTime();
         long own = history.nanosNeeded(now, entry.budget(), pressure());
-        // The policy with the lowest threshold would starve the others. The large safety margin is therefore applied only to the time that
-        // all policies need, which gives policies with similar durations the same threshold.
+        // If policies had different thresholds, the policy with the lowest would starve the others. The larger safety margin is therefore
+        // applied only to the estimate that all policies share, so that policies with similar durations get the same threshold.
         long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
         double threshold = Math.max(own * (1 + deadlineMissRatio.value() / 8), common * Math.min(2, 1 + 2 * deadlineMissRatio.value()));
         // Any call may spend a third of its slack in the queue. Otherwise a call with a tight deadline would be skipped however short the

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The context of code that holds permits of one pool. Used by that code's thread, and then by the thread that records its outcome. */
+/**
+ * The context of code that holds permits from one pool. It is used first by the thread that runs the code, and then by the thread that
+ * records the outcome.
+ */
 public final class PermitContext extends HoldingContext {
 
     private enum Holding { NOTHING, OWN, BORROWED, YIELDED }
@@ -17,10 +20,14 @@ public final class PermitContext extends HoldingContext {
     private final PermitSource source;
     private final int weight;
 
-    /** The same attempt's context for the previous pool, which is completed and released together with this context; null if none. */
+    /**
+     * The context for the same attempt's permits in the previous pool, or null if none. Both contexts are completed and released together.
+     */
     private final @Nullable PermitContext previous;
 
-    /** The account for borrowing and lending permits; null unless the code is one of a call's parts. See {@link PermitLoans}. */
+    /**
+     * The account for {@linkplain PermitLoans borrowing and lending} permits; null unless the task was forked by {@link dev.braid.Parts}.
+     */
     private final PermitLoans.@Nullable Account account;
 
     /** Null if the code did not have to wait. */
@@ -68,7 +75,10 @@ public final class PermitContext extends HoldingContext {
 
     // Acquiring
 
-    /** Acquires the permits, waiting if necessary. If the queue is full or {@link Waiter#await()} throws, throws without holding any. */
+    /**
+     * Acquires the permits, waiting if necessary. Throws, without holding any permits, if the queue is full or the
+     * {@linkplain Waiter#await() wait} is interrupted or cancelled.
+     */
     void acquire(ContextNode outer, Requester requester) throws InterruptedException {
         try {
             if (!tryTake(List.of())) {
@@ -108,7 +118,10 @@ public final class PermitContext extends HoldingContext {
         return holding == Holding.OWN;
     }
 
-    /** Waits for permits from the pool or from a lender, whichever comes first. This context must be released even if the wait throws. */
+    /**
+     * Waits for permits from the pool or from a lender, whichever comes first. The caller must release this context even if the wait
+     * throws.
+     */
     void await(QueueEntry queued) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> request.describeWait(queued));

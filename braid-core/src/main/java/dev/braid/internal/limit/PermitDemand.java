@@ -92,7 +92,7 @@ public final class PermitDemand {
         return Math.max(0, Math.min(maxActive, eligible) - present);
     }
 
-    /** Estimates the total weight of this many pending tasks. Uses the average weight, because it is unknown which tasks arrive next. */
+    /** Estimates the total weight of the given number of pending tasks. Uses the average weight, because any of them may arrive next. */
     @GuardedBy("pool")
     private long weightOf(int tasks) {
         return tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);

@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the parts of one call lend their permits to the parts that they wait for. Without that, waiting parts could hold all permits of a
- * pool, and deadlock. Thread-safe: this object's lock guards all of its borrowers and accounts.
+ * Lets the {@linkplain dev.braid.Parts parts} of one call lend their permits to the parts that they wait for. Without that, waiting parts
+ * could hold all permits of a pool, and deadlock. Thread-safe: this object's lock guards all of its borrowers and accounts.
  *
  * <p>A part that waits makes an offer for each pool in which it holds permits. An attempt that finds no free permits requests a loan, and
  * also joins the pool's queue. An offer serves one attempt at a time, and stays open for the next retry. A borrower can in turn lend the
@@ -140,7 +140,9 @@ public final class PermitLoans {
             }
         }
 
-        /** Returns the permits to their lender or their pool. If they are lent out, the borrower does that when it has finished. */
+        /**
+         * Returns the permits to their lender or their pool. If they are currently lent out, this is deferred until the borrower finishes.
+         */
         void close() {
             synchronized (PermitLoans.this) {
                 closed = true;

@@ -41,7 +41,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     }
 
     /**
-     * Waits for the permits and takes them. Returns a child of {@code outer} for the code that holds them; closing it releases them.
+     * Acquires the permits, waiting if necessary. Returns a child context of {@code outer}, which releases the permits when it is closed.
      *
      * @param element the argument of the cost function
      */

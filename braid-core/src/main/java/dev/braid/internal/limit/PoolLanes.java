@@ -136,8 +136,8 @@ final class PoolLanes {
                 withWaiters.add(lane);
             } else if (!tryMoveToNextLane(head, total)) {
                 head.leaseEnd = lane.leaseEnd;
-                // Count held permits against the lane only if it has no competitors. Competitors take every free permit, so counting their
-                // permits would cost the lane its share of the other limit.
+                // Held permits count against the lane only if no attempts outside the lane are competing for the pool. Competitors take
+                // every free permit, so the lane would otherwise look full, and would lose its share of the other limit.
                 return inMain != null || isOpen(1) || isOpen(2) || lane.fits(head, total - held) ? WaitLine.firstOf(head, inMain) : null;
             }
         }
@@ -158,9 +158,9 @@ final class PoolLanes {
     }
 
     /**
-     * Moves {@code entry} to the next of its lanes that has waiters, or whose yielded permits leave too few of {@code permits} for it. A
-     * lane without waiters is skipped if it has no more yielded permits than the entry's final lane, so that the backlog of a single batch
-     * stays together.
+     * Moves {@code entry} to the next lane in which it must wait, and returns false if there is none. It must wait in a lane that has
+     * waiters, or if its cost plus the lane's yielded permits would exceed {@code permits}. The second rule applies to an intermediate lane
+     * only if that lane has more yielded permits than the entry's final lane, so that the backlog of a single batch stays together.
      */
     private boolean tryMoveToNextLane(QueueEntry entry, int permits) {
         for (int i = entry.lane + 1; i < entry.laneKeys.size(); i++) {

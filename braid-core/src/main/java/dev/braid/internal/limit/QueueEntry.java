@@ -97,7 +97,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
         return context.host();
     }
 
-    /** Returns the length of the queue with this entry in it, given its current {@code length}. */
+    /** Returns the queue length including this entry, which the current {@code length} omits if the entry is not queued yet. */
     int countedIn(int length) {
         return ticket == 0 ? length + 1 : length;
     }

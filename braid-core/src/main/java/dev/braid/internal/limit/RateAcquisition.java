@@ -88,8 +88,8 @@ public final class RateAcquisition implements AttemptTokens {
     }
 
     /**
-     * Waits until the attempt may start, and charges it. If {@link Waiter#await()} throws, this method throws without consuming any tokens.
-     * Whether or not it throws, the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
+     * Waits until the attempt may start, and charges it. Throws, without consuming any tokens, if the {@linkplain Waiter#await() wait} is
+     * interrupted or cancelled. Whether or not it throws, the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         Waiter.throwIfCancelled(context);

@@ -26,7 +26,7 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Returns the average interval between two tokens. */
     double nanosPerToken();
 
-    /** Returns the time until {@code tokens}, at most the capacity, are available; 0 if they are available now. */
+    /** Returns the time until {@code tokens} are available, or 0 if they are available now. The amount must not exceed the capacity. */
     long nanosUntil(long now, long tokens);
 
     /** Charges {@code tokens}, which must be at least 1. */

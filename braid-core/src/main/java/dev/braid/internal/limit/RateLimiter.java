@@ -198,7 +198,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Removes {@code entry} from the queue, or cancels its reservation. Has no effect if it has neither. */
+    /** Removes {@code entry} from the queue, or cancels its reservation. Does nothing if the entry is neither queued nor granted. */
     synchronized void withdraw(QueueEntry entry) {
         boolean blocksOthers = entry.granted || waiting.main().first() == entry;
         waiting.remove(entry);

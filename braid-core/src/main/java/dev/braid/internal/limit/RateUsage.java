@@ -29,7 +29,7 @@ public final class RateUsage {
         }
     }
 
-    /** Records that the rate limits a remote call that is made in {@code context}. */
+    /** Records that this rate limit applies to a remote call made in {@code context}. */
     public void onRemoteCall(ContextNode context) {
         record(Use.CLUSTER_CALLS, context);
     }

@@ -21,7 +21,10 @@ public final class RemoteTokens {
 
     private static final long MAX_ENCLOSING_REFILL_NANOS = 60_000_000_000L;
 
-    /** The approximate time to send a task. At one token per such interval, a member's longest queue holds only 20 ms worth of tokens. */
+    /**
+     * The approximate time to send a task. Rates of one token per such interval or faster need no tracking, because even a member's longest
+     * queue then holds at most 20 ms worth of tokens.
+     */
     private static final long SEND_NANOS = 10_000;
 
     private final RateClaim[] claims;
@@ -73,7 +76,10 @@ public final class RemoteTokens {
         return isComplete;
     }
 
-    /** Returns how many attempts like this one the rates allow in {@code nanos}. Quotas are ignored: they can be corrected afterward. */
+    /**
+     * Returns how many attempts of this cost the rate limits allow in {@code nanos}. Quotas are ignored, because their charges can be
+     * corrected afterward.
+     */
     public double attemptsAhead(long nanos) {
         double attempts = Integer.MAX_VALUE;
         for (RateClaim claim : claims) {
@@ -84,7 +90,7 @@ public final class RemoteTokens {
         return attempts;
     }
 
-    /** Refunds the tokens, except for quotas, because the attempt is about to wait for longer than they remain valid. */
+    /** Refunds all tokens except quota tokens. Called when the attempt is about to wait for so long that its tokens would expire. */
     public void release() {
         for (RateClaim claim : claims) {
             if (!isQuota(claim)) {

@@ -183,7 +183,10 @@ public final class SlidingWindowLog implements RateAlgorithm {
         }
     }
 
-    /** Skips the whole periods that the debt has filled, so that a huge debt takes no more steps than a small one. */
+    /**
+     * Fast-forwards over elapsed periods that were spent entirely on repaying the debt, so that the running time does not depend on the
+     * size of the debt.
+     */
     private void skipPeriodsOfDebt(long now) {
         Entry last = log.last();
         long periods = debt < permits || last == null ? 0 : Math.min(debt / permits, (now - last.chargedAt) / period);

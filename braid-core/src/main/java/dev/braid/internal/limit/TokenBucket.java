@@ -19,7 +19,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     /** How many tokens were ever charged. May overflow. */
     private long charged;
 
-    /** The time at which the next token is replenished or, if the bucket is full, at which the last token was. */
+    /** The time at which the next token will be replenished. If the bucket is full, this is the time of the last replenishment. */
     private long returnAt;
 
     /**

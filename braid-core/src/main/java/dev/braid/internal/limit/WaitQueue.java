@@ -4,8 +4,8 @@ import java.util.Objects;
 
 /**
  * The attempts that wait for a pool or a rate. They are served in arrival order, except for those that {@link OverloadControl} promotes
- * or considers hopeless. The limit may also move entries from the main line to lines of its own, where they do not block the others. Not
- * thread-safe.
+ * or considers hopeless. The pool or rate limiter may also move entries from the main line to a side line, where they do not block other
+ * entries. Not thread-safe.
  */
 final class WaitQueue {
 

@@ -10,8 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run nested in a pipeline task, which starts it under the task's context, reads from it and closes it. The context is not known earlier,
- * so the underlying run is created on start. Used by one thread at a time, except for the query methods.
+ * A run nested in a pipeline task. That task starts the run, reads from it and closes it. The underlying run is not created until
+ * {@link #start()}, because its parent is the task's context, which is not known earlier. Used by one thread at a time, except for the
+ * query methods.
  */
 public abstract sealed class NestedRun permits GroupRun, ParallelRun {
 

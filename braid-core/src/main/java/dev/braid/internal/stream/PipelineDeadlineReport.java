@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * The state of a pipeline at its deadline, and the message that describes it: the tasks that its parallel stages were running, and where
- * its other threads were if they were not just waiting for another stage.
+ * A snapshot of a pipeline at its deadline, and the message that describes it. The message lists the running tasks of the parallel stages.
+ * It also shows the code location of the pipeline's other threads, unless they were just waiting for another stage.
  */
 final class PipelineDeadlineReport implements DeferredMessage {
 
@@ -68,7 +68,7 @@ final class PipelineDeadlineReport implements DeferredMessage {
             return;
         }
         DeadlineReport report = stage.reportAtDeadline();
-        if (!report.progress().running().isEmpty()) { // its tasks may have finished just now
+        if (!report.progress().running().isEmpty()) { // the stage's tasks may have finished since the check above
             stages.add(new BusyStage(parallel.title(), report));
         }
     }

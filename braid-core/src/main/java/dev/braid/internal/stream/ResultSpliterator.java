@@ -26,7 +26,10 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
         this.leak = guard(this, run);
     }
 
-    /** Arranges for {@code run} to be abandoned when {@code reader} becomes unreachable, unless the returned object is cleaned first. */
+    /**
+     * Arranges for {@code run} to be abandoned when {@code reader} becomes unreachable. Once the run has finished, the caller should clean
+     * the returned object to unregister it.
+     */
     public static Cleaner.Cleanable guard(Object reader, StreamRun run) {
         return CLEANER.register(reader, run::abandon);
     }

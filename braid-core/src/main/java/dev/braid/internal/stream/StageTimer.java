@@ -70,7 +70,7 @@ final class StageTimer implements StageWaits {
 
     /**
      * Returns how long the window has been full during the reader's current wait. Only the reader frees space, so a window that is full now
-     * has been full since the last element was pulled, and no task has to read the clock for this.
+     * has been full since the last element was pulled. Tasks therefore do not need to record when the window filled up.
      */
     @GuardedBy("this")
     private long currentWindowNanos() {

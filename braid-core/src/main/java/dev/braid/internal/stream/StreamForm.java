@@ -56,7 +56,10 @@ public final class StreamForm {
         return ResultSpliterator.of(run, 0); // completion order is arbitrary, so a parallel stream need not preserve it
     }
 
-    /** Returns whether the reader is a run's thread outside any observed task. Such a thread has no trace of its own to continue. */
+    /**
+     * Returns whether the stream is being read by another run's worker thread, outside any observed task. Such a thread has no trace of its
+     * own to continue.
+     */
     private static boolean isReadAsInput() {
         TaskWorker reader = TaskWorker.current();
         return reader != null && reader.observation() == null;

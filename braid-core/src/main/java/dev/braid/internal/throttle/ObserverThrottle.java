@@ -30,7 +30,10 @@ public final class ObserverThrottle {
         }
     }
 
-    /** Runs part of an observer's callback, which the watchdog does not consider blocked as long as {@code progress} keeps changing. */
+    /**
+     * Runs {@code work} as part of an observer's callback. The watchdog does not consider the observer blocked as long as {@code progress}
+     * keeps changing.
+     */
     public static void runWithProgress(LongSupplier progress, Runnable work) {
         ObserverWatchdog.runWithProgress(progress, work);
     }

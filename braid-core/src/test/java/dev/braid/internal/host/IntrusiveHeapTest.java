@@ -36,7 +36,7 @@ class IntrusiveHeapTest {
             KeyedNode node = i % 3 == 2 && heap.size() > 0 ? heap.get(0) : nodes.get(random.nextInt(nodes.size()));
             comparisons = 0;
             if (expected.add(node.key)) {
-                heap.remove(node); // has no effect
+                heap.remove(node); // has no effect, because the node is not in the heap yet
                 heap.add(node);
             } else {
                 expected.remove(node.key);

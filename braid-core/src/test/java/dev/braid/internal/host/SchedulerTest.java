@@ -104,7 +104,7 @@ class SchedulerTest {
     }
 
     @Test
-    void an_action_that_throws_or_renames_or_interrupts_its_thread_does_not_affect_the_next() {
+    void an_action_cannot_affect_the_next_by_throwing_or_by_renaming_or_interrupting_its_thread() {
         var seen = new CompletableFuture<String>();
 
         scheduler.schedule(0, () -> {

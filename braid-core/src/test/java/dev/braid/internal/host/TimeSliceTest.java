@@ -23,8 +23,8 @@ class TimeSliceTest {
     }
 
     /**
-     * Otherwise a worker that waited a long time for a carrier would yield again after its next task, and its run could get far less than a
-     * fair share of CPU time.
+     * If time spent yielding counted, a worker that waited a long time for a carrier would yield again after its next task, and its run
+     * could get far less than a fair share of CPU time.
      */
     @Test
     void time_spent_yielding_does_not_count_toward_the_next_slice() {
@@ -37,7 +37,7 @@ class TimeSliceTest {
         assertThat(slice.recordReading(START + 14 * MILLI)).isTrue();
     }
 
-    /** Otherwise a worker that resumed late would mistake its short tasks for long tasks. */
+    /** If time spent yielding counted, a worker that resumed late would mistake its short tasks for long tasks. */
     @Test
     void time_spent_yielding_does_not_count_toward_task_duration() {
         slice.recordReading(START);

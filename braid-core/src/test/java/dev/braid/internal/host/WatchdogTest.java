@@ -10,7 +10,7 @@ class WatchdogTest {
 
     private final ManualHost host = new ManualHost();
 
-    /** Otherwise a thread that stalls while it sets the timer would delay the timeouts of all tasks that start meanwhile. */
+    /** If callers did not wait, a thread that stalls while setting the timer would delay the timeouts of all tasks that start meanwhile. */
     @Test
     void a_second_caller_does_not_proceed_until_the_timer_is_set() throws InterruptedException {
         var watchdog = new Watchdog(host) {

@@ -33,7 +33,10 @@ class PoolLanesTest {
         assertThat(lookupsPerCall(10_000)).isPositive().isEqualTo(lookupsPerCall(10));
     }
 
-    /** Gives each host a backlog, and lets another user and then the last host take a permit. */
+    /**
+     * Queues a waiter for each host. Returns the number of lane lookups needed to grant a permit to an unrelated user, and then to the last
+     * host's waiter.
+     */
     private int lookupsPerCall(int hosts) {
         var pool = new PermitPool(1);
         List<QueueEntry> backlog = new ArrayList<>();
