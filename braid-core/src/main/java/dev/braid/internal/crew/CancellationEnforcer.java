@@ -35,7 +35,7 @@ final class CancellationEnforcer implements Runnable {
     @GuardedBy("this")
     private boolean stopped;
 
-    /** Whether there was no memory for the next timer, so that the joining thread runs the checks instead. Read without the lock. */
+    /** Whether the next timer could not be allocated, in which case the joining thread runs the checks. Read without the lock. */
     private volatile boolean lacksTimer;
 
     CancellationEnforcer(Crew crew, CrewSettings settings, Joiners joiners) {
@@ -119,8 +119,8 @@ final class CancellationEnforcer implements Runnable {
     }
 
     /**
-     * Returns whether the task may be late only because the CPUs are overloaded. Reporting thousands of such tasks at once would take the
-     * CPU time that they need to finish, and make still more of them late.
+     * Returns whether the task may be overdue only because it is waiting for a carrier. Reporting thousands of such tasks at once would
+     * consume the CPU time that they need to finish, and make even more of them overdue.
      */
     private static boolean mayLackCarrier(Worker worker) {
         Thread thread = worker.thread();

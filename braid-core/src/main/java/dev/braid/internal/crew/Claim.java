@@ -7,8 +7,8 @@ public enum Claim {
     TASK,
 
     /**
-     * No task now: another thread is using the source, or a window is full. The thread that changes this calls {@link
-     * Crew#ensureWorkers()}.
+     * No task is available right now, because another thread is using the source or a window is full. The thread that makes a task
+     * available calls {@link Crew#ensureWorkers()}.
      */
     NOT_NOW,
 

@@ -1,8 +1,8 @@
 package dev.braid.internal.crew;
 
 /**
- * Learns whether the other threads of a crew complete short tasks faster without the calling thread. Without this, trivial tasks under a
- * limit of 4 take about 1.8 times as long on two cores. It gains nothing under a limit of 64 or more, where batches are large.
+ * Measures whether the other threads of a crew complete short tasks faster without the calling thread. Without this backoff, trivial tasks
+ * under a limit of 4 take about 1.8 times as long on two cores. It gains nothing under a limit of 64 or more, where batches are large.
  *
  * <p>Threads that claim from the same source and store neighboring results pass cache lines back and forth; one thread alone can be
  * several times as fast as two. Timing a single task does not reveal this. So from time to time a thread counts how many tasks are

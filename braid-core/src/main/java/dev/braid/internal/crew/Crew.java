@@ -26,19 +26,19 @@ import org.jspecify.annotations.Nullable;
  * its carrier later finds the crew closed and exits; nothing waits for it.
  *
  * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>, such as a thread that has finished using a source, or a reader
- * that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of
- * the two always sees the other.
+ * that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} checks for tasks again after leaving the crew, so no
+ * wakeup is lost.
  *
  * <p><b>Idle threads.</b> Normally, a thread exits when it leaves the crew. But threads leave whenever a window is full or an iterator is
  * in use, and a {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore
  * {@linkplain #keepThreads keep} their threads: a departing thread parks in {@link IdleThreads} until a new spare wakes it and exits in its
  * place. Meanwhile it has no {@link Worker} and is not counted in the state, so cancellation, the join and reports ignore it. A thread
  * registers as idle <em>before</em> it leaves. The crew cannot have closed by then, so the thread that closes it finds and wakes every idle
- * thread. Nor can a new thread take the free slot first, so no more threads stay than the limit allows.
+ * thread. Nor can a new thread take the free slot first, so the number of retained threads stays within the limit.
  *
- * <p>Neither a timeout nor keeping only the thread that claimed last would do: behind a {@link java.io.BufferedReader}, any thread may be
- * the last that has read the pipe. Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken
- * thread on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and never release its carrier.
+ * <p>Neither a timeout nor keeping only the thread that claimed last would suffice: behind a {@link java.io.BufferedReader}, any thread may
+ * be the pipe's last reader. Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken thread
+ * on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and never release its carrier.
  */
 public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
@@ -90,7 +90,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private volatile boolean cancelled;
 
     /**
-     * Whether the enforcer monitors cancelled tasks; written by cancellers before they start it, read by the thread that closes the crew.
+     * Whether the enforcer is monitoring cancelled tasks. Set by a cancelling thread before it starts the enforcer, and read by the thread
+     * that closes the crew.
      */
     private volatile boolean enforcing;
 
@@ -137,9 +138,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         closeIfDone();
     }
 
-    /**
-     * Starts a thread and a spare. Both are counted first, so the first thread sees the spare and runs its task without starting another.
-     */
+    /** Starts a thread and a spare. Both are counted before either starts, so that the first thread does not start a spare of its own. */
     private void startThreadAndSpare() {
         STATE.getAndAdd(this, 2 * ONE_SPARE);
         boolean started = false;
@@ -305,7 +304,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private boolean startThread() {
         try {
             settings.threads().newThread(this).start();
-            settings.host().mayYield(); // the new thread may be the first to start a task
+            settings.host().mayYield(); // lets tests run the new thread first
             return true;
         } catch (Throwable t) {
             // Count this thread as active in place of the thread that failed to start. Otherwise the run could return a result before the

@@ -39,8 +39,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     private final Consumer<Object> dropped;
 
     /**
-     * The number of tasks added, plus the {@link #COUNT_FROZEN} flag. Incremented by the adding thread before the task can be claimed; the owner
-     * sets the flag at the end.
+     * The number of tasks added, plus the {@link #COUNT_FROZEN} flag. Incremented by the adding thread before the task can be claimed; the
+     * owner sets the flag at the end.
      */
     private final AtomicLong added = new AtomicLong();
 
@@ -53,7 +53,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     /** The thread that is waiting for the source to become quiet, or null; written by that thread before it checks the condition. */
     private volatile @Nullable Thread waiter;
 
-    /** Whether the owner adds no more tasks; written by the owner. */
+    /** Whether the owner has finished adding tasks; written by the owner. */
     private volatile boolean sealed;
 
     /** Whether claims fail from now on; written by the closing thread. */
@@ -62,7 +62,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     /**
      * Creates an empty source.
      *
-     * @param dropped receives each task that will never run because the source was closed, in the thread that finds it; must not throw
+     * @param dropped receives each task that will never run because the source was closed. May be called by any thread, and must not throw
      */
     public ForkSource(Consumer<Object> dropped) {
         this.dropped = dropped;
@@ -164,7 +164,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
+        VarHandle.fullFence(); // required by Source: a thread that closes the source later must see that this worker is claiming
         Object task = poll();
         if (task == null) {
             return exhausted() ? Claim.NONE : Claim.NOT_NOW;

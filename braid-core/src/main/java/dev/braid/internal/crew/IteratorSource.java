@@ -50,7 +50,7 @@ public final class IteratorSource implements ElementSource {
     /** Returns whether the next tasks may be pulled as a group; null if none ever are. */
     private final @Nullable BooleanSupplier inGroups;
 
-    /** Returns whether {@link #tasks} is known to have no more, so that the run can finish although its window is full. */
+    /** Returns whether {@link #tasks} is known to be exhausted. This lets the run finish even while its window is full. */
     private final BooleanSupplier isAtEnd;
 
     private final boolean consumes;
@@ -62,8 +62,8 @@ public final class IteratorSource implements ElementSource {
     private volatile boolean inside;
 
     /**
-     * Whether the iterator threw, so that the number of tasks is unknown. Written by the thread that uses the iterator, before {@link
-     * #ended}.
+     * Whether the iterator threw, in which case the number of tasks is unknown. Written by the thread that uses the iterator, before it
+     * sets {@link #ended}.
      */
     private boolean failed;
 
@@ -76,7 +76,7 @@ public final class IteratorSource implements ElementSource {
     /** How many tasks were claimed; updated by CAS while the group has tasks, otherwise by the thread that uses the iterator. */
     private volatile long claimed;
 
-    /** The last group, null if there was none; replaced by the thread that uses the iterator, when all its tasks are claimed. */
+    /** The most recent group, or null. The thread that uses the iterator replaces the group once all of its tasks have been claimed. */
     private volatile @Nullable TaskGroup group;
 
     /** The task that the iterator returned after the source was closed, if any; written by the thread that uses the iterator. */
@@ -149,7 +149,7 @@ public final class IteratorSource implements ElementSource {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
+        VarHandle.fullFence(); // required by Source: a thread that closes the source later must see that this worker is claiming
         if (!enter()) {
             return claimPulled(worker, maxTasks) ? Claim.TASK : exhausted() ? Claim.NONE : Claim.NOT_NOW;
         }

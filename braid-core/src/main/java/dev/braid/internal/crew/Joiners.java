@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Joiners {
 
-    /** The last thread that began to wait; pushed before that thread reads the crew's state, read by the thread that closed the crew. */
+    /** The top of the stack. A waiting thread pushes itself before it reads the crew's state. Read by the thread that closes the crew. */
     private final AtomicReference<@Nullable Joiner> newest = new AtomicReference<>();
 
     private record Joiner(Thread thread, @Nullable Joiner next) {}

@@ -165,7 +165,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
+        VarHandle.fullFence(); // required by Source: a thread that closes the source later must see that this worker is claiming
         for (long spin = 0; spin != Spinner.EXPIRED; spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
             if (assignReadyTask(worker)) {
                 return Claim.TASK;
@@ -298,7 +298,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public void drainTo(ObjLongConsumer<Object> rest) {
-        dropDeferred(); // close() does not drop elements, and may still be in the middle of dropping other kinds of tasks
+        dropDeferred(); // close() leaves deferred elements in place, and a concurrent close() may not have dropped all deferred forks yet
         for (KeyedTask keyed = pollDropped(); keyed != null; keyed = pollDropped()) {
             rest.accept(keyed.task, keyed.index);
         }
@@ -316,7 +316,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         return ends.onEnded(keyed.task) || handedOver;
     }
 
-    /** Passes the slot of a finished task to the first task that waits for it; returns whether there was one. */
+    /** Passes the slot of a finished task to the first waiting task with the same key. Returns whether a task received the slot. */
     private synchronized boolean handOver(KeyedTask keyed) {
         KeySlots slots = keyed.slots;
         if (slots == null || closed) {
@@ -413,7 +413,8 @@ public final class KeyedSource implements Source, TaskEndListener {
         try {
             slotsByKey.remove(slots.key, slots);
         } catch (Throwable _) {
-            // The key's own equals or hashCode threw. They worked before, so the key has changed, and no task finds its slots again anyway.
+            // The key's equals or hashCode threw. Both worked earlier, so the key has been mutated, and no task could look up this entry
+            // anyway.
         }
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Tasks that are known in advance, claimed by a single atomic addition. */
 public final class ListSource implements ElementSource, IndexedTasks {
 
-    // Far above any list's size, yet low enough not to overflow when threads still add to it in an attempt to claim.
+    // Far above any list's size, yet low enough that further claim attempts cannot overflow the counter.
     private static final long CLOSED = Long.MAX_VALUE / 2;
 
     private static final VarHandle NEXT = MethodHandles.arrayElementVarHandle(long[].class);
@@ -125,7 +125,7 @@ public final class ListSource implements ElementSource, IndexedTasks {
         if (position < CLOSED) {
             return Math.min(position, size);
         }
-        for (long spin = 0; claimedAtClose < 0; ) { // the closing thread is between its two writes
+        for (long spin = 0; claimedAtClose < 0; ) { // close() has set the counter, but has not written claimedAtClose yet
             spin = Spinner.backOff(spin);
         }
         return claimedAtClose;

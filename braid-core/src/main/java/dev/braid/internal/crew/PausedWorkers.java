@@ -16,7 +16,7 @@ final class PausedWorkers {
 
     private final Crew crew;
 
-    /** Created by the first thread that needs it, because small calls never do. Two threads may race, and one object is then dropped. */
+    /** Created lazily, because small runs never need it. If two threads race to create it, one instance is discarded. */
     private volatile @Nullable ContentionBackoff backoff;
 
     /** The number of paused threads. They will resume, so a spare thread that was scheduled on one of their carriers is not needed. */
@@ -68,7 +68,7 @@ final class PausedWorkers {
         return true;
     }
 
-    /** Counts the calling thread as absent. Returns whether it may pause, which it may only if there are tasks left to claim. */
+    /** Counts the calling thread as paused. Returns false if there are no tasks to claim, in which case the thread must not pause. */
     private boolean registerPause() {
         count.getAndIncrement();
         return !crew.hasNoTaskNow(); // checked after the increment, because a thread that leaves the crew wakes only counted threads

@@ -17,7 +17,10 @@ final class StallWatchdog extends Watchdog {
     /** The interval between checks, which is long compared with the short tasks in a batch. */
     private static final long PERIOD_NANOS = 1_000_000;
 
-    /** If no task finishes for this many periods, the running tasks may be spinning until another task starts. */
+    /**
+     * If no task finishes for this many periods, even runnable tasks count as blocked, because they may be spinning until another task
+     * starts.
+     */
     private static final int MAX_COMPUTING_PERIODS = 1_000;
 
     private static final long UNKNOWN = -1;
@@ -43,7 +46,7 @@ final class StallWatchdog extends Watchdog {
         begin(PERIOD_NANOS);
     }
 
-    /** Returns whether threads run beyond the limit, to start the earliest tasks. */
+    /** Returns whether extra threads are currently allowed beyond the concurrency limit, so that the earliest tasks can start. */
     boolean isLending() {
         return lent > 0;
     }
@@ -60,8 +63,8 @@ final class StallWatchdog extends Watchdog {
     }
 
     /**
-     * Returns the delay until the next check. If the stall persists after lending slots can no longer help, the checks back off
-     * exponentially, and stop after a few weeks.
+     * Returns the delay until the next check. Once a stall has lasted so long that lending slots cannot help, the checks back off
+     * exponentially. They stop after a few weeks.
      */
     private long nextPause() {
         int futile = Math.max(0, stalledPeriods - 2 * MAX_COMPUTING_PERIODS);
@@ -95,7 +98,7 @@ final class StallWatchdog extends Watchdog {
     /** Returns how many more threads must run beyond the limit for the earliest unstarted task to start. */
     private int slotsToLend() {
         long first = firstHeldTask();
-        // Paused threads are added because the loop below may subtract them as claiming threads.
+        // A paused thread can look like a claiming thread, which the loop below may subtract. Add the paused threads to compensate.
         int threads = crew.activeThreads() + crew.pausedWorkers().count();
         int before = 0;
         int waiting = 0;

@@ -2,8 +2,8 @@ package dev.braid.internal.crew;
 
 /**
  * Claims tasks that may block. Reserved tasks count toward the concurrency limit, so there could be a thread for each of them. If the
- * limit leaves no room for a claim, the thread steals reserved tasks first. Tasks that wait for one another therefore finish whenever they
- * would if each had been claimed by itself, in order.
+ * limit leaves no room for a claim, the thread steals reserved tasks first. Batching therefore cannot deadlock interdependent tasks that
+ * would finish if they were claimed one at a time, in order.
  *
  * <p>Work stealing alone is not enough: with a limit of 4, four threads could each wait for a task in their own batch, leaving no thread to
  * steal it. Nor can a thread keep its share of the limit between batches, although that would save writes to shared cache lines. If its
@@ -32,7 +32,10 @@ final class StrictClaimer extends Claimer {
         return claim;
     }
 
-    /** Returns how many tasks the thread may claim, and reserves all but one of them. Returns 0 if reserved tasks must come first. */
+    /**
+     * Returns how many tasks the thread may claim, and reserves all but one of them. Returns 0 if the thread must first steal tasks that
+     * are already reserved.
+     */
     private int reserveBatch(int wanted) {
         int room = crew.freeSlots() - reserved();
         int granted = Math.clamp(room + 1, 1, wanted); // the batch may use all the free slots, because the next thread can steal half of it

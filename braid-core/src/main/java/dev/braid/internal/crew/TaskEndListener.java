@@ -19,10 +19,12 @@ public interface TaskEndListener {
      */
     boolean onEnded(Object task);
 
-    /** Signals that a task that a wrapping source has claimed will never run. Called instead of {@link #onEnded}. */
+    /** Signals that a task claimed by a wrapping source will never run. Called instead of {@link #onEnded}. */
     default void onDropped(Object task) {}
 
-    /** Signals that a wrapping source has queued a claimed task, which has no thread meanwhile. Called under that source's lock. */
+    /**
+     * Signals that a wrapping source has queued a claimed task. A queued task does not occupy a thread. Called under that source's lock.
+     */
     default void onQueued() {}
 
     /** Signals that a wrapping source has dequeued a task in order to run or drop it. Called under that source's lock. */

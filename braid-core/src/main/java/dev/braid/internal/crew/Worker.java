@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A thread that finds INTERRUPTING waits for INTERRUPTED, which takes as long as {@link Thread#interrupt()}. The epoch keeps a canceller
  * that targeted one task from hitting the next. One volatile flag is not enough: the interrupt could come after the thread has read it.
  * Each attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be active when the next
- * attempt runs. The shield between the two keeps an interrupt for the new epoch from being cleared along with the interrupt for the old
- * one.
+ * attempt runs. The shield between two attempts keeps an interrupt for the new epoch from being cleared along with the interrupt for the
+ * old one.
  *
  * <p><b>Batches.</b> A thread whose tasks are short claims several consecutive tasks at once. The number of <em>remaining</em> tasks is
  * part of the same state. So one CAS finishes a task and starts the next ({@link #advance()}), and fails if a canceller came first. Also,
@@ -74,7 +74,10 @@ public abstract class Worker {
     /** The worker's thread; written by that thread when it arrives and leaves, read by cancellers while the phase is not IDLE. */
     private volatile @Nullable Thread thread;
 
-    /** Receives the interrupts in place of the thread, if not null; written by that thread, read while the phase is INTERRUPTING. */
+    /**
+     * The handler that receives interrupts in place of the thread, or null. Written by the worker's thread, and read while the phase is
+     * INTERRUPTING.
+     */
     private volatile @Nullable InterruptHandler interruptHandler;
 
     /** When the current task was cancelled; written by its canceller while the phase is INTERRUPTING, read after that. */
@@ -267,7 +270,9 @@ public abstract class Worker {
                 || !STATE.compareAndSet(this, now, now + ONE_EPOCH - ONE_REMAINING)) {
             return false;
         }
-        Thread.interrupted(); // clears an interrupt left by the task, or sent by a cancellation that the next task detects anyway
+        // Clear any interrupt that the finished task left behind. If the interrupt came from a cancellation, the next task detects that
+        // cancellation anyway.
+        Thread.interrupted();
         releaseIfLast(now);
         return true;
     }
@@ -291,9 +296,9 @@ public abstract class Worker {
     }
 
     /**
-     * Finishes an attempt and starts the task's next one, which no interrupt for the previous attempt can reach. Called by the worker's own
-     * thread, outside of shields. A cancellation of the whole run that used the old epoch has missed the task, so the caller must check for
-     * that afterward.
+     * Finishes the current attempt and starts the next. An interrupt aimed at the previous attempt cannot reach the new attempt. Called by
+     * the worker's own thread, outside any shield. A concurrent cancellation of the run may target the old epoch and miss the task, so the
+     * caller must check for cancellation afterward.
      */
     public final void beginNextAttempt(boolean interrupt) {
         long known = startClock;
@@ -508,8 +513,8 @@ public abstract class Worker {
     }
 
     /**
-     * Returns the record of the current task if it was cancelled, and creates it on the first call. Called by the enforcer, so that the
-     * canceller itself needs no memory.
+     * Returns the record of the current task, or null if the task was not cancelled. The enforcer creates the record lazily through this
+     * method, so that the cancelling thread does not have to allocate.
      */
     final @Nullable CancelledTask recordIfCancelled() {
         long now = state;
@@ -558,7 +563,7 @@ public abstract class Worker {
      * Defers interrupts for the current task until {@link #unshield}. Called by the worker's own thread.
      *
      * @param interrupt whether a cancellation interrupts; if not, a pending interrupt is not from Braid and stays set
-     * @return whether the task was not shielded before, so that the caller must unshield it
+     * @return true if this call shielded the task, in which case the caller must call {@link #unshield}
      */
     public final boolean shield(boolean interrupt) {
         for (long spin = 0; ; ) {

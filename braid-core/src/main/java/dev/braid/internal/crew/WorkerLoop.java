@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerLoop implements Runnable {
 
-    /** After this many claims, checking whether all tasks have started costs more in total than one failed claim. */
+    /**
+     * For this many claims, a thread checks whether any tasks are left before it claims again. Beyond that, the checks would cost more than
+     * the single failed claim that they avoid.
+     */
     private static final int MAX_CLAIMS_TO_CHECK_END = 10;
 
     /** The threshold for a long task. Such a task delays other virtual threads even if its thread yields between tasks. */

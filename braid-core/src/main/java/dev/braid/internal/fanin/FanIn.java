@@ -24,7 +24,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     /** The operations through which a fan-in controls its run. */
     public interface Control {
 
-        /** Cancels the run with a failure, or keeps the failure for later if the run was already cancelled. */
+        /** Cancels the run with a failure. If the run was already cancelled, only records the failure. */
         void fail(Throwable failure);
 
         /** Records any genuine failures contained in an exception that a cancelled task threw. */

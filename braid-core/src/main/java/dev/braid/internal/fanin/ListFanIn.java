@@ -11,7 +11,7 @@ public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Obj
     private final ResultArray results;
     private final ResultMapper<V, R> mapper;
 
-    /** The number of tasks; written by the threads that learn it. */
+    /** The number of tasks; written by any thread that calls {@link #onTaskCountKnown}. */
     private volatile long size;
 
     /** Whether a tolerated failure left a gap in the results; written by the failed task's thread. */

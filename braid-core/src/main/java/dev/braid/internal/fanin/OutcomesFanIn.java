@@ -16,7 +16,7 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
 
     private final ResultArray outcomes;
 
-    /** The number of tasks; written by the threads that learn it. */
+    /** The number of tasks; written by any thread that calls {@link #onTaskCountKnown}. */
     private volatile long size;
 
     public OutcomesFanIn(OptionalLong size) {

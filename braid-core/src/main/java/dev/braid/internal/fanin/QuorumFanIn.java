@@ -89,7 +89,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         }
     }
 
-    /** Records whether too few tasks are left for the needed successes; returns true only the first time that this is the case. */
+    /** Checks whether too few tasks are left to reach the quorum. Returns true only for the first call that detects this. */
     @GuardedBy("this")
     private boolean markIfImpossible() {
         boolean changed = !impossible && successes.size() < needed && tasks != UNKNOWN && tasks - failed < needed;

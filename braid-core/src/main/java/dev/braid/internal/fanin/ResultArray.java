@@ -39,7 +39,7 @@ public final class ResultArray {
         this.blocks = size.isPresent() ? blocksOf(size.getAsLong()) : NONE;
     }
 
-    /** Creates blocks for exactly {@code size} results, so that a call with two tasks does not pay for a thousand. */
+    /** Creates blocks for exactly {@code size} results, so that a small run does not allocate a full block. */
     private static @Nullable Object[][] blocksOf(long size) {
         @Nullable Object[][] exact = new Object[blocksFor(size)][];
         for (int i = 0; i < exact.length; i++) {

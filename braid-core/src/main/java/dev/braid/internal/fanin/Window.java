@@ -54,7 +54,7 @@ public final class Window implements ClaimBound {
     /** Holds the number of delivered results, at {@link #COUNTER_INDEX}; written by one thread at a time. */
     private final long[] delivered = new long[2 * COUNTER_INDEX + 1];
 
-    /** The number of results produced so far; written by the producing threads, and only if there is no concurrency limit. */
+    /** The number of results produced so far. Written by the producing threads, but only if there is no concurrency limit. */
     private final AtomicLong completed = new AtomicLong();
 
     /** The number of tasks without a result to deliver; written by their threads. */
@@ -232,8 +232,8 @@ public final class Window implements ClaimBound {
     }
 
     /**
-     * Returns whether a thread has found the window full, in which case the caller must start threads. Called by the reader when it finds
-     * no result.
+     * Returns whether the window is elastic and a thread has found it full, in which case the caller must start threads. Called by the
+     * reader when it finds no result.
      */
     public boolean clearAwaitedIfElastic() {
         if (!elastic) {

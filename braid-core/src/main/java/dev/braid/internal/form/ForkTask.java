@@ -28,19 +28,19 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     /** When the task was forked, if observers need it. */
     private final long forkedAt;
 
-    /** Notified on completion, for code that waits for this fork alone; null if there is none. */
+    /** The listener to notify when this fork finishes, or null. It lets code wait for an individual fork. */
     private final @Nullable ForkListener listener;
 
     /**
-     * The result, the failure, or the {@link Outcome.Cancelled} or its cause. Written before {@link #state}, which tells them apart, and
-     * read after it.
+     * The fork's result, its failure, or, if it was cancelled, either the {@link Outcome.Cancelled} or just the cause. {@link #state}
+     * determines which of these the field holds. Written before the state, and read after it.
      */
     private @Nullable Object end;
 
     /** The number of attempts; written like {@link #end}. */
     private int attempts;
 
-    /** Written by the thread that runs the task, or that found that it cannot run. */
+    /** Written by the thread that runs or drops the task. */
     private volatile State state = State.WAITING;
 
     ForkTask(

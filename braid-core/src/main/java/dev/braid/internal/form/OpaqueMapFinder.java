@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * map, and searches the map's entries for the key of that value. It searches the current entries and not a copy, because the map may have
  * changed. A key added after the call then resolves to itself and has no result.
  *
- * <p>If that key were removed during the search, it would resolve to another key with the same value. The search therefore holds the map's
- * lock, and a concurrent map, which has no such lock, is never searched.
+ * <p>If such a key were removed during the search, it would resolve to another key with the same value. The search therefore holds the
+ * map's lock, and a concurrent map, which has no such lock, is never searched.
  */
 final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.Finder<K, R> {
 
@@ -37,7 +37,10 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     /** The map's keys that have no result, such as the keys of failed tasks. Looking them up needs no search. */
     private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
 
-    /** Creates a finder for the results of {@code input}, which is {@code tasks} or the index of earlier results. */
+    /**
+     * Creates a finder for the results of a call whose input was {@code input}. That is either {@code tasks} itself or, for a chained call,
+     * the index of the previous call's results.
+     */
     private OpaqueMapFinder(Map<?, ?> tasks, Map<?, ?> input, Map<K, Map.Entry<K, R>> index) {
         this.tasks = tasks;
         this.index = index;
@@ -127,7 +130,7 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     private List<@Nullable Object> keysWithValueOf(@Nullable Object key) {
         List<@Nullable Object> keys = new ArrayList<>();
         synchronized (tasks) {
-            if (tasks.containsKey(key)) { // before get(), because some maps create a value for any key
+            if (tasks.containsKey(key)) { // check before calling get(), because some maps create a value for any key
                 Object task = tasks.get(key);
                 tasks.forEach((own, value) -> {
                     if (value == task) {

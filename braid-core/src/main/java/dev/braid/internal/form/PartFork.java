@@ -136,7 +136,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (scope.isInBlock() && scope.isCancelled()) {
             scope.join("parts"); // throws the failure, but returns normally if the deadline cancelled the scope
         }
-        // A part can still fail after the deadline has cancelled it, but the deadline came first.
+        // A part can still fail after the deadline has cancelled it. Report the deadline in that case, because it came first.
         Throwable cause = (scope.returnsPartialResults() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
         throw cause instanceof DeadlineExceededException exceeded
                 ? Exceptions.copyOf(exceeded)
@@ -153,8 +153,11 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
         }
         ForkTask<?, ?> fork = Objects.requireNonNull(ended);
-        if (fork.state() != Fork.State.SUCCEEDED && scope.returnsPartialResults() && scope.isInBlock() && scope.hasUnreportedCancellation()) {
-            scope.join("parts"); // reports the deadline, which would otherwise abort the block's next wait
+        if (fork.state() != Fork.State.SUCCEEDED
+                && scope.returnsPartialResults()
+                && scope.isInBlock()
+                && scope.hasUnreportedCancellation()) {
+            scope.join("parts"); // reports the missed deadline to the block; an unreported cancellation would abort the block's next wait
         }
         return fork;
     }

@@ -30,7 +30,8 @@ public final class PartsRun implements Parts {
     }
 
     public static <R extends @Nullable Object> R call(RunPlan policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
-        // Each part declares whether it may be missing, and has its own name.
+        // The policy's failure tolerance and task names do not apply, because each part is either required or optional, and has its own
+        // name.
         RunPlan plan = Forms.planForCalls(policy)
                 .with(FailureOptions.PARTIAL_ON_DEADLINE)
                 .with(TaskNames.VERBATIM)

@@ -127,7 +127,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return index(model instanceof IdentityHashMap ? new IdentityHashMap<>() : HashMap.newHashMap(results.size()), results);
     }
 
-    @SuppressWarnings("unchecked") // the comparator only compares keys with those of the sorted map
+    @SuppressWarnings("unchecked") // the new map holds only keys from the sorted map, which its comparator accepts
     private static <K, V> Map<K, V> emptyMapWithOrderOf(SortedMap<? extends K, ?> sorted) {
         return new TreeMap<>(((SortedMap<K, ?>) sorted).comparator());
     }

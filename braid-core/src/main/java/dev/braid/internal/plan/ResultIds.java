@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes results that are IDs: strings, numbers and UUIDs. An ID refers to something outside the JVM, such as a database row, so a
- * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs, but unlike IDs from different tables,
- * they cannot be equal by coincidence. Any other result is a resource in itself: two equal connections both need closing.
+ * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs. They are not classed as IDs because
+ * they cannot be equal by coincidence, as IDs from different tables can. Any other result is a resource in itself: two equal connections
+ * both need closing.
  */
 public final class ResultIds {
 

@@ -25,7 +25,7 @@ public record CallerTask(Thread thread, TaskWorker worker, TaskListener listener
             case Outcome.Failure<?> _ -> worker.counts().addFailure();
             case Outcome.Cancelled<?> _ -> worker.counts().addCancel();
         }
-        // These two calls work for any outcome, including success. Only the crew needs the faster path for successes.
+        // Despite their names, these two methods handle any outcome. Only the crew needs the separate fast path for successes.
         listener.functionThrew(worker);
         listener.taskAborted(worker, 0, outcome);
     }

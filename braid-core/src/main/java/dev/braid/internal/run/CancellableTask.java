@@ -35,7 +35,7 @@ public abstract class CancellableTask implements ContextSupplier {
         }
     }
 
-    /** The context, {@link #ENDED} or null. Set once, by CAS: by code that needs the context, or when the task finishes. */
+    /** The context, {@link #ENDED} or null. Set once by CAS, either when the context is first needed or when the task finishes. */
     private volatile @Nullable Object context;
 
     /** The worker while it runs the task; written by that worker's thread. */
@@ -110,7 +110,8 @@ public abstract class CancellableTask implements ContextSupplier {
     }
 
     /**
-     * Returns the context that cancels only this task, creating it if necessary. Returns null if the task finished before it was created.
+     * Returns the context that cancels only this task, creating it if necessary. Returns null if the task has already finished without a
+     * context of its own.
      */
     public final @Nullable ContextNode ownContext() {
         if (context == null) {

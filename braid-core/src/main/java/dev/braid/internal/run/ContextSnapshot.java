@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scoped values and thread-locals that a policy propagates to its tasks, as they were when captured. Immutable, and used by many
+ * A snapshot of the scoped values and thread-locals that a policy propagates to its tasks. Immutable, and used by many
  * threads at once. Scoped values are bound first, so that propagators see them.
  *
  * <p>Values are captured when the form is called, installed around each call to the function, and restored afterward. The policy has to

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * The caller formats their names once they have finished. A task that exceeds its own timeout formats its own name just before it fails.
  *
  * <p>Capturing another thread's stack is slow, so the process has a budget of 200 captures per second. Beyond that, a parked task's
- * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. Stuck-task reports about runnable
- * virtual threads, which may merely be waiting for a carrier, are delayed until the same budget allows a capture.
+ * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. If a stuck task's virtual thread is
+ * runnable, it may merely be waiting for a carrier, so its report is delayed until the same budget allows a capture.
  */
 public final class DeadlineReport implements DeferredMessage {
 

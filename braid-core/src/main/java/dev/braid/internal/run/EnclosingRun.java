@@ -40,7 +40,7 @@ public interface EnclosingRun {
     /** Returns the label of the task that {@code worker} runs in the given epoch. */
     TaskLabel labelOf(Worker worker, long epoch, long index);
 
-    /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
+    /** Enforces the timeout of an attempt. The attempt must already be the calling task's innermost context. */
     void watch(ExpiringAttempt attempt, long timeoutNanos);
 
     /** Called when the current task backs off between attempts. */
@@ -54,6 +54,6 @@ public interface EnclosingRun {
     /** Reports that the calling task is about to return a result that its retry rule has rejected. */
     void reportExhaustion(RetriesExhaustedException reason);
 
-    /** Registers the result that the run's only task is building, to be dropped if it fills the heap. */
+    /** Registers the partial result that the run's only task is building, so that it can be dropped if the heap fills up. */
     void setPartialResult(PartialResult<?> result);
 }

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * busy. Each further capture waits twice as long, so an initializer that is merely slow causes few of them.
  *
  * <p>Since JDK 26, a virtual thread that waits for a class is usually unmounted, and only its stack distinguishes it from one that waits
- * for a socket. Capturing those stacks in every check would be expensive, so that is done only for runs that a static initializer called.
+ * for a socket. Capturing those stacks in every check would be expensive, so they are captured only for runs started by a static
+ * initializer.
  */
 final class InitializerWatchdog implements Runnable {
 
@@ -38,7 +39,10 @@ final class InitializerWatchdog implements Runnable {
 
     private static final long MAX_PERIOD_NANOS = 5_000_000_000L;
 
-    /** Between these bounds, the period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD}. */
+    /**
+     * Within its minimum and maximum, the period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD} per inspected
+     * thread.
+     */
     private static final int AGE_DIVISOR = 10;
 
     /** The time added to the period for each inspected thread, which is several hundred times the cost of inspecting a parked thread. */
@@ -93,7 +97,7 @@ final class InitializerWatchdog implements Runnable {
     }
 
     private void scheduleCheck() {
-        HOST.schedule(periodNanos, this); // a lambda would add milliseconds to the JVM's first call
+        HOST.schedule(periodNanos, this); // pass this rather than a lambda, whose bootstrap would add milliseconds to the first Braid call
     }
 
     @Override

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A task whose element is a result of an earlier pipeline stage. The pipeline discards that result unless user code receives it. */
 public interface OwnedTask extends Wrapper {
 
-    /** Returns whether a function that returns {@code result} passes the element on. */
+    /** Returns whether {@code result} is the task's own element, passed through by the function. */
     boolean isPassedOnAs(@Nullable Object result);
 
     /** Called when the element goes to the policy's action for unstarted tasks. */

@@ -43,7 +43,7 @@ public final class StackFrames {
     static String placeOutsideBraid(StackTraceElement[] stack, List<StackTraceElement[]> others) {
         boolean isInBraid = relevantFrames(stack).stream().limit(1).allMatch(StackFrames::isBraidInternal)
                 && Arrays.stream(stack)
-                        // The remaining frames belong to the code that called the sink.
+                        // The frames below CallerTask belong to the code that invoked the pipeline's sink.
                         .takeWhile(frame -> !frame.getClassName().equals(CallerTask.class.getName()))
                         .noneMatch(StackFrames::isUserFrame);
         return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 public record TaskInput<T>(ElementSource source, Runnable closing) {
 
     /**
-     * The class of lists from {@code List.of} and {@code Stream.toList} with more than two elements. They never change, so they are not
-     * copied: copying a task takes about as long as running a trivial one.
+     * The class of lists from {@code List.of} and {@code Stream.toList} with more than two elements. Such lists are immutable and are not
+     * copied, because copying an element takes about as long as running a trivial task.
      */
     private static final Class<?> IMMUTABLE = List.of(1, 2, 3).getClass();
 
@@ -115,7 +115,9 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         run.reportEnd(thrown);
     }
 
-    /** Closes the stream while {@code thrown} propagates to the caller. A failure to close must not mask it, and is suppressed. */
+    /**
+     * Closes the stream while {@code thrown} propagates to the caller. Any exception from closing is added to {@code thrown} as suppressed.
+     */
     public void closeAfter(Throwable thrown) {
         try {
             closing.run();

@@ -26,7 +26,10 @@ public final class TaskLabel {
         return name;
     }
 
-    /** Returns the element's text; empty if it has none, or if that needs user code and {@link #resolve} has not been called. */
+    /**
+     * Returns the element's text, or an empty string if it has none. Text that requires user code is empty until {@link #resolve} is
+     * called.
+     */
     String text() {
         UnnamedElement known = element;
         return known != null && known.names.isPlain(known.value) ? known.names.brief(known.value) : text;

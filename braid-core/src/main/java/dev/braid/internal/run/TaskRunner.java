@@ -174,7 +174,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         worker.restoreThread();
         listener.functionReturned(worker, index);
         if (isRace) {
-            // Record the result first. It may cancel the run, and no other task must start with these permits before then.
+            // Record the result before releasing the permits. The result may cancel the run, and no other task may acquire the permits
+            // before that happens.
             fanIn.onSucceeded(task, index, value);
             worker.releaseHeld();
         } else {
@@ -217,7 +218,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         fanIn.onFailed(task, index, failure);
         worker.counts().addReportedWithoutResult();
         termination.nameTask(failure, call, index, element);
-        worker.releaseHeld(); // any cancellation that the failure causes has started, so no other task starts with these permits
+        // Release the permits only after any cancellation caused by the failure has started, so that no other task of a cancelled run
+        // starts with them.
+        worker.releaseHeld();
         listener.taskAborted(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
         if (isOptional && termination.failure() != failure) {
             run.onFailureSurvived(failure);
@@ -232,7 +235,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         }
         Object element = Wrapper.unwrap(task);
         fanIn.onCancelled(task, index, cause, thrown);
-        if (task instanceof ForkedTask) { // a fork may be cancelled on its own, whereas a cancelled element leaves a gap in the result
+        // A fork may be cancelled individually, so its cancellation counts as an outcome. A cancelled element leaves the result incomplete.
+        if (task instanceof ForkedTask) {
             worker.counts().addReportedWithoutResult();
         }
         termination.nameCancelledTask(thrown, index, element);

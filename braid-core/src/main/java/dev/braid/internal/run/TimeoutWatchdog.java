@@ -28,7 +28,7 @@ final class TimeoutWatchdog extends Watchdog {
     private final Roster roster;
     private final FanIn.Control run;
 
-    /** The attempt that set the timer, until the timer fires; written by the attempt's thread and by the timer. */
+    /** The attempt for which the timer was scheduled. Set by the attempt's thread, and cleared when the timer fires. */
     private volatile @Nullable ExpiringAttempt first;
 
     TimeoutWatchdog(Host host, Roster roster, FanIn.Control run) {

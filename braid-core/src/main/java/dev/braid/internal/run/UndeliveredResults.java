@@ -174,7 +174,7 @@ public final class UndeliveredResults {
         rest.forEach(handler::discard);
     }
 
-    /** Stops tracking all results, because other code holds them and can still deliver them. */
+    /** Stops tracking all results without discarding them, because the caller can still retrieve them, for example from a scope's forks. */
     public void release() {
         if (this != NONE) {
             synchronized (this) {

@@ -4,8 +4,8 @@ import dev.braid.TaskFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task function that needs access to its worker. Callers pass the worker directly if they can, because looking it up in a scoped value
- * allocates a 144-byte cache in each thread.
+ * A task function that needs access to its worker. Callers pass the worker directly if they can, because each thread's first scoped value
+ * lookup allocates a 144-byte cache.
  */
 public abstract class WorkerFunction implements TaskFunction<Object, @Nullable Object, Exception> {
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a cancelled task that keeps running is interrupted and reported, using a manual clock. Timers run on the thread that advances
- * the clock, so if the task itself advances it, the test need not wait for them.
+ * Tests how a cancelled task that keeps running is interrupted and reported. Timers fire synchronously on the thread that advances the
+ * manual clock, so a task that advances the clock itself never has to wait for a timer.
  */
 class CancellationEnforcerTest {
 

@@ -41,7 +41,8 @@ class CrewTest {
     }
 
     /**
-     * The worker that closes the crew stops the enforcer only afterward. The join must not return before the enforcer's timer is cancelled.
+     * A worker first closes the crew and then stops the enforcer. The join must not return in between, while the enforcer's timer is still
+     * scheduled.
      */
     @Test
     void P1_no_timer_remains_after_the_join_even_if_the_worker_that_closes_the_crew_is_slow() throws InterruptedException {
@@ -262,8 +263,8 @@ class CrewTest {
     }
 
     /**
-     * One worker per carrier waits for a batch that another thread has reserved but not yet assigned. If the workers only yielded while
-     * waiting, that thread, which is parked in its source, would never get a carrier.
+     * Every carrier runs a worker that is waiting for a batch, which another thread has reserved but not yet assigned. That thread is
+     * parked, and would never get a carrier again if the workers only yielded while waiting.
      */
     @Test
     void P4_a_worker_releases_its_carrier_while_waiting_to_steal_reserved_tasks() throws InterruptedException {
@@ -315,7 +316,7 @@ class CrewTest {
         assertThat(crew.isClosed()).isTrue();
     }
 
-    /** Returns a thread that runs {@code task} in the thread that starts it. */
+    /** Returns a fake thread whose {@code start()} runs {@code task} synchronously. */
     private static Thread runningOnStart(Runnable task) {
         return new Thread() {
             @Override
@@ -374,7 +375,10 @@ class CrewTest {
         }
     }
 
-    /** Tasks that one worker claims all at once. It then releases the slots that others have reserved. */
+    /**
+     * Lets one worker claim all its tasks in a single batch. The first task then releases the slots that the test reserved to simulate
+     * other workers.
+     */
     private static final class SingleClaimWork extends NoWork {
 
         private int granted;

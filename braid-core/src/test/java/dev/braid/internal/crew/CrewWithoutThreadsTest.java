@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 /** Tests crews that fail to start a thread. */
 class CrewWithoutThreadsTest {
 
-    /** Other workers can finish all tasks while a thread fails to start. The run has its result then, and must not fail. */
+    /** Other workers may finish all the tasks while a new thread is failing to start. The run then has its result, and must not fail. */
     @Test
-    void P4_a_thread_that_cannot_start_does_not_fail_a_closed_crew() {
+    void P4_a_thread_start_failure_is_ignored_if_the_crew_has_already_closed() {
         List<String> reported = new ArrayList<>();
         var work = new NoWork() {
             boolean exhausted;

@@ -43,7 +43,7 @@ class IteratorSourceTest {
     }
 
     @Test
-    void P3_an_element_returned_while_the_source_closes_is_claimed_and_no_further_one_is_taken() throws Throwable {
+    void P3_closing_the_source_during_next_still_delivers_that_element_but_no_more() throws Throwable {
         var source = new Source[1];
         source[0] = new IteratorSource(new EndlessIterator(() -> {
             source[0].close();

@@ -85,7 +85,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_waiting_for_another_thread_keeps_the_interrupt_flag() {
+    void P5_Spinner_backOff_preserves_the_interrupt_flag() {
         Thread.currentThread().interrupt();
 
         Spinner.backOff(Spinner.EXPIRED);
@@ -169,7 +169,7 @@ class WorkerTest {
     }
 
     @Test
-    void P5_with_interrupts_disabled_cancellation_does_not_interrupt_later_attempts() {
+    void P5_cancellation_does_not_interrupt_later_attempts_if_interrupts_are_disabled() {
         var worker = runningWorker();
         worker.cancel(worker.epoch(), false, 1);
 
@@ -251,7 +251,8 @@ class WorkerTest {
             public void interrupt() {
                 thread.start();
                 while (thread.getState() != Thread.State.TIMED_WAITING && thread.isAlive()) {
-                    Thread.onSpinWait(); // wait until the thread backs off for this canceller, or has wrongly gone ahead
+                    // Wait until assign() is waiting for this cancellation to complete, or has incorrectly returned without waiting.
+                    Thread.onSpinWait();
                 }
             }
         });

@@ -117,7 +117,7 @@ class CollectorWatchdogTest {
     @Test
     void P8_only_one_slot_is_lent_even_if_the_delivering_thread_stalls_while_starting_threads() {
         var crew = new SlowCrew();
-        crew.fanIn.window().roomAfter(WINDOW); // a thread found the window full, so the delivery starts threads
+        crew.fanIn.window().roomAfter(WINDOW); // simulates a thread finding the window full, so that delivering a result starts new threads
 
         crew.fanIn.onSucceeded("task", 0, 0);
 

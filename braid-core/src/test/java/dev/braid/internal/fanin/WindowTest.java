@@ -52,7 +52,7 @@ class WindowTest {
     }
 
     @Test
-    void P8_a_window_does_not_grow_if_it_is_explicit_or_already_large_or_tasks_are_not_cpu_bound() {
+    void P8_a_window_does_not_grow_when_set_explicitly_or_already_large_or_used_for_io_bound_tasks() {
         assertThat(sizesAfter(Policy.planOf(FanOut.limit(2)).newWindow(), 1, 1)).containsOnly(4L);
         assertThat(sizesAfter(Policy.planOf(FanOut.perCore().withWindow(5)).newWindow(), 1, 1)).containsOnly(5L);
         assertThat(sizesAfter(Policy.planOf(FanOut.limit(10_000).forComputing()).newWindow(), 1, 1)).containsOnly(20_000L);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LocalRunTest {
 
     @Test
-    void P4_a_run_that_cannot_start_a_thread_fails() {
+    void P4_a_run_fails_if_it_cannot_start_a_thread() {
         var error = new OutOfMemoryError("no thread");
         var host = new ManualHost() {
             @Override

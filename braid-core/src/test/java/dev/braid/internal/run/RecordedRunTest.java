@@ -42,7 +42,7 @@ class RecordedRunTest {
     }
 
     @Test
-    void if_only_runs_are_recorded_tasks_are_not_observed() throws Exception {
+    void tasks_are_not_observed_if_only_run_events_are_recorded() throws Exception {
         try (Recording recording = FlightRecording.start(ONLY_RUNS)) {
             assertThat(Policy.planOf(CRAWL).observation(OptionalLong.empty(), ObserverSnapshot.NONE))
                     .isNotNull()

@@ -61,7 +61,7 @@ class StackFramesTest {
 
     /** The function is a lambda declared in a class whose static initializer starts the run, so all tasks wait forever. */
     @Test
-    void P5_the_location_shows_a_static_initializer_that_started_the_run_and_blocks_its_task() {
+    void P5_the_location_of_a_task_blocked_by_a_static_initializer_names_that_initializer() {
         StackTraceElement[] caller =
                 stack(frame("java.util.concurrent.locks.LockSupport", "park"), frame("dev.braid.TaskForms", "map"), INITIALIZER);
 
