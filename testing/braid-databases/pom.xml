@@ -22,7 +22,7 @@
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
 
-    <!-- Test with Agroal 2, because version 3 reclaims the pool slot of an aborted connection by itself. -->
+    <!-- Test with Agroal 2. Version 3 reclaims the pool slot of an aborted connection by itself, which would hide a leak. -->
     <agroal.version>2.8</agroal.version>
     <c3p0.version>0.11.2</c3p0.version>
   </properties>

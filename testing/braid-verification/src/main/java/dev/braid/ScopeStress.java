@@ -223,7 +223,7 @@ public final class ScopeStress {
                     work();
                     scope.forkRun(() -> ran++);
                 });
-                host.runThread(); // runs one of the two threads, if it has started by now
+                host.runThread(); // runs one of the scope's two worker threads, if one has been started by now
             });
             r.r1 = ran;
             r.r2 = thrown != null;

@@ -69,7 +69,7 @@ final class RowProcess {
 
     /** The entry point of the child process. The arguments are the size, row ID, warmup rounds, first round number and measured rounds. */
     public static void main(String[] args) throws Exception {
-        Locale.setDefault(Locale.ROOT); // candidate names must match those in SideBySide
+        Locale.setDefault(Locale.ROOT); // candidate names contain formatted numbers, and must match the names in SideBySide
         PrintStream out = System.out;
         System.setOut(System.err); // some peers print to standard output, which is reserved for samples
         Row row = Sections.row(Size.valueOf(args[0]), args[1]);

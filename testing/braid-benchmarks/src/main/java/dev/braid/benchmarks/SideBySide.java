@@ -68,7 +68,7 @@ public final class SideBySide {
 
     /** Runs the command. See {@code --help} for the arguments. */
     public static void main(String[] args) throws Exception {
-        Locale.setDefault(Locale.ROOT); // titles and candidate names contain numbers, and are written to the manual
+        Locale.setDefault(Locale.ROOT); // titles and candidate names contain formatted numbers, and appear in the published results
         try {
             CommandLine line = new DefaultParser().parse(OPTIONS, args);
             if (line.hasOption("help")) {

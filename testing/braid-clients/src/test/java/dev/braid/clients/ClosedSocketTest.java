@@ -19,13 +19,13 @@ import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.junit.jupiter.api.Test;
 
-/** Tests the calls in which a client's cleanup fails on the socket that the interrupt has closed. */
+/** Tests calls whose cleanup code fails because the interrupt has already closed the socket. */
 class ClosedSocketTest {
 
     private final Script script = new Script();
 
     @Test
-    void P2_a_cancelled_apache_download_adds_nothing_to_the_real_failure() throws Exception {
+    void P2_a_cancelled_apache_download_adds_no_suppressed_exception_to_the_real_failure() throws Exception {
         WireProtocol stallingBody = (socket, _) -> {
             socket.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -42,7 +42,7 @@ class ClosedSocketTest {
     }
 
     @Test
-    void P2_a_cancelled_blocking_jedis_command_adds_nothing_to_the_real_failure() throws Exception {
+    void P2_a_cancelled_blocking_jedis_command_adds_no_suppressed_exception_to_the_real_failure() throws Exception {
         try (var server = new LoopbackServer(new Resp(), script); var client = JedisPrograms.client(server.uri())) {
             assertNothingSuppressed(script::awaitRequest, () -> client.blpop(0, "key"));
         }

@@ -43,7 +43,8 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void P4_cancellation_stops_the_call_and_reaches_the_server_except_with_lettuce(Client client, Variant variant) throws Exception {
+    void P4_cancellation_stops_the_call_and_every_client_except_lettuce_aborts_the_request(
+            Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             Exchange cancelled = fixture.cancelCall();
 
@@ -60,7 +61,7 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("programsThatReportCancellation")
-    void P2_a_cancelled_sibling_adds_nothing_to_the_real_failure(Client client, Variant variant) throws Exception {
+    void P2_a_cancelled_sibling_adds_no_suppressed_exception_to_the_real_failure(Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             var failure = new IllegalStateException("the real failure");
             Callable<String> failing = () -> {
@@ -71,14 +72,14 @@ class ContractTest {
             assertThatThrownBy(() -> fixture.program.policy().forEach(List.of(fixture.program.task(), failing), Callable::call))
                     .isSameAs(failure);
 
-            // Braid identifies the failed task with a plain Throwable.
+            // Check only for Exceptions, because Braid adds a plain suppressed Throwable that identifies the failed task.
             assertThat(failure.getSuppressed()).noneMatch(Exception.class::isInstance);
         }
     }
 
     @ParameterizedTest
     @MethodSource("programs")
-    void P6_a_call_that_the_deadline_stops_is_cancelled_and_not_retried(Client client, Variant variant) throws Exception {
+    void P6_a_call_stopped_by_the_deadline_counts_as_cancelled_and_is_not_retried(Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             var clock = new ManualHost();
             FanOut policy = fixture.program.policy().withTimeout(ofHours(1)).withPartialOnDeadline();

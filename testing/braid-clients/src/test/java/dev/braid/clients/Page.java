@@ -17,7 +17,7 @@ final class Page {
         return Files.readString(Path.of("../../docs/clients.md"));
     }
 
-    /** Returns a cell of the table in results.md that has the given column. */
+    /** Finds the table in results.md that has the given column, and returns that column's cell in the given row. */
     static String cell(String row, String column) throws IOException {
         List<List<String>> table = Files.readString(Path.of("results.md")).lines()
                 .map(line -> Stream.of(line.split("\\|")).skip(1).map(String::strip).toList())

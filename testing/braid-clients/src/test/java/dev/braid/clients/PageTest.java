@@ -18,7 +18,7 @@ class PageTest {
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @Test
-    void each_java_block_is_quoted_from_this_module() throws IOException {
+    void each_java_block_in_the_page_appears_in_the_sources_of_this_module() throws IOException {
         var sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -300,7 +300,7 @@ class CancelledQueriesTest {
         assertNothingLeaked();
     }
 
-    /** MariaDB's driver reads all remaining rows before it closes or sends anything. */
+    /** MariaDB's driver reads all remaining rows before it closes anything or sends another command, so closing the result blocks. */
     @ParameterizedTest
     @ValueSource(strings = {"result", "statement", "connection", "rollback"})
     void a_task_that_is_cancelled_between_rows_can_close_its_streaming_result(String closedBy) throws Exception {
@@ -639,7 +639,8 @@ class CancelledQueriesTest {
         lock.close();
         await(() -> passes(1) == 1);
 
-        clock.advance(Duration.ofMillis(9_500)); // by default, PostgreSQL's driver reports success after waiting for 10 s
+        // Stay just under 10 s, after which PostgreSQL's driver by default stops waiting and reports that the cancel request succeeded.
+        clock.advance(Duration.ofMillis(9_500));
         // Wait until the abort has either returned or blocked on a new connection.
         await(() -> clock.runningActions() == 1 || relay.accepted() > POOL_SIZE + 1);
         relay.release();

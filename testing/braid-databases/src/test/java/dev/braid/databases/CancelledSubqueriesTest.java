@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a MariaDB quirk: after a cancel request, the server may evaluate subqueries as NULL and report success. With an ordinary subquery,
- * the request has to arrive within microseconds. A subquery that waits for a named lock always behaves that way.
+ * this happens only if the request arrives within a window of microseconds. These tests use a subquery that waits for a named lock, where
+ * it happens every time.
  */
 class CancelledSubqueriesTest {
 

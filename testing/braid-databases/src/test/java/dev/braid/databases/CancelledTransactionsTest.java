@@ -201,7 +201,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void restoring_auto_commit_does_not_commit_a_new_transaction_that_the_interrupt_cut_short() throws Exception {
+    void restoring_auto_commit_does_not_commit_a_new_transaction_that_was_interrupted_midway() throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             connection.commit();
@@ -336,7 +336,7 @@ class CancelledTransactionsTest {
 
     /** While a cursor is open, SQLite fails every statement after a cancel request, even a rollback. */
     @Test
-    void a_write_that_is_cancelled_while_a_cursor_is_open_leaves_the_next_transaction_atomic() throws Exception {
+    void the_next_transaction_is_still_atomic_after_a_write_is_cancelled_with_a_cursor_open() throws Exception {
         runInTransaction((connection, statement) -> {
             try (Statement query = connection.createStatement(); ResultSet rows = query.executeQuery("select 1 union select 2")) {
                 assertThat(rows.next()).isTrue();
@@ -521,7 +521,8 @@ class CancelledTransactionsTest {
         }
 
         assertThat(ledger.rows()).isEmpty();
-        if (kind != Pool.C3P0 || product != Product.SQLITE) { // c3p0 validates right after an error, while SQLite still fails every call
+        // c3p0 would evict a SQLite connection: it validates right after an error, while SQLite is still failing every call.
+        if (kind != Pool.C3P0 || product != Product.SQLITE) {
             assertThat(connectionsLost()).isZero();
         }
     }
@@ -738,7 +739,7 @@ class CancelledTransactionsTest {
     }
 
     private void assertIsReclaimed(Connection connection) throws Exception {
-        try (connection) { // if the assertion fails, the connection's locks must not block the other tests
+        try (connection) { // close it even if the assertion fails, so that its locks do not block other tests
             ledger.elapse(Duration.ofSeconds(2));
             assertThat(connection.isClosed()).isTrue();
         }

@@ -22,7 +22,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Cancels generated programs before, inside and after each of their statements, and compares a wrapped pool with a bare one. */
+/**
+ * Cancels generated programs at every point of their transactions, and compares a pool wrapped in {@link CancellableJdbc} with a bare pool.
+ * Each program is cancelled before, during and after every step, and around the transaction's begin and commit. The programs run on
+ * PostgreSQL, MariaDB and SQLite, and rotate through five {@linkplain Pool connection pools}.
+ *
+ * <p>The wrapper must not cause a partial transaction that the bare pool avoids, and must leave a clean connection in the pool. The audit
+ * record, which each program writes in a {@code finally} block, must be stored, as must all rows of a commit that returned normally.
+ */
 @ParameterizedClass
 @EnumSource(Product.class)
 class DifferentialTransactionTest {

@@ -46,7 +46,7 @@ public class DriverQuirksTest { // public, because H2 calls runHook
 
     @ParameterizedTest(name = "the pool caches statements: {0}")
     @ValueSource(booleans = {false, true})
-    void a_cancel_request_that_h2_did_not_notice_does_not_fail_the_next_statement(boolean caching) throws Exception {
+    void a_cancel_request_missed_by_h2_does_not_fail_the_next_statement(boolean caching) throws Exception {
         String sql = "select sum(hook()) from system_range(1, ?)"; // H2 checks for cancellation every 128 rows
         var pool = new BasicDataSource();
         pool.setUrl("jdbc:h2:mem:");
@@ -71,10 +71,11 @@ public class DriverQuirksTest { // public, because H2 calls runHook
     }
 
     /**
-     * SQLite ignores a cancel request while it waits for a lock, which the test simulates with an SQL function. It never honors an abort.
+     * SQLite ignores a cancel request while it waits for a lock; the test simulates that wait with an SQL function. SQLite also always
+     * ignores {@code Connection.abort}.
      */
     @Test
-    void a_write_that_sqlite_stops_only_after_the_abort_leaves_the_next_transaction_atomic() throws Exception {
+    void the_next_transaction_is_still_atomic_if_sqlite_stops_a_write_only_after_the_abort() throws Exception {
         var clock = new ManualHost();
         CancellableContext request = clock.call(() -> Context.current().withCancel());
         try (Connection driver = DriverManager.getConnection("jdbc:sqlite::memory:");

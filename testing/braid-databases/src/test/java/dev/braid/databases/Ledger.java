@@ -113,7 +113,7 @@ final class Ledger implements AutoCloseable {
     String gate() {
         return choose(
                 "(select zero from ledger_gate for update)",
-                "pass_gate()", // an INSERT with a subquery is a special case in MariaDB
+                "pass_gate()", // uses a function, because Braid treats an INSERT with a subquery specially on MariaDB
                 "(with recursive n(i) as (select 0 union all select i + 1 from n where gate_is_closed(i)) select min(i) from n)");
     }
 
@@ -217,7 +217,8 @@ final class Ledger implements AutoCloseable {
                 @Override
                 protected void xFunc() throws SQLException {
                     cancel();
-                    // Without the wrapper, the interrupt is delivered and nothing would ever stop the statement.
+                    // Without the wrapper, the task is interrupted but no cancel request is sent. Open the gate in that case, because
+                    // nothing else would ever stop the statement.
                     result(atGate == AtGate.STAYS_BLOCKED && !Thread.currentThread().isInterrupted() ? 1 : 0);
                 }
             });

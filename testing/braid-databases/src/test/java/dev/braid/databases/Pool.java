@@ -74,7 +74,10 @@ enum Pool {
         };
     }
 
-    /** Agroal instantiates its source by class name, on the calling thread. It has no exception sorter, so it never evicts by itself. */
+    /**
+     * Opens an Agroal pool. Agroal instantiates its data source reflectively on the calling thread, so the driver is passed in a scoped
+     * value. No exception sorter is configured, so the pool never evicts a connection by itself.
+     */
     private static Open openAgroal(DataSource driver) throws SQLException {
         var configuration = new AgroalDataSourceConfigurationSupplier().connectionPoolConfiguration(pool -> pool
                 .maxSize(1)

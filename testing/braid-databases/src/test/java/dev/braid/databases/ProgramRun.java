@@ -263,7 +263,10 @@ final class ProgramRun {
         }
     }
 
-    /** Cancels the task if the cancellation point is at the given moment of any step, because a script sends all its steps at once. */
+    /**
+     * Cancels the task if the cancellation point has the given moment. The point's step is ignored, because a script sends all its steps at
+     * once.
+     */
     private void cancelScriptAt(Moment moment) {
         if (point instanceof InStep inStep && inStep.moment() == moment) {
             ledger.cancel();

@@ -53,7 +53,7 @@ class SynchronousReplicationTest {
         server.execute("alter system set synchronous_standby_names = 'unreachable'");
         server.execute("select pg_reload_conf()");
         await(() -> server.query("show synchronous_standby_names").contains("unreachable"));
-        server.connect().close(); // by now, the server has signaled all its processes
+        server.connect().close(); // once this returns, the server has signaled all its processes to reload the configuration
         server.execute("checkpoint"); // the checkpointer applies the setting
     }
 
@@ -123,7 +123,7 @@ class SynchronousReplicationTest {
     }
 
     @Test
-    void call_throws_instead_of_returning_the_result_of_an_unreplicated_write() throws Exception {
+    void CancellableJdbc_call_throws_instead_of_returning_the_result_of_an_unreplicated_write() throws Exception {
         Throwable thrown = cancelDuringReplication(() -> CancellableJdbc.call(driver.createStatement(), s -> s.executeUpdate(INSERT)));
 
         assertThat(thrown).isInstanceOfAny(CancelledException.class, SQLException.class);
@@ -165,7 +165,7 @@ class SynchronousReplicationTest {
 
         cancelDuringReplication(() -> PATIENT.run(() -> thrown.set(catchThrowable(write::run))));
 
-        // A repeated cancel request may fail the statement after its commit.
+        // Also accept 57014 (query cancelled), because a repeated cancel request may fail the statement after it has committed.
         assertThat(thrown.get()).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isIn("08007", "57014"));
     }
 

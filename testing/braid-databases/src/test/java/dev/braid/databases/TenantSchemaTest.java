@@ -161,7 +161,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void cancellation_outside_a_driver_call_does_not_evict_the_connection() throws Exception {
+    void as_with_a_bare_pool_cancellation_outside_a_driver_call_does_not_evict_the_connection() throws Exception {
         open(Product.POSTGRESQL);
 
         run(statement -> {
@@ -173,7 +173,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void closing_a_handle_that_selected_a_schema_does_not_fail_the_enclosing_cleanup_transaction() throws Exception {
+    void closing_a_connection_proxy_after_setSchema_does_not_fail_the_enclosing_cleanup_transaction() throws Exception {
         open(Product.POSTGRESQL);
         DataSource handles = CancellableJdbc.wrap(new TransactionAwareDataSourceProxy(source));
 
@@ -192,7 +192,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void closing_a_lazy_connection_does_not_borrow_one_just_to_evict_it() throws Exception {
+    void closing_a_lazy_proxy_does_not_borrow_a_connection_just_to_evict_it() throws Exception {
         open(Product.POSTGRESQL);
         var lazy = new LazyConnectionDataSourceProxy(pool.source());
         lazy.checkDefaultConnectionProperties();
@@ -210,22 +210,22 @@ class TenantSchemaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {SLOW_SETTING, "select set_config('a.b', pg_sleep(86400)::text, false)"})
-    void a_connection_returns_to_its_pool_if_a_block_is_cancelled_while_it_selects_the_tenant(String sql) throws Exception {
+    void a_connection_returns_to_its_pool_if_a_scope_block_is_cancelled_while_selecting_the_tenant(String sql) throws Exception {
         assertThat(isClosedAfterCancelledBlock(Borrowed.IN_THE_BLOCK, sql)).isTrue();
     }
 
     @Test
-    void a_connection_that_a_block_borrows_for_later_use_stays_open_after_a_cancelled_query() throws Exception {
+    void a_connection_borrowed_in_a_scope_block_for_later_use_stays_open_after_a_cancelled_query() throws Exception {
         assertThat(isClosedAfterCancelledBlock(Borrowed.IN_THE_BLOCK, "select pg_sleep(86400)")).isFalse();
     }
 
     @Test
-    void a_connection_borrowed_before_a_block_stays_open_after_a_cancelled_set_statement() throws Exception {
+    void a_connection_borrowed_before_a_scope_block_stays_open_after_a_cancelled_set_statement() throws Exception {
         assertThat(isClosedAfterCancelledBlock(Borrowed.BEFORE_THE_BLOCK, SLOW_SETTING)).isFalse();
     }
 
     @Test
-    void a_connection_stays_open_for_as_long_as_its_block_runs() throws Exception {
+    void a_connection_stays_open_for_as_long_as_its_scope_block_runs() throws Exception {
         open(Product.POSTGRESQL);
         var clock = new SteppedClock();
         var closed = new CompletableFuture<Boolean>();

@@ -19,7 +19,7 @@ final class Census {
 
     private static final int MAX_SUSPECTS = 8;
 
-    /** Kept outside the heap, so that a later census does not count it. */
+    /** The histogram text, stored off-heap so that a later census does not count it. */
     private final MemorySegment histogram = Arena.ofAuto().allocateFrom(histogram());
 
     /** The instance count of one class. Bytes are counted only for arrays, to detect a list or string that grows without adding objects. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Supplies a program with distinct numbers until it is clear whether the program retains them. Thread-safe.
  *
  * <p>The feed counts the reachable objects after N and 10 N elements, while the program is running. A leak grows with the input, whereas
- * the contents of buffers depend on the scheduler but are bounded. So if the counts differ, the feed first pauses to let buffers drain,
- * and then continues to 200 N elements, where its tolerance exceeds what any program here can buffer.
+ * the contents of buffers depend on the scheduler but are bounded. If the count has grown, the feed therefore pauses to let buffers drain.
+ * If the growth persists, it continues to 200 N elements, where the tolerated growth exceeds what any program here can buffer.
  */
 final class Feed {
 
@@ -73,7 +73,7 @@ final class Feed {
         }
     }
 
-    /** Returns whether the latest census has found no growth. */
+    /** Returns whether the growth found by the latest census is within the tolerance. */
     synchronized boolean isFlat() {
         long elements = count - N;
         return growth != null

@@ -66,7 +66,7 @@ final class StagePrograms {
         drain(shape.apply.apply(input.apply(feed.pipeline()), input.apply(feed.pipeline())));
     }
 
-    /** Opens and closes the stage for every eight elements. */
+    /** Runs the stage inside {@code groupBy}, so that it is opened and closed once for every eight elements. */
     private static void runNested(Shape shape, Feed feed) throws InterruptedException {
         drain(feed.pipeline().groupBy(number -> number / 8, 2, (key, group) ->
                 shape.apply.apply(withFailuresAndHandler(group), Pipeline.of(key, key))));

@@ -140,7 +140,7 @@ public final class CloseStress {
                     r.r2 = true;
                 }
             }
-            r.r2 |= r.r1; // the channel may be closed only after the last attempt
+            r.r2 |= r.r1; // The close may not happen until after the last attempt, so having received the element is enough.
         }
 
         @Actor

@@ -88,7 +88,7 @@ public final class SelectStress {
         }
     }
 
-    /** A select waiting to receive from two channels gets only one element, even if two senders arrive simultaneously. */
+    /** A select waiting to receive from two channels gets exactly one element, even if two senders arrive simultaneously. */
     @JCStressTest
     @Outcome(id = {"1, 0, 1", "0, 1, 2"}, expect = ACCEPTABLE, desc = "one element is sent, and the select receives it")
     @Outcome(expect = FORBIDDEN, desc = "both or neither are sent, or the select receives the other element")

@@ -9,7 +9,7 @@ import org.jetbrains.lincheck.datastructures.verifier.CachedVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for a sequential order of the calls that explains the effect that each call reported. Unlike Lincheck's own verifier, it allows
+ * Searches for a sequential ordering of the calls that is consistent with their reported effects. Unlike Lincheck's own verifier, it allows
  * a call to have several possible effects, as a select does. It also treats a matching send and receive on an unbuffered channel as a
  * single step, so the two calls must have overlapped.
  */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * real threads detect them only by hanging in stress mode, because the model checker lets a parked thread wake spuriously.
  *
  * <p>The channel tests use two threads with two or three calls each, because the checker reaches too few interleavings of longer programs.
- * That is shorter than a segment of an unlimited channel, so only {@code HandOverStress} covers the link between segments.
+ * Such programs never fill a segment of an unlimited channel, so only {@code HandOverStress} covers the link between segments.
  */
 class ChannelLincheckTest {
 

@@ -47,10 +47,10 @@ class SelectLincheckTest {
     private static void check(int invocations, Class<?> channels, Class<?> spec) {
         var model = new ModelCheckingOptions().iterations(scenarios(4)).invocationsPerIteration(invocations).threads(2).actorsPerThread(2);
         model.loopBound(LONGEST_SPIN);
-        // Other threads never see a select under construction.
+        // The model checker can ignore the construction of a select, because no other thread can see the select yet.
         model.addGuarantee(ManagedStrategyGuaranteeKt.forClasses(Select.class.getName()).methods("of", "<init>").ignore());
         check(model, channels, spec);
-        // Only the stress test detects lost wakeups, as hangs, because the model checker lets parked threads wake spuriously.
+        // Only the stress test can detect a lost wakeup, which shows up as a hang. The model checker lets parked threads wake spuriously.
         check(new StressOptions().iterations(scenarios(5)).invocationsPerIteration(100).threads(3).actorsPerThread(2), channels, spec);
     }
 

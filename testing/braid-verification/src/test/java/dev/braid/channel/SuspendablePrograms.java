@@ -21,7 +21,7 @@ import org.jetbrains.lincheck.datastructures.RandomProvider;
  */
 public final class SuspendablePrograms extends ExecutionGenerator {
 
-    /** How many times more likely a suspendable method is to be chosen than any other method, so that programs often send and receive. */
+    /** The selection weight of each suspendable method; other methods have a weight of 1. This makes sends and receives more frequent. */
     private static final int SUSPENDABLE_WEIGHT = 3;
 
     private final Random random;

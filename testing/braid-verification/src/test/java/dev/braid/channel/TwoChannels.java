@@ -9,8 +9,8 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * Adds a second channel {@code b}, and selects over both channels. The effect {@code -a<b>} means that the select could neither send to
- * {@code a} nor receive from {@code b}.
+ * Adds a second channel {@code b}, along with select operations over both channels. The effect {@code -a<b>} means that the select could
+ * neither send to {@code a} nor receive from {@code b}.
  */
 @Param(name = "element", gen = IntGen.class, conf = "1:1000")
 public abstract class TwoChannels extends OneChannel {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles a user's program against the core alone, without the jar of Error Prone's annotations. */
+/** Compiles a sample user program against braid-core alone, without the Error Prone annotations on the class path. */
 class IgnoredResultTest {
 
     private static final String PROGRAM = """

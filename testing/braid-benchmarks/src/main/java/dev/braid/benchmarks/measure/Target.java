@@ -9,7 +9,7 @@ public sealed interface Target {
     /** The median ratio below which Braid counts as being ahead of a peer. A ratio just under 1 is not enough. */
     double AHEAD = 0.95;
 
-    /** Returns the candidate next to which result tables show this target. */
+    /** Returns the name of the candidate whose line in the result table shows this target. */
     String candidate();
 
     /** Braid's value must be at most {@code max} times the peer's value. */

@@ -3,7 +3,10 @@ package dev.braid.benchmarks.overload;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the grid on the version of Braid that is on the class path, and prints each workload's mean result on its own line. */
+/**
+ * Runs all overload {@link Workloads} against the version of Braid on the class path, and prints each workload's mean result on its own
+ * line.
+ */
 public final class GridRunner {
 
     static final int SEEDS = 3;

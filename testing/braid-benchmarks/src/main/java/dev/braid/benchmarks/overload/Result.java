@@ -10,7 +10,7 @@ import java.util.List;
  */
 record Result(double percentAnswered, double medianMillis) {
 
-    /** The result of a workload that needs a method that this version of Braid does not have. */
+    /** The placeholder result for a workload that calls a method missing from this version of Braid. */
     static final Result UNSUPPORTED = new Result(Double.NaN, Double.NaN);
 
     static Result meanOf(List<Result> results) {

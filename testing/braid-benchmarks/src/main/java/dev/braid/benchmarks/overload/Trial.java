@@ -21,7 +21,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** One run of a workload: generates its load and times the answers. Needs no locks, because virtual time runs one thread at a time. */
+/**
+ * One run of a workload, which generates the load and measures response times. No locks are needed, because only one thread runs at a time
+ * in virtual time.
+ */
 final class Trial {
 
     private final long seed;
@@ -47,7 +50,7 @@ final class Trial {
 
     // Load
 
-    /** Sends requests for 30 seconds, at random intervals that do not depend on the answers. */
+    /** Sends requests at random intervals for 30 seconds, without waiting for responses. */
     void send(double perSecond, TaskRunnable<Exception> request) {
         send(perSecond, 0, 30, request);
     }

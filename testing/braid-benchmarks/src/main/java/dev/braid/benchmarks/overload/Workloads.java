@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The workloads of the grid. They also run on the older versions that serve as baselines, so they must not use newer classes. If a
- * workload's setup calls a newer method, the baseline has no result for it.
+ * The workloads of the overload benchmark. They also run on the older Braid versions that serve as baselines, so they must not use newer
+ * classes. If a workload's setup calls a newer method, the baseline has no result for it.
  */
 final class Workloads {
 

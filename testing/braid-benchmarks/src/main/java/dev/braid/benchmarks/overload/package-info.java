@@ -1,4 +1,4 @@
-/** The overload grid: how many requests are answered in virtual time, compared with earlier versions. */
+/** The overload benchmark, which runs a grid of workloads in virtual time and compares Braid's goodput with that of earlier versions. */
 @NullMarked
 package dev.braid.benchmarks.overload;
 

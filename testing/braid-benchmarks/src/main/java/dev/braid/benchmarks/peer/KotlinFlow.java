@@ -2,7 +2,10 @@ package dev.braid.benchmarks.peer;
 
 import java.util.List;
 
-/** Uses Kotlin's flow of {@code async} results, buffered and then awaited, which is the common way to preserve order. */
+/**
+ * Uses a Kotlin flow that starts each task with {@code async}, buffers the deferred results and then awaits them. This is the usual way to
+ * preserve order.
+ */
 public record KotlinFlow(Work work, Limit limit) implements Peer {
 
     /** The name shown in result tables. */

@@ -15,8 +15,8 @@ public enum Work {
     /** Tasks that may block; each runs on a virtual thread. */
     BLOCKING;
 
-    // The common pool is unsuitable: it has one thread fewer than there are cores, because it expects the caller to help, as the caller of
-    // a parallel stream does.
+    // The common pool is unsuitable here. Its parallelism is one less than the number of cores, because it expects the calling thread to
+    // help, as happens in a parallel stream.
     private static final ExecutorService CORES = Executors.newWorkStealingPool();
     private static final ExecutorService VIRTUAL = Executors.newVirtualThreadPerTaskExecutor();
     private static final Scheduler RX_VIRTUAL = Schedulers.from(VIRTUAL);

@@ -81,7 +81,10 @@ public final class Squares {
         return new NumberPipeline(KOTLIN, Flows::squares);
     }
 
-    /** Uses a parallel stream of boxed numbers. It splits the range, and does not process elements as they arrive. */
+    /**
+     * Uses a parallel stream of boxed numbers. Unlike the other pipelines, it splits the range instead of processing elements as they
+     * arrive.
+     */
     public static NumberPipeline parallelStream() {
         return new NumberPipeline("parallel stream", elements -> LongStream.range(0, elements)
                 .boxed()

@@ -9,8 +9,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Isolates the cost of a small window of unread results. Two virtual threads run tasks, and the caller only acknowledges their results.
- * There is no queue, cancellation or timer, so a blocked task would hold back results forever.
+ * Measures the inherent cost of allowing only a few unread results (a small window). Two virtual threads run tasks, and the caller only
+ * acknowledges their results. There is no queue, cancellation or timer, so a blocked task would hold back results forever.
  */
 public final class WindowByHand {
 

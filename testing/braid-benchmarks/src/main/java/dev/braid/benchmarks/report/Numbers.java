@@ -21,8 +21,8 @@ final class Numbers {
     }
 
     /**
-     * Formats a target and whether it was met. For a variant's target, also includes the measured ratio, which has no table column of its
-     * own.
+     * Formats a target and whether it was met. For a {@link Target.VariantRatio}, the text also includes the measured ratio, because the
+     * result table has no column for it.
      */
     static String verdict(Verdict verdict) {
         String ratio = verdict.target() instanceof Target.VariantRatio ? ratio(verdict.measured()) + ", " : "";

@@ -208,13 +208,13 @@ final class Clusters {
         HazelcastInstance client = connect(members);
         Engine cluster = HazelcastEngine.of(client);
         try {
-            trivial(cluster, 1_000); // so that all members are known, and each gets some of the tasks below
+            trivial(cluster, 1_000); // lets the client discover all members, so that each gets some of the tasks below
             AtomicLong killedAt = new AtomicLong();
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
                 killedAt.set(System.currentTimeMillis());
                 members.getLast().kill();
             });
-            int tasks = MEMBERS * SLOTS / 2; // so that the other members have free slots
+            int tasks = MEMBERS * SLOTS / 2; // leaves the surviving members with free slots
             List<Long> begun = FanOut.unlimited().on(cluster).map(numbers(tasks), Clusters::beginAgain);
             return begun.stream().mapToLong(Long::longValue).max().orElseThrow() - killedAt.get();
         } finally {
@@ -224,8 +224,8 @@ final class Clusters {
     }
 
     /**
-     * On a retry, returns the time at which the attempt started. The first attempt sleeps until after a member has been killed, and returns
-     * 0.
+     * Returns the current time if this task has been resent to another member. The first attempt instead sleeps until after a member has
+     * been killed, and returns 0.
      */
     private static long beginAgain(int task) throws InterruptedException {
         int attempt = RemoteTask.current().orElseThrow().attempt();

@@ -45,7 +45,8 @@ final class FirstCall {
 
     private static double millis(String call) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        // Braid's JAR comes first, so the JVM opens it during startup for every candidate. The peers' JARs would slow down lookups.
+        // Braid's JAR comes first on the class path, so the JVM opens it during startup for every candidate. The peers' JARs are omitted
+        // because they would slow down class lookups.
         String classPath = location(FanOut.class) + File.pathSeparator + location(FirstCallProcess.class);
         Process process = new ProcessBuilder(
                         java, "-Xlog:disable", "-Xlog:all=warning:stderr", "-cp", classPath, FirstCallProcess.class.getName(), call)

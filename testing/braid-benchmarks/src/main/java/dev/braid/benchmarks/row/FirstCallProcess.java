@@ -47,7 +47,7 @@ final class FirstCallProcess {
         return FanOut.unlimited().withTimeout(Duration.ofSeconds(30)).withTaskTimeout(Duration.ofSeconds(10)).withRetry(Retry.times(2));
     }
 
-    /** Avoids the {@code InvokeAll} peer, which would load three more classes and link a second lambda. */
+    /** Calls {@code invokeAll} directly. Using the {@code InvokeAll} peer would load three more classes and link a second lambda. */
     private static List<Integer> invokeAll(List<Integer> tasks) throws Exception {
         List<Callable<Integer>> calls = new ArrayList<>();
         for (Integer task : tasks) {

@@ -32,7 +32,7 @@ final class Goodput {
     private static final double CAPACITY_PER_SECOND = PERMITS * 1e3 / CALL.toMillis();
     private static final List<Integer> LOAD_PERCENTS = List.of(50, 100, 120, 200, 500);
 
-    /** Long enough for the queue to reach its steady state at the lightest overload. */
+    /** The delay before measuring starts. It is long enough for the queue to reach its steady state even under the lightest overload. */
     private final Duration rampUp;
 
     private final Duration measured;
@@ -132,8 +132,8 @@ final class Goodput {
     }
 
     /**
-     * Simulates a call that times out by itself at the deadline, so that the peers need no second thread or interrupt to release the
-     * permit.
+     * Simulates a call with a client-side timeout at the deadline. The competing libraries therefore need no second thread or interrupt to
+     * release the permit.
      */
     private static boolean call(long deadline, Runnable release) throws InterruptedException {
         try {

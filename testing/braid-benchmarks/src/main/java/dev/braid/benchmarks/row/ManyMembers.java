@@ -160,7 +160,7 @@ final class ManyMembers {
         return duringGpuTasks(cluster, () -> {
             Thread.sleep((long) GPU_ROUNDS * taskMillis);
             long started = ClusterLoad.started() - before;
-            double rounds = (System.nanoTime() - start) / 1e6 / taskMillis; // this thread may wake up late
+            double rounds = (System.nanoTime() - start) / 1e6 / taskMillis; // uses the actual elapsed time, because the sleep may overrun
             return 100 * started / (rounds * cluster.size());
         });
     }

@@ -23,7 +23,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the model of {@link ManyMembers} against Hazelcast members, which are processes on this machine. */
+/**
+ * Validates the in-process cluster model that {@link ManyMembers} uses against real Hazelcast members, which run as processes on this
+ * machine.
+ */
 final class RealMembers {
 
     private static final int MEMBERS = 3;

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 final class Sleepers {
 
     /**
-     * The JIT compiles the JDK's {@code sleep} before any thread has woken up. For up to four runs, the first candidate then pays for a
-     * deoptimization in each thread that wakes, so one warmup run is not enough.
+     * Two warmup runs per turn, because one is not enough. The JIT compiles the JDK's {@code sleep} before any thread has woken up, so for
+     * up to four runs the first candidate pays for a deoptimization in every thread that wakes.
      */
     private static final Turns TURNS = new Turns(2, 1);
 

@@ -101,7 +101,7 @@ final class TokenQuota {
         return FanOut.limit(WORKERS).withRate(Rate.slidingWindow(REQUESTS_PER_MINUTE, ofMinutes(1)), tokens);
     }
 
-    /** Braid only supplies the workers here, so that nothing but the rate limiter differs. */
+    /** Runs the batch with Bucket4j as the rate limiter. Braid still supplies the workers, so that only the rate limiter differs. */
     private void bucket4j(Provider provider, int maxWaiters) throws InterruptedException {
         Bucket requests = bucket(REQUESTS_PER_MINUTE);
         Bucket tokens = bucket(TOKENS_PER_MINUTE);

@@ -34,7 +34,7 @@ class ResultTest {
 
     @Test
     void ratios_are_computed_per_round_so_that_shared_noise_cancels_out() {
-        // The second round was slow for both; the ratio of the medians would be 2 / 4.
+        // The second round was slow for both candidates. Dividing the medians instead would give 2 / 4.
         Result result = result(row(), samples("one", 2, 40, 2), samples("other", 1, 10, 4));
 
         assertThat(result.ratio("one", "other")).isEqualTo(2, within(1e-9));

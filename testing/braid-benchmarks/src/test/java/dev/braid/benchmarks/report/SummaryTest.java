@@ -29,7 +29,7 @@ class SummaryTest {
     }
 
     @Test
-    void the_ratio_to_the_best_peer_is_never_below_the_ratio_to_the_usual_one() throws IOException {
+    void the_ratio_to_the_best_peer_is_never_below_the_ratio_to_the_usual_peer() throws IOException {
         Pattern ratios = Pattern.compile("\\*\\*(?<usual>[0-9.]+)\\*\\* [^|\n]+\\| \\*\\*(?<best>[0-9.]+)\\*\\*");
 
         assertThat(ratios.matcher(new Summary(OVERVIEW, RESULTS).text()).results()).isNotEmpty().allSatisfy(row ->

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 
-/** A way to use a client: a policy, a task that sends one request and returns the reply's text, and the client that they share. */
+/**
+ * One way to use a client library: a policy, a task that sends one request and returns the reply's text, and the client that all tasks
+ * share.
+ */
 public record Program(FanOut policy, Callable<String> task, Closeable client, IntSupplier waitingForPermits) {
 
     /**

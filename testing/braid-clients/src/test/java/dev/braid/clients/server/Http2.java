@@ -32,7 +32,7 @@ public final class Http2 implements WireProtocol {
     private static final short INITIAL_WINDOW_SIZE = 4;
     private static final int WINDOW = 1 << 30;
 
-    /** In HPACK, the index of the name ":status" and the length of its value. */
+    /** The HPACK prefix of a status header: the static table index of ":status", followed by the length of the value. */
     private static final String STATUS_FIELD = "\010\003";
 
     private final Runnable beforeBody;

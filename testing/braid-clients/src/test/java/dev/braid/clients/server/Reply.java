@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Reply {
     /** Answers "ok". */
     OK,
-    /** Answers "late". Tests use this reply for held requests, to detect a response that reaches the wrong caller. */
+    /** Answers "late". Tests use this reply for delayed requests, to detect a response that reaches the wrong caller. */
     LATE,
     UNAVAILABLE,
     THROTTLED,

@@ -242,8 +242,8 @@ public final class AttemptStress {
     }
 
     /**
-     * P4: when a hedge's second attempt is released just as the first fails, either the second runs or the task fails with the first
-     * failure. The run finishes in both cases.
+     * P4: if a hedged attempt is triggered just as the first attempt fails, either the hedged attempt runs or the task fails with the first
+     * attempt's exception. The run finishes in both cases.
      */
     @JCStressTest
     @Outcome(id = "true, 2", expect = ACCEPTABLE, desc = "the second attempt ran and gave the answer")
@@ -281,7 +281,7 @@ public final class AttemptStress {
         }
     }
 
-    /** A hedged task whose second attempt the test releases. */
+    /** A hedged task whose second attempt is triggered by the test instead of by a timer. */
     abstract static class HedgeState extends AttemptState {
         private final AtomicInteger attempts = new AtomicInteger();
         private final HedgeSource source = new HedgeSource(0, 0, null);
@@ -296,7 +296,7 @@ public final class AttemptStress {
                 fanIn);
 
         HedgeState() {
-            // The test never concludes the run, so have it leave the list of live runs as soon as its tasks finish.
+            // The test never concludes the run, so make the run unregister itself from the live runs when its tasks finish.
             run.whenTasksEnd(() -> {}).start();
         }
 
@@ -340,7 +340,7 @@ public final class AttemptStress {
                     ThreadlessRun.list(tasks),
                     AttemptLayers.<Integer, Integer>wrap(function, settings, parent),
                     fanIn);
-            // The test never concludes the run, so have it leave the list of live runs as soon as its tasks finish.
+            // The test never concludes the run, so make the run unregister itself from the live runs when its tasks finish.
             run.whenTasksEnd(() -> {}).start();
             return run;
         }

@@ -24,7 +24,10 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** P3: checks that cancellation reaches tasks, child contexts and listeners, even when it races with them. */
+/**
+ * P3: checks that cancellation reaches tasks, child contexts and listeners, even those that are starting or being registered at that
+ * moment.
+ */
 public final class CancelStress {
 
     private CancelStress() {}
@@ -35,7 +38,8 @@ public final class CancelStress {
     @Outcome(expect = FORBIDDEN, desc = "a task began that the cancel did not reach")
     @State
     public static class NothingBeginsAfterCancel {
-        // Use enough tasks that workers eventually claim them in batches. Within a batch, the task being cancelled may have just finished.
+        // Use enough tasks that workers eventually claim them in batches. This covers the race in which the task being cancelled has just
+        // finished and the next task in its batch is starting.
         private static final int TASKS = 64;
 
         private static int turn; // varies the timing of the cancellation; lost updates do no harm
@@ -177,7 +181,7 @@ public final class CancelStress {
         }
     }
 
-    /** A child that is linked while its parent completes is still cancelled by its grandparent. */
+    /** A child context that registers with its parent just as the parent completes is still cancelled when the grandparent is cancelled. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "the child is cancelled")
     @Outcome(expect = FORBIDDEN, desc = "the cancel did not reach the child")

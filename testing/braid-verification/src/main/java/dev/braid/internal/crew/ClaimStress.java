@@ -147,7 +147,7 @@ public final class ClaimStress {
             worker.begin();
             while (CrewFixture.claim(source, worker, 3) == Claim.TASK) {
                 r.r1 += worker.claimed();
-                while (worker.advance()) {} // otherwise the next batch would be added to the rest of this one
+                while (worker.advance()) {} // drain the batch, because the next claim would otherwise be added to its remaining tasks
                 worker.end();
                 worker.begin();
             }

@@ -105,7 +105,7 @@ public final class ForkStress {
         }
     }
 
-    /** If the last running task forks another and then finishes, the source never reports that all forks have finished. */
+    /** If the only running task forks a new task and then finishes, the source does not briefly report that all forks have finished. */
     @JCStressTest
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never quiet")
     @Outcome(expect = FORBIDDEN, desc = "quiet though a fork had not ended")
@@ -170,8 +170,8 @@ public final class ForkStress {
     }
 
     /**
-     * P4: if the owner seals the source just as the last fork finishes, at least one of them sees that the source is exhausted and can
-     * close the crew.
+     * P4: if the owner seals the source just as the last fork finishes, at least one of the two threads sees that the source is exhausted
+     * and can close the crew.
      */
     @JCStressTest
     @Outcome(id = "false, false", expect = FORBIDDEN, desc = "neither finds it exhausted: the crew would never close")

@@ -184,7 +184,7 @@ public final class InterruptStress {
 
     /** A worker that runs in one actor while another actor cancels its first task. */
     abstract static class InterruptState {
-        private static int turn; // varies how long the task works; written by the task's thread
+        private static int turn; // varies how long the task spins; written by the task's thread
 
         final Worker worker = CrewFixture.worker();
         final long epoch = worker.epoch();

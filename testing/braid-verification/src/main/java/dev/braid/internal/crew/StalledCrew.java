@@ -34,7 +34,7 @@ final class StalledCrew extends NoWork {
 
     private Thread newThread() {
         if (threads.incrementAndGet() > 1) {
-            runThread(); // an additional thread would only wake the first one, so run its body inline
+            runThread(); // an additional thread only needs to wake the first thread, so run it inline
         }
         return UNSTARTED_THREAD;
     }

@@ -147,7 +147,7 @@ public final class FanInStress {
         }
     }
 
-    /** A quorum that two threads reach at once has only the requested number of results, and stops the run once. */
+    /** If two threads reach a quorum simultaneously, only the requested number of results is kept, and the run is stopped exactly once. */
     @JCStressTest
     @Outcome(id = "1, 1, 0", expect = ACCEPTABLE, desc = "one result, one end, no failure")
     @Outcome(expect = FORBIDDEN, desc = "too many results, or the run did not end once and without failure")
@@ -180,7 +180,8 @@ public final class FanInStress {
     }
 
     /**
-     * P2: if the source is exhausted just as another task fails, an unreachable quorum fails exactly once and reports all failures so far.
+     * P2: if the source is exhausted just as another task fails, and the quorum thus becomes unreachable, the run fails exactly once and
+     * reports all failures so far.
      */
     @JCStressTest
     @Outcome(id = "0, [23]", expect = ACCEPTABLE, desc = "failed once, with two or three failures")

@@ -19,16 +19,16 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 
 /**
- * Stress tests for attempts that need permits from two pools. While waiting for one pool, an attempt may yield, reclaim or reserve its
- * permits in the other.
+ * Stress tests for attempts that need permits from two pools. While an attempt waits for one pool, it may lend its permits from the other
+ * pool to other tasks (yield them), take them back, or reserve them.
  */
 public final class JointStress {
 
     private JointStress() {}
 
     /**
-     * P4, P12: an attempt eventually acquires permits from both pools, even though another thread keeps taking them alternately and
-     * advances the clock so that the attempt's leases expire.
+     * P4, P12: an attempt eventually acquires permits from both pools. Meanwhile, another thread keeps taking each pool's permit in turn,
+     * and advances the clock so that the attempt's leases expire.
      */
     @JCStressTest
     @Outcome(id = "8, true", expect = ACCEPTABLE, desc = "one holder at a time, and both pools are free")

@@ -155,10 +155,7 @@ public final class JoinStress {
         }
     }
 
-    /**
-     * P4: with a thread per task, every task runs and the run closes exactly once, even if a thread finds that another is using the
-     * iterator.
-     */
+    /** P4: with a thread per task, every task runs and the run closes exactly once, even if threads contend for the iterator. */
     @JCStressTest
     @Outcome(id = "3, 0, 1", expect = ACCEPTABLE, desc = "each task ran once, and the run ended once")
     @Outcome(expect = FORBIDDEN, desc = "a task never ran or ran twice, or the run did not end once")

@@ -24,7 +24,7 @@ public final class Chaos {
     private static final String USAGE = "chaos [--for 10m | --virtual N] [--seed N]";
     private static final int MAX_FINDINGS = 20;
 
-    /** Held strongly, because the logger would otherwise be garbage-collected and lose its level. */
+    /** A strong reference, because the logger would otherwise be garbage-collected and lose its log level. */
     private static final Logger LOG = Logger.getLogger("dev.braid");
 
     private final Map<Fault.Kind, Integer> faults = new TreeMap<>();

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the journal of one history against P1 to P9, as they apply to clusters, and checks resources, shared
- * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains it; a slow link does not. After
- * each history, every caller must reach every member again. In addition:
+ * Checks the journal of one history against the guarantees P1 to P9, as they apply to clusters, and checks resources, shared
+ * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains it. A slow link does not count as
+ * an explanation. After each history, every caller must reach every member again. In addition:
  *
  * <ul>
  * <li>No task starts for a caller without the right secret, and no other caller is rejected.
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A task's exception identifies the member that threw it.
  * <li>Tasks start no faster than their rate limit allows, reruns and retries included, unless a fault has delayed them in transit.
  * <li>A retry avoids the members where its task has failed, unless the task is hedged or the other members are unreachable, slow or
- *     recently broken. If those members may be busy, a task with attempts to spare may be retried anywhere.
+ *     recently broken. If the other members may be busy, a task with attempts to spare may be retried anywhere.
  * <li>A task with affinity stays on its key's owner even after failing there, unless another fault is in effect.
  * </ul>
  *
@@ -140,7 +140,8 @@ final class Checker {
         exceptions.forEach(this::checkMemberIsNamed);
         List<Span> withResource = runsByKind.getOrDefault(PlannedCall.Kind.RESOURCE, List.of());
         for (String member : Node.MEMBERS) {
-            startedOverLimit(Node.RESOURCE_TOTAL, at(member, withResource)).forEach(run -> report(run, "holds more of the resource than its member has"));
+            startedOverLimit(Node.RESOURCE_TOTAL, at(member, withResource))
+                    .forEach(run -> report(run, "holds more of the resource than its member has"));
         }
         startedOverLimit(PlannedCall.SHARED_LIMIT, runsByKind.getOrDefault(PlannedCall.Kind.SHARED_LIMIT, List.of())).stream()
                 .filter(run -> troubles.isCalm(run.from(), run.from()))
@@ -165,7 +166,8 @@ final class Checker {
 
     /** Returns whether the caller stayed alive and could reach every member throughout the call. */
     private boolean isUndisturbed(Span call) {
-        return Node.MEMBERS.stream().noneMatch(member -> troubles.mayHaveLostContact(call.node(), member, call.from(), call.until())) && !hasDied(call);
+        return Node.MEMBERS.stream().noneMatch(member -> troubles.mayHaveLostContact(call.node(), member, call.from(), call.until()))
+                && !hasDied(call);
     }
 
     private static boolean hasDied(Span span) {
@@ -191,7 +193,8 @@ final class Checker {
             report(call, "has failed without a reason: " + end.text());
         } else if (kind(call) == PlannedCall.Kind.DEADLINE && end.type() == Entry.Type.RETURNED) {
             long late = call.until() - call.from() - Long.parseLong(call.word(2)) * 1_000_000;
-            long allowed = CLEAN_UP + slack + troubles.totalPauseNanos(call.node()) + (troubles.isCalm(call.from(), call.until()) ? 0 : 2 * REACH);
+            long allowed = CLEAN_UP + slack + troubles.totalPauseNanos(call.node())
+                    + (troubles.isCalm(call.from(), call.until()) ? 0 : 2 * REACH);
             if (late < 0 || late > allowed) {
                 report(call, "P9: has ended " + seconds(late) + " after its deadline");
             }
@@ -230,7 +233,8 @@ final class Checker {
      */
     private void checkJoin(Span call, Span run) {
         long late = run.until() - call.until();
-        boolean hadContact = !hasDied(call) && !hasDied(run) && !troubles.mayHaveLostContact(call.node(), run.node(), call.from(), call.until());
+        boolean hadContact = !hasDied(call) && !hasDied(run)
+                && !troubles.mayHaveLostContact(call.node(), run.node(), call.from(), call.until());
         if (call.end != null && late > (hadContact ? 0 : LEASE + CLEAN_UP + slack + troubles.totalPauseNanos(run.node()))) {
             report(run, (run.from() > call.until() ? "P3: has begun after its call, and " : "P1: ")
                     + (run.end == null ? "has not ended" : "has ended " + seconds(late) + " after its call"));
@@ -269,7 +273,8 @@ final class Checker {
     }
 
     /**
-     * Checks that a task is retried on a member where it has already failed only if the caller can reach no other healthy, suitable member.
+     * Checks that retries avoid the members on which the task has already failed, unless the caller can reach no other healthy, suitable
+     * member.
      */
     private void checkRetries(Span call, List<Span> own) {
         if (kind(call) == PlannedCall.Kind.AFFINITY || kind(call) == PlannedCall.Kind.HEDGED) {
@@ -334,7 +339,8 @@ final class Checker {
     private void checkLimits(Span call, List<Span> own) {
         if (isUndisturbed(call)) {
             startedOverLimit(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
-            Node.MEMBERS.forEach(member -> startedOverLimit(Node.SLOTS, at(member, own)).forEach(run -> report(run, "P8: has begun beyond the slots")));
+            Node.MEMBERS.forEach(member -> startedOverLimit(Node.SLOTS, at(member, own))
+                    .forEach(run -> report(run, "P8: has begun beyond the slots")));
         }
     }
 

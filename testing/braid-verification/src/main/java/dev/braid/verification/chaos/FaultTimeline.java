@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultTimeline {
 
-    /** How long the effects of a fault can outlast it: the time that both sides need to declare each other lost. */
+    /** How long a fault's effects can last after the fault has ended. This is the time that both sides need to declare each other lost. */
     private static final long AFTERMATH_NANOS = 13_000_000_000L;
 
     /**
@@ -43,7 +43,7 @@ final class FaultTimeline {
     }
 
     private final List<Disruption> troubles = new ArrayList<>();
-    private final List<Disruption> deadly = new ArrayList<>(); // faults that may kill a node, which is stored as the member
+    private final List<Disruption> deadly = new ArrayList<>(); // faults that may kill a node; the member field identifies that node
     private final List<Disruption> slowLinks = new ArrayList<>();
 
     FaultTimeline(History history, long start, List<Entry> journal) {
@@ -52,9 +52,11 @@ final class FaultTimeline {
         }
         for (String member : Node.MEMBERS) {
             List<Entry> own = journal.stream().filter(entry -> entry.node().equals(member)).toList();
-            addAbsences("", member, own.stream().filter(entry -> entry.type() == Entry.Type.DOWN || entry.type() == Entry.Type.VIEW).toList());
+            addAbsences("", member,
+                    own.stream().filter(entry -> entry.type() == Entry.Type.DOWN || entry.type() == Entry.Type.VIEW).toList());
             for (String node : Node.ALL) {
-                addAbsences(node, member, journal.stream().filter(entry -> entry.node().equals(node) && entry.type() == Entry.Type.VIEW).toList());
+                addAbsences(node, member,
+                        journal.stream().filter(entry -> entry.node().equals(node) && entry.type() == Entry.Type.VIEW).toList());
             }
         }
     }
@@ -79,11 +81,15 @@ final class FaultTimeline {
         }
     }
 
-    /** Adds each interval from an entry that does not list the member until the next entry that does. */
+    /**
+     * Adds a disruption for each interval during which the member is absent, from a journal entry that omits it until the next entry that
+     * lists it.
+     */
     private void addAbsences(String caller, String member, List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             if (!entries.get(i).words().contains(member)) {
-                troubles.add(new Disruption(caller, member, null, entries.get(i).time(), i + 1 < entries.size() ? entries.get(i + 1).time() : NEVER));
+                troubles.add(new Disruption(
+                        caller, member, null, entries.get(i).time(), i + 1 < entries.size() ? entries.get(i + 1).time() : NEVER));
             }
         }
     }
@@ -94,8 +100,8 @@ final class FaultTimeline {
     }
 
     /**
-     * Returns whether {@code node} had reason to consider {@code member} lost during the given interval. Being paused itself is not a valid
-     * reason.
+     * Returns whether {@code node} had reason to consider {@code member} lost during the given interval. A pause of {@code node} itself is
+     * not a valid reason.
      */
     boolean mayConsiderLost(String node, String member, long from, long until) {
         return troubles.stream()

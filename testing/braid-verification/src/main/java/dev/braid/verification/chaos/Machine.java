@@ -29,7 +29,7 @@ abstract class Machine extends ClassLoader {
     private final String start;
     private final AtomicLong names = new AtomicLong();
 
-    /** Written by the thread that injects faults; tasks that start before this time fail. */
+    /** The time until which newly started tasks fail with a full disk; written by the thread that injects faults. */
     private volatile long diskFullUntil = Host.ofCaller().nanoTime();
 
     /**

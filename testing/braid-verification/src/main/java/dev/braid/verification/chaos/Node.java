@@ -88,7 +88,7 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
                 new PlannedCall(machine, poisons ? PlannedCall.Kind.POISON : History.pick(kinds, random), random).run(engine);
                 Context.sleep(Duration.ofMillis(random.nextInt(MAX_PAUSE_MILLIS)));
             } catch (OutOfMemoryError e) {
-                // An injected fault filled the heap between calls, so keep going.
+                // An injected fault filled the heap between calls. This is expected, so keep going.
             }
         }
     }

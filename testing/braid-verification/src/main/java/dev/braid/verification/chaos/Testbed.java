@@ -19,7 +19,7 @@ abstract class Testbed {
     /** How long to wait after a history for all calls to finish and for the members to reconnect. */
     private static final Duration MAX_SETTLING = Duration.ofMinutes(3);
 
-    /** How much longer to wait, once the nodes have settled, for tasks whose callers were lost to finish. */
+    /** The additional time that orphaned tasks, whose callers were lost, may take to finish after the nodes have settled. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(15);
 
     /**
@@ -158,7 +158,8 @@ abstract class Testbed {
 
     private synchronized Report report(History history, long start, List<String> others) {
         List<Entry> entries = List.copyOf(journal);
-        List<Fault> recent = played.reversed().stream().limit(MAX_AVOIDANCE_HISTORIES).flatMap(earlier -> earlier.faults().stream()).toList();
+        List<Fault> recent =
+                played.reversed().stream().limit(MAX_AVOIDANCE_HISTORIES).flatMap(earlier -> earlier.faults().stream()).toList();
         var checker = new Checker(history, start, entries, slack(), nodesWith(Fault.Kind.FULL_DISK, recent));
         return new Report(history, entries, Stream.concat(others.stream(), checker.check().stream()).toList());
     }

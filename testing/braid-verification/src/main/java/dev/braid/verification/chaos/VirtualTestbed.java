@@ -63,7 +63,7 @@ final class VirtualTestbed extends Testbed {
                 try {
                     work.run();
                 } catch (InterruptedException e) {
-                    // the history is over
+                    // Expected when the testbed shuts down.
                 }
             });
             threads.add(thread);
@@ -141,7 +141,8 @@ final class VirtualTestbed extends Testbed {
         });
         machines.put(node, machine);
         all.add(machine);
-        // One fixed view is enough: a simulated member is missing from the real view only while it is down or unreachable.
+        // Record the membership only once. A simulated member drops out of it only while down or unreachable, and the checker already knows
+        // about those intervals.
         machine.record(Entry.Type.VIEW, "", String.join(" ", Node.MEMBERS));
     }
 

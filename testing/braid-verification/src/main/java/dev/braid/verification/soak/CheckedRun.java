@@ -236,7 +236,8 @@ final class CheckedRun {
             boolean flag = caller.isInterrupted();
             require(!flag || interrupted || inTask, "P5 the caller is left with an interrupt that was not its own");
             require(!interrupted || flag || isInterrupt(thrown), "P2 the caller's interrupt is lost");
-            require(!isInterrupt(thrown) || interrupted || inTask || isTaskOrSourceFailure(thrown), "P5 an InterruptedException without an interrupt");
+            require(!isInterrupt(thrown) || interrupted || inTask || isTaskOrSourceFailure(thrown),
+                    "P5 an InterruptedException without an interrupt");
         }
         if (thrown == null) {
             checkReturned(result);
@@ -284,7 +285,8 @@ final class CheckedRun {
             failed += outcome instanceof Outcome.Failure ? 1 : 0;
         }
         int tolerated = shape.policies().tolerated();
-        // A running task may fail just as the deadline stops the run. It remains a failure, although the deadline decides the result.
+        // Allow for running tasks that fail just as the deadline stops the run. They are reported as failures, but the run still returns
+        // partial results.
         int racing = !partial ? 0 : shape.limit() == 0 ? shape.tasks() : shape.limit();
         require(tolerated < 0 || failed <= tolerated + racing, "P2 more failures than tolerated: " + failed);
     }

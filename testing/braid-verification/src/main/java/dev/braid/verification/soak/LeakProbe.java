@@ -70,7 +70,7 @@ final class LeakProbe {
             try {
                 Thread.sleep(Duration.ofHours(1));
             } catch (InterruptedException e) {
-                // the dump is done
+                // Expected once the thread dump has been taken.
             }
         });
         try {

@@ -153,7 +153,9 @@ record Shape(
         return form == Form.FIRST_SUCCESS ? 1 : Math.max(1, tasks / 2);
     }
 
-    /** Returns the number of tasks in each group that waits together, which is either all tasks or the concurrency limit. */
+    /**
+     * Returns the size of a group of tasks that wait for one another. This is either the total number of tasks or the concurrency limit.
+     */
     int groupSize() {
         return allMeet ? tasks : limit;
     }

@@ -24,7 +24,7 @@ final class ShapeDriver {
         this.forks = new ForkTree(shape);
     }
 
-    /** Returns the forks of a scope that has run. */
+    /** Returns the forks that {@link #run} created, if the shape is a scope. */
     ForkTree forks() {
         return forks;
     }

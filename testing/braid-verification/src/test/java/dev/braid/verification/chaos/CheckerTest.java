@@ -77,7 +77,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @CsvSource({"MAP 9 0 a b c, abca", "MAP 9 0 a b, aba", "TAGGED 9 0 a, aa", "AFFINITY 9 0 a b c, aa"})
-    void a_retry_may_return_to_a_failing_member_that_owns_the_key_or_has_no_untried_alternative(String call, String members) {
+    void a_retry_may_return_to_a_failing_member_if_it_owns_the_key_or_all_others_have_been_tried(String call, String members) {
         String attempts = IntStream.range(0, members.length())
                 .mapToObj(i -> "1 BEGUN %1$s t%2$d c 0 1, 1 DISK_FULL %1$s t%2$d, ".formatted(members.charAt(i), i))
                 .collect(Collectors.joining());

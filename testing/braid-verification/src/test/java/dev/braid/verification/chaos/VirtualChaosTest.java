@@ -27,7 +27,7 @@ class VirtualChaosTest {
     }
 
     @Test
-    void a_member_that_fails_fast_and_callers_without_the_secret_break_no_guarantee() throws InterruptedException {
+    void the_guarantees_hold_with_a_fast_failing_member_and_unauthorized_callers() throws InterruptedException {
         var history = new History(1, List.of(new Fault(Fault.Kind.FULL_DISK, "a", "a", 2_000, 28_000)));
 
         Testbed.Report report = VirtualTestbed.run(history);
