@@ -216,7 +216,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_statement_started_with_a_pending_interrupt_does_not_use_up_the_finally_blocks_cleanup_time() {
+    void a_finally_block_gets_its_own_cleanup_time_after_a_statement_that_started_while_interrupted() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -771,7 +771,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_lazy_connection_waiting_for_the_server_is_not_interrupted_as_if_waiting_for_the_pool() {
+    void a_lazy_connection_is_given_time_to_finish_if_it_is_waiting_for_the_server_rather_than_the_pool() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.validationMillis = 5000;

@@ -93,7 +93,7 @@ class TracingTest {
     // Parents
 
     @Test
-    void spans_are_nested_in_the_order_caller_run_task_function() throws Exception {
+    void each_task_span_is_a_child_of_the_run_span_and_the_parent_of_user_spans() throws Exception {
         Span caller = tracer.spanBuilder("caller").startSpan();
         try (Scope _ = caller.makeCurrent()) {
             crawl.forEach(numbers(3), task -> trace(tracer, "fetch " + task));

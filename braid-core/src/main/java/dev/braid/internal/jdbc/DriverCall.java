@@ -77,9 +77,10 @@ final class DriverCall implements InterruptHandler {
     }
 
     @Nullable Object invoke(DriverAction action) throws Throwable {
-        target.dismissInterruptHandler(); // if data sources are nested, the innermost call knows best what the thread is waiting for
-        // The interrupt status is read before the handler is installed, because an interrupt that the handler defers would look like a
-        // consumed one.
+        // If wrapped data sources are nested, the innermost call handles interrupts, because it knows what the thread is waiting for.
+        target.dismissInterruptHandler();
+        // The interrupt status is read before the handler is installed. Otherwise an interrupt that the handler has deferred would look as
+        // if the task had consumed it.
         InterruptStatus interrupt = target.isInterrupted() ? InterruptStatus.CONSUMED : InterruptStatus.NONE;
         target.setInterruptHandler(this);
         try {
@@ -92,7 +93,8 @@ final class DriverCall implements InterruptHandler {
             }
             Object result = action.run(interrupt);
             if (kind == CallKind.CONNECT && isDue() && result instanceof Connection unwanted) {
-                unwanted.close(); // otherwise the task's first statement would count as cleanup
+                // The task must not get the connection, because its first statement would be mistaken for cleanup and allowed to run.
+                unwanted.close();
                 throw rejection();
             }
             return result;
@@ -145,7 +147,7 @@ final class DriverCall implements InterruptHandler {
                 stop();
                 held = true;
             } catch (OutOfMemoryError full) {
-                released = true; // without a timer, nothing would bound the delay
+                released = true; // No timer could be scheduled to limit the deferral, so the interrupt is not deferred at all.
             }
         }
         return held;

@@ -72,7 +72,8 @@ public final class DriverQuirks {
             String sql = "SELECT 1 WHERE current_setting('synchronous_standby_names') <> '' AND (current_setting('client_min_messages')"
                     + " = 'error' OR " + (statement.getResultSetConcurrency() == ResultSet.CONCUR_UPDATABLE) + ")";
             Connection connection = statement.getConnection();
-            try (Statement probe = connection.createStatement()) { // a pending interrupt would close the socket
+            // The probe is skipped if an interrupt is pending, because the interrupt would close the socket.
+            try (Statement probe = connection.createStatement()) {
                 return connection.getAutoCommit() && !Thread.currentThread().isInterrupted() && probe.executeQuery(sql).next();
             }
         } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
@@ -124,7 +125,10 @@ public final class DriverQuirks {
         return resynchronizeWith("BEGIN");
     }
 
-    /** SQLite's driver follows each auto-commit statement with BEGIN and COMMIT, and a cancel request may have hit that COMMIT. */
+    /**
+     * Rolls back any transaction that SQLite has left open in auto-commit mode. The driver follows each auto-commit statement with BEGIN
+     * and COMMIT, and a cancel request may have aborted that COMMIT.
+     */
     void resynchronizeAutoCommit() {
         resynchronizeWith("ROLLBACK");
     }
@@ -136,7 +140,8 @@ public final class DriverQuirks {
     boolean cancellingCorruptsSubqueries() {
         try {
             DatabaseMetaData metadata = connection.getMetaData();
-            String driver = metadata.getDriverName(); // other drivers may need a round trip for the version
+            // Check the driver name first, because other drivers may need a round trip to report the version.
+            String driver = metadata.getDriverName();
             return (driver.startsWith("MariaDB") || driver.startsWith("MySQL")) && metadata.getDatabaseProductVersion().contains("MariaDB");
         } catch (SQLException | RuntimeException broken) {
             return false;
@@ -202,7 +207,7 @@ public final class DriverQuirks {
             statement.execute(sql);
             return true;
         } catch (SQLException e) {
-            // SQLITE_INTERRUPT means that a cursor that the wrapper does not track is still open.
+            // SQLITE_INTERRUPT means that an untracked cursor is still open.
             needsResynchronization = e.getErrorCode() == SQLITE_INTERRUPT;
             return false;
         }

@@ -68,7 +68,8 @@ final class PoolQuirks {
             Connection physical = physical(connection);
             physical.abort(Runnable::run);
             if (physical != handle(connection)) {
-                physical.close(); // a transaction manager may still hold the handle, and must not commit
+                // A transaction manager may still hold the pool's handle. Closing the physical connection keeps it from committing.
+                physical.close();
             }
             if (!notified) {
                 connection.prepareStatement("SELECT 1").close(); // other pools evict a connection when they see a call fail

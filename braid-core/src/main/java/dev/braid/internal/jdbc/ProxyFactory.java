@@ -22,7 +22,10 @@ final class ProxyFactory {
             CallableStatement.class, PreparedStatement.class, Statement.class, ResultSet.class, Connection.class, DatabaseMetaData.class,
             DataSource.class, ConnectionBuilder.class);
 
-    /** The values are JDK types, so that a driver in a parent class loader does not keep Braid's loader alive. */
+    /**
+     * The interfaces to implement for each delegate class. The cached values are plain arrays rather than Braid objects, so that a driver
+     * in a parent class loader does not keep Braid's loader alive.
+     */
     private static final ClassValue<Class<?>[]> INTERFACES = new ClassValue<>() {
         @Override
         protected Class<?>[] computeValue(Class<?> type) {

@@ -14,7 +14,7 @@ final class SessionState {
     private static final Pattern SELECTS_SCHEMA = Pattern.compile("(?im)set_config\\('search_path'.*\\bfalse\\b"
             + "|(^|;|\\*/)\\s*(use|(reset|discard)\\s+all|(re)?set\\s+(session\\s+)?(search_path|schema))\\b");
 
-    /** Whether the borrower has selected a schema or catalog, and whether a cancellation may have made it skip the reset. */
+    /** Whether the borrower has selected a schema or catalog, and whether a cancellation may have kept it from restoring the original. */
     private boolean schemaSelected;
     private boolean schemaAbandoned;
 
@@ -24,7 +24,10 @@ final class SessionState {
     /** Null until the borrower executes SQL that may acquire a resource. */
     private @Nullable Map<SessionResource, Long> held;
 
-    /** Whether a call has failed because of a cancellation. Its exception skips any release that is not in a {@code finally} block. */
+    /**
+     * Whether a call has failed because of a cancellation. The exception may have skipped code that releases a resource, unless that code
+     * is in a {@code finally} block.
+     */
     private boolean cutShort;
 
     /** Whether cleanup code has failed, or a statement with unknown effects was stopped. */

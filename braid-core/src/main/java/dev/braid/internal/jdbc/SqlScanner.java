@@ -67,7 +67,7 @@ final class SqlScanner {
             } else if (next == '#') { // a comment in MariaDB; inside a statement, it may be one of PostgreSQL's operators
                 skipLine();
             } else if (sql.startsWith("/*!", at) || sql.startsWith("/*M!", at) || !skipComment()) {
-                // MariaDB executes the contents of these two kinds of comment.
+                // Stop at anything but an ordinary comment. MariaDB executes the contents of comments that start with /*! or /*M!.
                 return;
             }
         }
@@ -81,7 +81,7 @@ final class SqlScanner {
         char next = sql.charAt(at);
         if (next == '\'' || next == '"' || next == '`') {
             skipEnclosed(String.valueOf(next));
-            // If a backslash escapes the quote, as it does in MariaDB, the following literals are not where they seem to be.
+            // If a backslash escapes the quote, as it does in MariaDB, the scanner misjudges where the following literals start and end.
             ambiguous |= at >= 2 && sql.charAt(at - 2) == '\\' && at <= lastSeparator;
         } else if (next == '$' && sql.startsWith("$", endOfWord(at + 1)) && (at == 0 || endOfWord(at - 1) < at)) {
             skipEnclosed(sql.substring(at, endOfWord(at + 1) + 1));

@@ -27,8 +27,8 @@ final class TransactionGuard {
 
         /**
          * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds, unless the
-         * task has consumed the interrupt since and may have skipped statements. {@code setAutoCommit(true)} is refused, because a
-         * {@code finally} block calls it whether or not the work is complete. The exception is an
+         * task has since consumed the interrupt and so may have skipped statements. {@code setAutoCommit(true)} is refused, because a
+         * {@code finally} block calls it whether or not the work is complete. It is allowed only in an
          * {@linkplain TransactionGuard#isEpilogue epilogue}.
          */
         DOUBTFUL,
@@ -277,7 +277,8 @@ final class TransactionGuard {
         resynchronize();
         if (forbidsImplicitCommit(interrupt)) {
             discardTransaction();
-            enable.run(interrupt); // the caller will not try again, and not every pool restores the mode
+            // Enable auto-commit before throwing, because the caller will not try again and not every pool restores the mode.
+            enable.run(interrupt);
             session.onCleanupSkipped();
             reclaimer.onCleanupSkipped();
             throw refusal();
@@ -285,7 +286,7 @@ final class TransactionGuard {
         return finish(interrupt, enable);
     }
 
-    /** H2 and Derby commit when the isolation level changes. */
+    /** Changes the isolation level, unless an implicit commit is forbidden. H2 and Derby commit when the isolation level changes. */
     @Nullable Object changeIsolation(InterruptStatus interrupt, DriverAction change) throws Throwable {
         if (forbidsImplicitCommit(interrupt)) {
             throw reject();
@@ -301,9 +302,9 @@ final class TransactionGuard {
     /**
      * Rolls back a transaction that a cancellation has left open and restores the auto-commit mode, because not every pool does so.
      *
-     * <p>A transaction that the borrower has only joined is not rolled back. It may belong to a transaction manager that hands out a handle
-     * for each statement, and that would then commit just the remaining statements. The manager's commit bypasses this guard, so closing
-     * the session is the only way to prevent a write from being lost silently.
+     * <p>A transaction that the borrower has only joined is not rolled back. It may belong to a transaction manager that provides a
+     * separate connection handle for each statement. After a rollback, that manager would commit just the remaining statements. The
+     * manager's commit bypasses this guard, so closing the session is the only way to prevent a write from being lost silently.
      */
     void beforeClose(InterruptStatus interrupt) {
         if (!disturbed && interrupt == InterruptStatus.NONE) {

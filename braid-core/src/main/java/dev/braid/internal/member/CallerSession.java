@@ -378,8 +378,8 @@ final class CallerSession {
     }
 
     /**
-     * Returns whether the member should forget this session, because it is broken or its lease had expired by {@code time} and it has no
-     * tasks.
+     * Returns whether the member should forget this session. That is the case if the session is broken, or if it has no tasks and its lease
+     * had expired by {@code time}.
      */
     synchronized boolean canBeForgottenAt(long time) {
         return isBroken || (tasks.isEmpty() && isExpiredAt(time));

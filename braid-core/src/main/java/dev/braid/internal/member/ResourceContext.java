@@ -17,8 +17,8 @@ public final class ResourceContext extends HoldingContext {
     }
 
     /**
-     * Returns a description of the enclosing run that holds resources while it waits for the code in {@code context}, and of those
-     * resources. Returns an empty string if there is no such run.
+     * Describes the enclosing run that holds resources while it waits for the code in {@code context}. The description names both the run
+     * and the resources, and is empty if there is no such run.
      */
     public static String enclosingHolder(ContextNode context) {
         for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {

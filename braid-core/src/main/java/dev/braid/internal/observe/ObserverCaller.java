@@ -17,7 +17,7 @@ public class ObserverCaller {
     // `state` holds the sequence number n of the current call, or IDLE between calls. The calling thread moves it IDLE → n → IDLE. The
     // watchdog moves it n → INTERRUPTING, interrupts the thread, and then sets INTERRUPTED, so the interrupt can hit only the intended
     // call. If the calling thread finds that n was replaced, it waits for INTERRUPTED, which takes only a few instructions. It then clears
-    // its interrupt status, unless it had already been interrupted before.
+    // its interrupt status, unless the status was already set before the watchdog's interrupt.
     private static final long IDLE = 0;
     private static final long INTERRUPTING = -1;
     private static final long INTERRUPTED = -2;

@@ -174,7 +174,7 @@ public final class RunObservation extends ObserverCaller {
      * Reports an event that several threads may report concurrently. Each call uses its own {@link ObserverCaller}, so the threads do not
      * wait for each other.
      *
-     * @param except the observers to skip; they match even if they were added to another policy
+     * @param except the observers to skip; they are matched by the wrapped {@link Observer}, so they may come from another policy
      */
     public void reportConcurrently(List<GuardedObserver> except, Consumer<OfRun> event) {
         ObserverCaller caller = new ObserverCaller(observers(), run.name());

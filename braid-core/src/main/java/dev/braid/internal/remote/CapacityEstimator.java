@@ -45,8 +45,8 @@ final class CapacityEstimator {
     }
 
     /**
-     * Limits how many tasks are sent ahead of a free slot. The limit drops immediately but rises slowly, because earlier tasks may still be
-     * queued.
+     * Limits how many tasks are sent in advance, to be queued on a member. The limit drops immediately but rises slowly, because earlier
+     * tasks may still be queued.
      */
     void limitAhead(double perSlot) {
         maxAheadPerSlot = Math.min(perSlot, maxAheadPerSlot + (Math.min(perSlot, 2 * maxAheadPerSlot + 1) - maxAheadPerSlot) / SMOOTHING);

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The caller's view of a cluster, shared by the runs in this process. It discovers members, sends requests to them, and detects their loss.
  *
- * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for {@link #MEMBER_TIMEOUT_NANOS}.
- * That timeout is longer than the lease after which a member cancels a caller's tasks, so a task almost never runs in two places at once.
+ * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for
+ * {@link #MEMBER_TIMEOUT_NANOS}. That timeout is longer than the lease after which a member cancels a caller's tasks, so a task almost
+ * never runs in two places at once.
  */
 public final class Cluster {
 
@@ -151,7 +152,7 @@ public final class Cluster {
 
     /**
      * If the run uses affinity, polls the members that were drained, unreachable or unsuitable. They may have recovered since the last run,
-     * and members are not polled between runs. Tasks whose keys they own wait for the response.
+     * and members are not polled between runs. If such a member owns a task's key, the task waits for that member's response.
      */
     private void probeOwners(RemoteRun run, ClusterSideEffects changes) {
         if (run.options.affinity() == null) {
@@ -166,8 +167,8 @@ public final class Cluster {
     }
 
     /**
-     * Polls a member that receives no tasks. It may have been restarted, perhaps with different tags or classes, and would not report that
-     * otherwise.
+     * Polls a member that receives no tasks. The member may have been restarted, perhaps with different tags or classes, and only a poll
+     * would reveal that.
      */
     private void pollIfExcluded(MemberLink link) {
         if (!link.isUsable() || (link.connection.isQuiet() && members.isExcludedFromRun(link))) {
@@ -539,8 +540,8 @@ public final class Cluster {
     }
 
     /**
-     * Returns how many of a run's tasks may be in flight for one owner's keys. There is no limit if the owner cannot run them, because they
-     * may then run on any other member.
+     * Returns how many of a run's tasks may be in flight for the keys that {@code owner} owns. There is no limit if the owner cannot run
+     * these tasks, because any other member may then run them.
      */
     synchronized int capacityOf(String owner, RemoteRun run) {
         MemberLink link = members.get(owner);

@@ -156,7 +156,7 @@ final class Connection {
         if (inFlight.isEmpty()) {
             return commands.unsent() > 0 || isMissingResponse || isPollRequested || token == 0;
         }
-        // Send no second request while an event is missing: the member retransmits events only if the request is the only one in flight.
+        // Send no second request while an event is missing, because the member retransmits events only in response to a lone request.
         return isOverdue || (hasUrgent && commands.canSend() && inFlight.size() < MAX_REQUESTS && !events.hasGap());
     }
 
@@ -189,7 +189,8 @@ final class Connection {
             }
         }
         confirmedEvents = events.expected();
-        var request = new Request(caller, session, token, contactOnMemberClock, inFlight.isEmpty(), confirmedEvents, batch, Request.REVISION);
+        var request =
+                new Request(caller, session, token, contactOnMemberClock, inFlight.isEmpty(), confirmedEvents, batch, Request.REVISION);
         var outgoing = new Outgoing(request, ++lastSent, lastActivity, firstTask);
         inFlight.add(outgoing);
         hasUrgent = commands.unsent() > 0;

@@ -160,8 +160,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns the set through which {@link #onResponse} finds the backlog: that set belongs to its target member, if any, or else to its
-     * run.
+     * Returns the set in which {@link #onResponse} looks up the backlog. This is the target member's set if the backlog has a target, and
+     * otherwise the run's set.
      */
     private static Set<Backlog> indexOf(Backlog backlog) {
         MemberLink target = backlog.constraints.target();
@@ -173,8 +173,9 @@ final class Dispatcher {
     }
 
     /**
-     * Sends as many of the backlog's tasks as possible, to the member {@code only}, or to any member if {@code only} is null. If the tasks
-     * need resources, reserves the resources instead.
+     * Sends as many of the backlog's tasks as possible. If the tasks need resources, reserves the resources instead.
+     *
+     * @param only the member to send the tasks to; null for any member
      */
     private void dispatch(Backlog backlog, @Nullable MemberLink only, ClusterSideEffects changes) {
         for (SentTask task = nextTask(backlog, changes); task != null; task = nextTask(backlog, changes)) {
@@ -302,8 +303,8 @@ final class Dispatcher {
             }
             // A defect that was seen only in an earlier call does not count.
             boolean isDefective = link.defect != null && link.failedAt >= task.run.lastUsable;
-            // A member that lacks the tags or resources justifies failing early only if another member has refused the task. Otherwise a
-            // suitable member may just be restarting.
+            // A member that lacks the tags or resources justifies failing early only if another member has refused the task. If no member
+            // has refused it, a suitable member may just be restarting.
             boolean isUnfit = link.defect == null && reason != null && !task.refusals.isEmpty();
             isFinal &= task.run.refusals.containsKey(link) || isDefective || isUnfit;
         }
@@ -403,7 +404,7 @@ final class Dispatcher {
         }
     }
 
-    /** Marks a task as cancelled, and completes it immediately if it is still waiting on the caller. */
+    /** Marks a task as cancelled, and completes it immediately if it is still waiting to be sent to a member. */
     void cancel(SentTask task, ClusterSideEffects changes) {
         task.cancelled = true;
         if (task.backlog != null || parked.contains(task) || rates.cancelWait(task, changes)) {
@@ -425,7 +426,8 @@ final class Dispatcher {
 
     private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, ClusterSideEffects changes) {
         RemoteRun run = task.run;
-        boolean isAtOwner = link.member.equals(task.owner); // on the key's owner, a failure may be due to the data
+        // A failure on the key's owner may be caused by that member's data, so it does not count against the member.
+        boolean isAtOwner = link.member.equals(task.owner);
         long memberCount = run.memberCount() + members.newcomers().size();
         if (!task.cancelled && !run.cancelled && !isAtOwner) {
             isReviewDue |= run.outliers.onEnded(link, task, event, memberCount, changes);

@@ -10,7 +10,10 @@ enum Fit {
     /** The member is running the other attempt of a hedged task. */
     RUNS_SIBLING,
 
-    /** The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and {@link PoisonTaskDetector}. */
+    /**
+     * The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and
+     * {@link PoisonTaskDetector}.
+     */
     TRIED,
 
     /** The member is not responding, and may be lost. */

@@ -110,7 +110,10 @@ final class MemberLink {
         return defect == null && offer != null ? requirements.missingIn(offer) : defect;
     }
 
-    /** Returns how many slots a run can use: no more than the resources allow, plus one for the task that waits for the next grant. */
+    /**
+     * Returns how many slots a run can use. This is at most the number of tasks that the member's resources allow, plus one for the task
+     * that is waiting for the next grant.
+     */
     int slotsFor(Requirements requirements) {
         long usable = slots();
         for (Need need : requirements.needsIn(Objects.requireNonNull(offer))) {
@@ -184,8 +187,8 @@ final class MemberLink {
         if (task.pacing != null && connection.isMissingResponse()) {
             return false; // Rate-limited tasks that are sent to an unresponsive member would all start together when it recovers.
         }
-        // A member hands back tasks that are queued behind slow ones. A task with an affinity key would then bounce between the caller and
-        // the key's owner.
+        // A member hands back tasks that are queued behind slow ones. If a task with an affinity key were sent in advance, it would bounce
+        // between the caller and the key's owner.
         boolean wouldComeBack = run.stalled.contains(this) || (task.owner != null && run.hasStalled);
         return !isFull(run) || (!wouldComeBack && taskCount(run) < run.capacity.tasksFor(slots()));
     }

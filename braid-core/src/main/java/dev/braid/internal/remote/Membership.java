@@ -17,7 +17,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the current link to each member, and indexes that let calls avoid scanning all links. Used under the lock of the {@link Cluster}.
+ * Holds the current link to each member, along with indexes so that calls need not scan all links. Used under the lock of the
+ * {@link Cluster}.
  */
 final class Membership {
 
@@ -119,7 +120,10 @@ final class Membership {
         return group;
     }
 
-    /** Returns the detector for a function and tags. Failure rates are comparable only between members that do the same work. */
+    /**
+     * Returns the outlier detector for this combination of function and tags. Failure rates are comparable only between members that do the
+     * same work.
+     */
     OutlierDetector outliersOf(Class<?> function, List<String> tags) {
         return outliers.computeIfAbsent(function, _ -> new HashMap<>()).computeIfAbsent(tags, _ -> new OutlierDetector(clock));
     }

@@ -31,7 +31,7 @@ final class OutlierDetector {
     /** The failure rate that is considered normal even if the other members have no failures. */
     private static final double MIN_BASELINE = 0.05;
 
-    // How far a member's failure rate must exceed the other members' mean for it to become an outlier, and to remain one.
+    // The margins by which a member's failure rate must exceed the other members' mean, first to become an outlier and then to remain one.
     private static final double MARGIN_TO_START = 0.3;
     private static final double MARGIN_TO_CONTINUE = 0.15;
 
@@ -39,7 +39,10 @@ final class OutlierDetector {
     private static final int SMOOTHING = 16;
     private static final int PROBE_SMOOTHING = 2;
 
-    /** An outlier is confirmed once the probability that a healthy member would fail as many consecutive probes drops below this value. */
+    /**
+     * The significance level for confirming an outlier. The probability of a healthy member failing the same number of consecutive probes
+     * must be below this value.
+     */
     private static final double SIGNIFICANCE = 0.005;
 
     /** The minimum interval between warnings about one member. A member that fails only some tasks may become an outlier repeatedly. */

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Identifies <em>poison tasks</em>, which crash every member that runs them, among the innocent tasks that are lost along with them. Shared
  * by all runs of a {@link Cluster}, and used under its lock.
  *
- * <p>A task becomes a suspect once it has been on a lost member twice. At first a member runs one suspect at a time. It may run one more
- * for each suspect that has finished anywhere, so the cluster returns to full speed exponentially. Losing a member that was running several
- * suspects proves nothing, so the ramp-up starts over for those tasks.
+ * <p>A task becomes a suspect the second time that a member is lost while running it. At first a member runs one suspect at a time. It may
+ * run one more for each suspect that has finished anywhere, so the cluster returns to full speed exponentially. Losing a member that was
+ * running several suspects proves nothing, so the ramp-up starts over for those tasks.
  *
  * <p>A task is abandoned only if it was the lost member's only suspect, and only if that is unlikely to be a coincidence: either few
  * suspects are left, or it has happened before. If the same member was lost each time, that member is the likelier cause, so the task gets

@@ -137,7 +137,7 @@ final class RateGate {
     }
 
     /**
-     * Corrects the time at which the rate limit was charged for a task that may have been queued on its member. Called by the task's
+     * Postpones a task's rate limit charge if the task seems to have started late because it was queued on its member. Called by the task's
      * thread, without the lock.
      */
     static void onResult(SentTask task, Event outcome) {

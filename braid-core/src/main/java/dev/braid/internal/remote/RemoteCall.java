@@ -107,7 +107,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
         RemoteTokens tokens = RemoteTokens.of(own, worker.context());
         if (run.expectsLateTasks) {
-            tokens.release(); // otherwise each task would use two tokens
+            // The tokens will probably go stale and be renewed, so release them now. Otherwise each task would be charged twice.
+            tokens.release();
         }
         return new Pacing(tokens);
     }
@@ -222,7 +223,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     }
 
     /**
-     * A suppressed exception that identifies the member on which the enclosing exception was thrown, and to which its stack trace refers.
+     * A suppressed exception that identifies the member on which the enclosing exception was thrown. The enclosing exception's stack trace
+     * comes from that member.
      */
     private static final class MemberNote extends Throwable {
 

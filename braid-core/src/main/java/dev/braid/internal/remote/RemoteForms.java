@@ -109,8 +109,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     }
 
     /**
-     * Returns a description of the run, this one or an enclosing one, that holds resources or shared permits while these tasks run. To
-     * prevent deadlock, at most one of the nested runs may hold any.
+     * Describes the run that holds resources or shared permits while these tasks run, which may be this run or an enclosing one. To prevent
+     * deadlock, only one level of nested runs may hold them.
      */
     private String holder() {
         String around = ResourceContext.enclosingHolder(CurrentContext.node());

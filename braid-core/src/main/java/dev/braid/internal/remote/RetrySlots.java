@@ -28,8 +28,8 @@ final class RetrySlots implements RetryListener {
     private static final Runnable NOTHING = () -> {};
 
     /**
-     * The lending state of the tasks whose keys have the same owner, or of the tasks without an owner. Attempts are identified by
-     * {@link SentTask#sequence}.
+     * The lending state for one group of tasks: either the tasks whose keys have the same owner, or the tasks without an owner. Attempts
+     * are identified by {@link SentTask#sequence}.
      */
     private static final class OwnerSlots {
         final @Nullable String owner;
@@ -51,8 +51,8 @@ final class RetrySlots implements RetryListener {
         }
 
         /**
-         * Returns whether a slot is or will be available, that is, whether some of the {@code emptySlots} are not accounted for by probes
-         * and tasks in backoff.
+         * Returns whether a slot is or will be available. That is the case unless probes and tasks in backoff account for all the
+         * {@code emptySlots}.
          */
         boolean hasUnusedSlot(long emptySlots) {
             return idle.isEmpty() || idle.size() + health.probes() < emptySlots;

@@ -46,7 +46,7 @@ final class SentTask implements SentReservation.Claimant {
     // These fields are guarded by the cluster. The volatile field is also read without the lock, for diagnostics.
     @Nullable SentTask sibling; // the other attempt of a hedged task, which runs elsewhere if possible
     @Nullable MemberLink link; // the member that the task is assigned to
-    volatile @Nullable String member; // the name of that member; retained if the task's deadline passes there
+    volatile @Nullable String member; // the name of the assigned member; retained if the task's deadline passes while it is there
     long id; // identifies the task on its member
     long sequence; // the position in send order among the function's tasks; used by OutlierDetector
     @Nullable Backlog backlog; // the backlog in which the task is waiting for a member
@@ -100,8 +100,9 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     /**
-     * Returns whether the task avoids members that refused similar tasks. A retry would rather use such a member than one on which it has
-     * failed, because a refusal does not cost an attempt. That changes once the task has run without producing a usable outcome.
+     * Returns whether the task avoids members that refused similar tasks. A retry does not: a refusal costs no attempt, so such a member is
+     * a better choice than one on which the task has failed. However, even a retry avoids them once it has run without producing a usable
+     * outcome.
      */
     boolean heedsDoubts() {
         return !retry.isRetry() || unfinished > 0;

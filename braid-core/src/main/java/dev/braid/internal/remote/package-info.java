@@ -7,10 +7,10 @@
  * <li>{@code Cluster} discovers the members, detects their loss, and has the only lock. {@code Membership} indexes them, with a
  *     {@code MemberGroup} for each set of {@code Requirements}.
  * <li>{@code Dispatcher} places the tasks of all {@code RemoteRun}s. It ranks members by {@code Fit}, which consults the
- *     {@code OutlierDetector}, and the {@code LoadBalancer} chooses among the best. Tasks wait in {@code Backlog}s, for a slot, for
+ *     {@code OutlierDetector}, and the {@code LoadBalancer} chooses among the best. Tasks wait in {@code Backlog}s for a slot, for
  *     resources that a {@code ResourceSearch} finds, or for {@code SharedPermits}.
- * <li>{@code RetryPlacement} and {@code PoisonTaskDetector} restrict where a task runs after a failure or a loss, and the {@code RateGate} checks
- *     its tokens when it is sent.
+ * <li>{@code RetryPlacement} and {@code PoisonTaskDetector} restrict where a task runs after a failure or a loss, and the {@code RateGate}
+ *     checks its tokens when it is sent.
  * <li>A {@code MemberLink} tracks the tasks and reservations on one member. Its {@code Connection} talks to that member over the engine's
  *     {@code Transport}.
  * <li>{@code CapacitySource} lets a run claim as many tasks as the members can use, and {@code CapacityEstimator} estimates that number.

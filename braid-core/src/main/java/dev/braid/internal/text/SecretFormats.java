@@ -19,7 +19,10 @@ final class SecretFormats {
     /** Three or more letters that can be pronounced. */
     private static final Pattern WORD = Pattern.compile("(?=.[a-z]{2})(?i:(?!.*[^aeiouy]{5})(?!.*[jq][^aeiousl]).*[aeiouy].*)");
 
-    /** Epoch time in milliseconds or finer, or a date and time. The only card numbers that start like this have 15 digits. */
+    /**
+     * Matches an epoch time in milliseconds or finer, or a date and time. Numbers with 15 digits are excluded, because a card number of
+     * that length may start with the same digits.
+     */
     private static final Pattern TIMESTAMP = Pattern.compile("(?!\\d{15}\\b)(?:1\\d|2[01])\\d{11}.*+");
 
     private static final int MAX_CARD_DIGITS = 19;

@@ -55,7 +55,7 @@ final class Secrets {
 
     /**
      * Masks values whose name suggests a secret, card numbers, and tokens, and shortens the result to {@code length} characters. Stops as
-     * soon as it has that many, so the cost does not depend on the rest of the text.
+     * soon as the result has that length, so the cost does not depend on the rest of the text.
      *
      * @param end where to cut off {@code text}. What follows is read only to recognize a secret that starts earlier
      */

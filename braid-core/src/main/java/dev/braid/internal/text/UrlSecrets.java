@@ -9,13 +9,16 @@ import java.util.regex.Pattern;
  *
  * <p>People write passwords into URLs without escaping them, so a password may contain {@code /}, {@code ?}, {@code #} or {@code @}. But
  * paths contain {@code @} too. What tells them apart is the text before the first slash: in {@code app:pa/ss@db} it cannot be a host and a
- * port, and in {@code shop.example:8443/@ada} it clearly is. If it could be either, as in {@code app:12/34@db}, the doubtful part is
- * masked, so that the reader does not take the rest for the whole address. And if the {@code @} may be inside a query or a secret value,
- * what follows it is never shown as a host.
+ * port, and in {@code shop.example:8443/@ada} it clearly is. If it could be either, as in {@code app:12/34@db}, the ambiguous part is
+ * replaced with a visible mask, so that the reader does not mistake the rest for the whole address. And if the {@code @} may be inside a
+ * query or a secret value, what follows it is never shown as a host.
  */
 final class UrlSecrets {
 
-    /** User information that extends beyond this index is masked with the rest of the text, because an element may be a whole file. */
+    /**
+     * Limits the search for user information, because an element may be a whole file. If user information extends beyond this index, the
+     * rest of the text is masked too.
+     */
     private static final int MAX_SEARCHED = 2_000;
 
     private static final Pattern AUTHORITY = Pattern.compile("(?:[^/?#\\s]*@)?(?<host>[^/?#\\s]*+)");

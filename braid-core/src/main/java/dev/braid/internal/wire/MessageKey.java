@@ -22,13 +22,14 @@ import javax.crypto.spec.SecretKeySpec;
  * reply is valid for only one request.
  *
  * <p>Each server picks a random nonce when it starts, and answers a request for any other nonce with a challenge. The caller then signs the
- * request again. Session tokens alone would not stop replays: the first request of a session has no token, so at another member it could
- * replace a live session, whose tasks would then run again. A replay at the same server is a repeated message, which sessions tolerate, so
- * the server keeps no state per caller and needs no clock.
+ * request again. Session tokens alone would not stop replays: the first request of a session has no token, so replaying it to another
+ * member could replace a live session, whose tasks would then run again. A replay to the same server is just a duplicate message, which
+ * sessions tolerate, so the server keeps no state per caller and needs no clock.
  */
 public final class MessageKey {
 
-    // The first byte of a message. Frames.VERSION must stay below these, so that peers without authentication reject them.
+    // The possible first bytes of a message. Frames.VERSION must stay below these values, so that peers without authentication reject such
+    // messages as coming from another protocol version.
     static final byte REQUEST = 120;
     static final byte RESPONSE = 121;
     static final byte CHALLENGE = 122;
@@ -54,7 +55,7 @@ public final class MessageKey {
         this.description = description;
     }
 
-    /** Returns 32 bytes that reveal neither the secret nor the result for another label. */
+    /** Derives 32 bytes from a secret and a label. They reveal neither the secret nor the bytes derived for any other label. */
     public static byte[] derive(byte[] secret, String label) {
         return newMac(secret).doFinal(("dev.braid " + label).getBytes(StandardCharsets.UTF_8));
     }

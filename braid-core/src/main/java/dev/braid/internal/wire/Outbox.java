@@ -106,7 +106,8 @@ public final class Outbox {
             return;
         }
         Payload payload = next.payload();
-        var part = new Part(payload.size(), splitOffset == 0, payload, splitOffset, Math.min(WINDOW_BYTES / 2, payload.size() - splitOffset));
+        var part =
+                new Part(payload.size(), splitOffset == 0, payload, splitOffset, Math.min(WINDOW_BYTES / 2, payload.size() - splitOffset));
         if (splitOffset + part.length() < payload.size()) {
             numbered.add(part);
             splitOffset += part.length();

@@ -7,7 +7,8 @@ package dev.braid.internal.wire;
  * @param caller identifies the caller
  * @param session the session number. It increases when the caller has declared the member lost and moved its tasks elsewhere, and the
  *     member then cancels the old session's tasks
- * @param token the token from this session's responses; 0 before the first response, which asks the member to open the session
+ * @param token the token from this session's responses; 0 until the first response arrives. A token of 0 asks the member to open the
+ *     session
  * @param contact when the caller started waiting for a response, on the member's clock. The lease is measured from this time
  * @param isAlone whether the caller has no other request in flight, in which case any events that it has not received were lost
  * @param expected the sequence number of the next event; the caller has received all earlier events

@@ -23,7 +23,8 @@ public final class RequestSigner {
     private static final int MAX_MEMBERS = 16_384;
 
     /**
-     * How often one request may be sent. Allows for a challenge, a second challenge if the member restarts right then, and the response.
+     * How many times one request may be sent. Allows for a challenge, a second challenge if the member restarts right then, and the
+     * response.
      */
     private static final int MAX_SENDS = 3;
 

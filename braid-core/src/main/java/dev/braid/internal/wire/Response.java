@@ -3,8 +3,8 @@ package dev.braid.internal.wire;
 /**
  * A member's response to a {@link Request}.
  *
- * @param token a positive number that identifies the session. It distinguishes this session from one with the same session number that a
- *     delayed request opened after a restart. Only {@link #NO_SESSION} and {@link #FAILED} have tokens that are not positive
+ * @param token a positive number that identifies the session. The session number is not enough, because a delayed request may open another
+ *     session with the same number after a restart. Only {@link #NO_SESSION} and {@link #FAILED} have tokens that are not positive
  * @param time the current time on the member's clock
  * @param slots the member's maximum number of concurrent tasks per run; 0 if it is not accepting tasks
  * @param expected the sequence number of the next command; the member has executed all earlier commands

@@ -25,7 +25,10 @@ import java.util.function.UnaryOperator;
  */
 record ThrownPart(Payload object, String problem, ThrownText text, List<String> types, int cause, List<Integer> suppressed) {
 
-    /** Limits the overhead for a large exception, and cuts off a {@code getCause} that keeps creating exceptions. */
+    /**
+     * The maximum total size of the parts. It limits the overhead for a large exception, and stops the traversal if {@code getCause} keeps
+     * creating new exceptions.
+     */
     static final int MAX_BYTES = 1 << 20;
 
     static final int NO_CAUSE = -1;
@@ -42,7 +45,9 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         private static final long serialVersionUID = 1;
     }
 
-    /** Writes {@code root} and then the exceptions that it links to, directly or not. Returns an empty payload if they are too large. */
+    /**
+     * Writes {@code root} followed by its causes and suppressed exceptions, recursively. Returns an empty payload if they are too large.
+     */
     static Payload writeAll(Throwable root, ThrownText rootText) {
         List<Throwable> all = new ArrayList<>(List.of(root));
         var indexes = new IdentityHashMap<Throwable, Integer>();

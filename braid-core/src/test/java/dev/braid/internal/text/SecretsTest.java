@@ -66,7 +66,7 @@ class SecretsTest {
         "http://api:1080/odata?$filter=ada@shop.example&code=SECRET",
         "https://u:p@api.example?ada@shop.example&key=SECRET",
     })
-    void an_at_sign_in_a_query_or_a_secret_value_does_not_reveal_the_rest(String text) {
+    void the_text_after_an_at_sign_in_a_query_or_secret_value_stays_hidden(String text) {
         assertThat(NAMES.text(text)).doesNotContain("SECRET");
     }
 

@@ -327,7 +327,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void contexts_that_another_interceptor_sets_for_one_callback_are_kept() throws Exception {
+    void a_callback_sees_the_contexts_that_another_interceptor_set_for_it() throws Exception {
         var rpcContext = io.grpc.Context.current().withCancellation();
         io.grpc.Context forMessage = rpcContext.withValue(USER, "ben");
         var checks = new FutureTask<>(() -> {
