@@ -150,12 +150,12 @@ class ArchitectureTest {
      * path.
      */
     @Test
-    void users_need_no_lock_annotations_to_compile() {
+    void user_code_compiles_without_the_lock_annotations() {
         assertThat(CORE.stream().filter(ArchitectureTest::isSeenByUsers).flatMap(type -> type.getMembers().stream()))
                 .noneMatch(member -> member.isAnnotatedWith("com.google.errorprone.annotations.concurrent.GuardedBy"));
     }
 
-    /** A method that returns its own type returns a modified copy, unless it is listed here. */
+    /** A method that returns its own type is assumed to return a modified copy, which the caller must use. Exceptions are listed here. */
     @Test
     void every_option_and_stage_is_marked_with_CheckReturnValue() {
         assertThat(CORE.stream()

@@ -61,7 +61,7 @@ class ContextPropagatorTest {
         }
     }
 
-    /** Returns the state on the calling thread, after checking that a nested task sees the same. */
+    /** Returns the state on the calling thread, after checking that a nested task sees the same state. */
     private static String state() throws InterruptedException {
         String nested = CALLS.call(STATE::get);
         assertThat(nested).isEqualTo(STATE.get());
@@ -79,7 +79,7 @@ class ContextPropagatorTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P11_parts_see_the_state(FanOut policy) throws Exception {
+    void P11_tasks_forked_in_parts_see_the_propagated_state(FanOut policy) throws Exception {
         String seen = inRequest(() -> policy.parts(parts -> parts.required("part", ContextPropagatorTest::state).get()));
 
         assertThat(seen).isEqualTo("request");
@@ -154,7 +154,7 @@ class ContextPropagatorTest {
     }
 
     @Test
-    void the_policy_overrides_the_context() throws Exception {
+    void the_propagator_of_a_policy_overrides_the_propagator_of_the_context() throws Exception {
         String seen = inRequest(() -> CALLS.withPropagator(() -> setting("policy")).call(STATE::get));
 
         assertThat(seen).isEqualTo("policy");

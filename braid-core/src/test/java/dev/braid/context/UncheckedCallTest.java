@@ -46,7 +46,7 @@ class UncheckedCallTest {
     }
 
     @Test
-    void an_interrupt_cancels_the_tasks_and_stays_set_so_that_cleanup_needs_a_shield() {
+    void an_interrupt_cancels_the_tasks_and_stays_set_so_later_cleanup_needs_a_shield() {
         inManySchedules(simulation -> {
             Thread caller = Thread.currentThread();
             simulation.runConcurrently(() -> {

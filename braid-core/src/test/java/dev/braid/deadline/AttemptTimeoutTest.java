@@ -122,7 +122,7 @@ class AttemptTimeoutTest {
 
     /** The timeout has already interrupted the task when the run is cancelled. */
     @Test
-    void P5_cancelling_the_run_after_a_timeout_keeps_interrupting_once_the_attempt_has_finished() throws InterruptedException {
+    void P5_interrupts_continue_after_a_timed_out_attempt_if_the_run_is_also_cancelled() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
 
         assertThatThrownBy(() -> context.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
@@ -276,7 +276,7 @@ class AttemptTimeoutTest {
         assertThat(Outcomes.failures(outcomes).getFirst()).isInstanceOf(TaskTimeoutException.class).hasSuppressedException(failure);
     }
 
-    /** Tests with a virtual clock advance it to the next timer, so that must be the backoff timer rather than a leftover timeout. */
+    /** Tests that use a virtual clock advance it to the next timer, which must be the backoff timer rather than a leftover timeout. */
     @Test
     void between_two_attempts_only_the_backoff_has_a_timer() throws Exception {
         FanOut policy = FanOut.limit(1).withTaskTimeout(ofSeconds(5)).withRetry(Retry.times(1).backoff(ofSeconds(60)));

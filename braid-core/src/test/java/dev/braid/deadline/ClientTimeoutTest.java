@@ -116,7 +116,8 @@ class ClientTimeoutTest {
                 Arguments.of(twice.unless(IOException.class), 1),
                 Arguments.of(twice.onTimeout().unlessCause(IOException.class), 1),
                 Arguments.of(twice.unless(TaskTimeoutException.class), 1),
-                Arguments.of(twice.delayFrom(IOException.class, _ -> Optional.of(ofHours(2))), 1)); // longer than the deadline allows
+                // The requested delay would outlast the deadline.
+                Arguments.of(twice.delayFrom(IOException.class, _ -> Optional.of(ofHours(2))), 1));
     }
 
     @ParameterizedTest

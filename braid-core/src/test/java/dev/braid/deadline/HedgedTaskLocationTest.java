@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A hedged task's own thread only waits for its attempts, so a deadline's message shows the location of an attempt. */
+/** A hedged task's own thread only waits for its attempts, so the deadline message shows where an attempt is blocked instead. */
 class HedgedTaskLocationTest {
 
     private static final FanOut HEDGED = FanOut.limit(2).withHedge(ofSeconds(1));

@@ -100,7 +100,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void without_a_stack_the_message_has_no_location_for_a_task_that_swallows_its_interrupt() {
+    void the_message_shows_no_location_if_no_stack_was_captured_and_the_task_swallows_its_interrupt() {
         Throwable thrown = timeOut(DEADLINE, List.of("a"), () -> assertThat(catchThrowable(never::acquire)).isNotNull());
 
         assertThat(thrown).hasMessageEndingWith("still running: fan-out/0 (a, 1 s)");

@@ -203,7 +203,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void P9_a_deadline_that_passes_after_the_last_task_removes_no_result() throws Exception {
+    void P9_no_result_is_lost_if_the_deadline_passes_just_before_the_last_task_returns() throws Exception {
         List<Outcome<Integer>> outcomes = host.call(() -> PARTIAL.outcomes(List.of(0), task -> {
             host.advance(ofSeconds(3));
             Thread.interrupted();

@@ -152,9 +152,9 @@ class TimerThreadTest {
         assertThat(threads.take()).isEqualTo("braid-callback");
     }
 
-    /** A timer fails a run if, for example, it cannot start a thread for that run. */
+    /** The timer thread can itself fail a run, for example when it cannot start a thread for that run. */
     @Test
-    void onCancel_actions_do_not_run_on_a_timer_that_fails_a_run() throws InterruptedException {
+    void onCancel_actions_stay_off_the_timer_thread_even_if_that_thread_fails_the_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         context.onCancel(_ -> userCode());
 
@@ -164,7 +164,7 @@ class TimerThreadTest {
     }
 
     @Test
-    void the_uncaught_exception_handler_does_not_run_on_a_timer_that_fails_an_executor() throws Exception {
+    void the_uncaught_exception_handler_stays_off_the_timer_thread_even_if_that_thread_fails_an_executor() throws Exception {
         var run = new CompletableFuture<ContextNode>();
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         Thread.setDefaultUncaughtExceptionHandler((_, _) -> userCode());
@@ -184,7 +184,7 @@ class TimerThreadTest {
     }
 
     @Test
-    void observers_of_a_run_that_expires_before_its_first_task_do_not_run_on_the_timer() throws Exception {
+    void observers_stay_off_the_timer_thread_even_if_a_run_expires_before_its_first_task() throws Exception {
         var withoutCarriers = new ManualHost() {
             @Override
             public ThreadFactory threads(String name) {

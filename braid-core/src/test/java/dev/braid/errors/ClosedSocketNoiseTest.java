@@ -51,7 +51,7 @@ class ClosedSocketNoiseTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P2_draining_a_socket_that_the_interrupt_closed_is_not_reported(FanOut policy) {
+    void P2_a_failure_to_drain_a_socket_is_not_reported_if_the_interrupt_closed_the_socket(FanOut policy) {
         assertThat(failuresOfCancelled(policy, ClosedSocketNoiseTest::readAndDrain)).isEmpty();
     }
 
@@ -92,7 +92,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_another_failure_after_the_interrupt_closed_the_socket_is_reported() {
+    void P2_an_unrelated_failure_is_still_reported_after_the_interrupt_has_closed_the_socket() {
         var reset = new SocketException("Connection reset");
 
         assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
@@ -123,7 +123,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_a_closed_socket_in_a_shield_is_reported_although_the_deferred_interrupt_follows() {
+    void P2_a_closed_socket_error_inside_a_shield_is_reported_even_though_an_interrupt_is_pending() {
         assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
             while (!Thread.currentThread().isInterrupted()) {
                 LockSupport.park();

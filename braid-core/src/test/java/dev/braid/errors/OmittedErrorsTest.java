@@ -28,7 +28,7 @@ class OmittedErrorsTest {
     private static final FanOut ROWS = FanOut.limit(1).withName("rows");
     private static final FanOut TOLERANT = ROWS.toleratingAll();
 
-    /** Enough tasks to exceed the number of exceptions that a run retains before the first {@code Error} is thrown. */
+    /** Tasks 1 to 24 throw more exceptions than a run retains. Only then does task 25 throw the first {@code Error}. */
     private static final List<Integer> TASKS = IntStream.rangeClosed(1, 30).boxed().toList();
 
     @RegisterExtension

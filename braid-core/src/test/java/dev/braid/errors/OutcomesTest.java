@@ -105,7 +105,7 @@ class OutcomesTest {
     }
 
     @Test
-    void P7_successes_and_failures_are_in_order_and_cancelled_tasks_are_neither() {
+    void P7_successes_and_failures_keep_their_order_and_exclude_cancelled_tasks() {
         assertThat(Outcomes.successes(mixed)).containsExactly("a", "b");
         assertThat(Outcomes.failures(mixed)).containsExactly(fire, broken);
         assertThat(Outcomes.failuresByIndex(mixed)).containsExactly(Map.entry(1, fire), Map.entry(4, broken));
@@ -150,7 +150,7 @@ class OutcomesTest {
     }
 
     @Test
-    void P2_the_exception_describes_three_failures_suppresses_sixteen_and_exposes_all() {
+    void P2_the_exception_exposes_all_failures_but_describes_only_three_and_suppresses_only_sixteen() {
         List<IOException> exceptions = IntStream.range(0, 100).mapToObj(i -> new IOException("no " + i)).toList();
         List<Outcome<String>> outcomes = exceptions.stream().map(this::failure).toList();
 

@@ -22,7 +22,10 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** An executor's window can deadlock a library that submits while it holds a lock. Braid must log a warning when that happens. */
+/**
+ * A full window blocks submissions to an executor, which can deadlock a library that submits while it holds a lock. Braid must log a
+ * warning when that happens.
+ */
 class BlockedSubmissionTest {
 
     private static final FanOut CACHE = FanOut.limit(1).withWindow(1).withName("cache");

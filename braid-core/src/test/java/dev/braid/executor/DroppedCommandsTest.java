@@ -52,7 +52,7 @@ class DroppedCommandsTest {
         void burst(FanOut policy) throws InterruptedException {
             try (ExecutorService executor = policy.executor()) {
                 execute(executor, BURST);
-                Simulation.awaitOthers(); // close() would wait in real time
+                Simulation.awaitOthers(); // waits in virtual time, whereas close() would wait in real time
             }
         }
 
@@ -121,7 +121,7 @@ class DroppedCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"1, 20", "5, 20", "10, 10", "20, 5"})
-    void commands_that_wait_for_their_key_do_not_count_toward_the_bound(int keys, int accepted) {
+    void commands_waiting_for_a_per_key_limit_do_not_count_toward_the_queue_bound(int keys, int accepted) {
         inManySchedules(_ -> {
             var client = new Client();
             List<Integer> asked = new ArrayList<>();
@@ -139,7 +139,7 @@ class DroppedCommandsTest {
 
     @ParameterizedTest
     @CsvSource({"5, 20", "6, 5"})
-    void commands_that_wait_for_another_pool_do_not_count_toward_the_bound(int firstPool, int accepted) {
+    void commands_waiting_for_another_pool_do_not_count_toward_the_queue_bound(int firstPool, int accepted) {
         inManySchedules(_ -> {
             var client = new Client();
 
@@ -204,7 +204,7 @@ class DroppedCommandsTest {
     }
 
     @Test
-    void an_executor_whose_tasks_are_stuck_elsewhere_does_not_fill_the_queue_for_others() {
+    void tasks_that_wait_for_a_backoff_or_another_pool_do_not_fill_the_queue_for_other_executors() {
         inManySchedules(simulation -> {
             Permits exhausted = Permits.of(5);
             Permits pool = Permits.of(2).withMaxWaiting(3);
@@ -357,7 +357,7 @@ class DroppedCommandsTest {
 
     @ParameterizedTest
     @MethodSource("policiesThatFailBeforeTheFunction")
-    void P4_a_command_whose_attempt_fails_before_it_starts_runs_once_in_a_cancelled_context(FanOut policy) {
+    void P4_a_command_runs_once_in_a_cancelled_context_if_setting_up_its_attempt_fails(FanOut policy) {
         List<String> runs = new ArrayList<>();
 
         try (ExecutorService executor = policy.executor()) {

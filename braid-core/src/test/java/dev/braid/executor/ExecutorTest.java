@@ -131,7 +131,7 @@ class ExecutorTest {
     }
 
     @Test
-    void commands_are_not_hedged_because_a_CompletableFuture_task_runs_only_once() throws Exception {
+    void commands_are_not_hedged_because_a_CompletableFuture_task_cannot_be_run_twice() throws Exception {
         FanOut policy = FanOut.limit(1).withName("unhedged").withHedge(ofHours(1));
         try (ExecutorService executor = policy.executor()) {
             CompletableFuture<List<String>> forms = CompletableFuture.supplyAsync(
@@ -525,7 +525,10 @@ class ExecutorTest {
         assertThat(returned).containsExactlyElementsOf(Stream.concat(commands.stream(), Stream.of((Runnable) future)).toList());
     }
 
-    /** Otherwise, the caller of {@code invokeAll} would wait forever unless someone ran the tasks that {@code shutdownNow} returns. */
+    /**
+     * If queued tasks were not cancelled, {@code invokeAll} would wait forever unless someone ran the tasks that {@code shutdownNow}
+     * returns.
+     */
     @Test
     void P4_shutdownNow_cancels_queued_tasks_from_invokeAll_but_not_from_submit() throws Exception {
         ExecutorService executor = FanOut.limit(1).executor();
@@ -892,7 +895,7 @@ class ExecutorTest {
     }
 
     @Test
-    void a_base_context_that_is_cancelled_while_a_run_is_created_can_be_replaced() throws Exception {
+    void an_executor_recovers_if_its_base_context_is_cancelled_during_run_creation_and_then_replaced() throws Exception {
         var onNewRun = new AtomicReference<Runnable>(() -> {});
         var host = new ManualHost() {
             @Override

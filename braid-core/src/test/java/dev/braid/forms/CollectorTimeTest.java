@@ -122,7 +122,7 @@ class CollectorTimeTest {
         });
     }
 
-    /** A timer fires and schedules its successor before the thread that scheduled it has stored a reference to it. */
+    /** A timer fires and schedules the next timer before the scheduling thread has stored its reference to the first. */
     @Test
     void P5_no_timer_outlives_the_run_even_if_a_timer_fires_while_it_is_being_scheduled() throws InterruptedException {
         var host = new ManualHost() {

@@ -188,7 +188,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinctWithin_protects_an_ID_only_while_it_remembers_its_key() {
+    void distinctWithin_keeps_an_ID_from_being_discarded_only_while_it_remembers_the_key() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -290,7 +290,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_by_key_protects_a_long_string_without_retaining_it() throws InterruptedException {
+    void distinct_by_key_keeps_a_long_string_from_being_discarded_without_holding_a_reference_to_it() throws InterruptedException {
         List<Object> undone = new ArrayList<>();
         List<WeakReference<String>> documents = new ArrayList<>();
 

@@ -283,7 +283,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_lookup_that_cannot_tell_keys_apart_throws() throws InterruptedException {
+    void a_lookup_throws_if_it_cannot_tell_which_input_key_was_meant() throws InterruptedException {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {1}, 1);
         tasks.put(new byte[] {2}, 1);

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A primitive class matches its boxed values. Kotlin's {@code Long::class.java} is {@code long.class}, which has no instances. */
+/**
+ * A primitive class token matches boxed values. This matters in Kotlin, where {@code Long::class.java} is {@code long.class}, which has no
+ * instances.
+ */
 class PrimitiveClassTest {
 
     private static long insert(int row) throws IOException {
@@ -36,7 +39,7 @@ class PrimitiveClassTest {
     }
 
     @Test
-    void a_result_sets_the_retry_delay() {
+    void delayFrom_matches_a_boxed_result_against_a_primitive_class() {
         Simulation.inFewSchedules(simulation -> {
             Retry retry = Retry.times(1).onResult(_ -> true).delayFrom(int.class, seconds -> Optional.of(ofSeconds(seconds)));
 

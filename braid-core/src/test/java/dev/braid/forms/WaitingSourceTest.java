@@ -25,7 +25,10 @@ class WaitingSourceTest {
         assertThat(source.startedMeanwhile).isLessThan(10);
     }
 
-    /** Yields many short tasks and then blocks. It joins a series of threads while it blocks, to give the run's threads time to run. */
+    /**
+     * Yields many short tasks and then stalls in {@code hasNext}. It stalls by starting and joining a series of threads, which gives the
+     * run's own threads a chance to execute.
+     */
     private static final class ShortTasksThenWait implements Iterator<Integer> {
         private int next;
         private long startedMeanwhile;

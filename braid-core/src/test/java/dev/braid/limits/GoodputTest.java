@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Under overload, a shared limit still completes requests at more than 90% of its capacity, which is 200 tasks of 100 ms per second. */
+/**
+ * Under overload, a shared limit still completes requests at more than 90% of its capacity. The capacity is 200 tasks per second, and each
+ * task takes 100 ms.
+ */
 @Tag("slow")
 class GoodputTest {
 
@@ -78,7 +81,7 @@ class GoodputTest {
     }
 
     @Test
-    void calls_whose_concurrency_limit_makes_them_queue_repeatedly_still_finish() {
+    void a_call_still_finishes_if_its_concurrency_limit_makes_it_queue_repeatedly() {
         FanOut policy = Limit.PERMITS.newPolicy().withLimit(2);
 
         assertGoodput(TIGHT_DEADLINE_TARGET, CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ServiceTime.CONSTANT), this::serve));

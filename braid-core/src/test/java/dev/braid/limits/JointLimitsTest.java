@@ -105,7 +105,7 @@ class JointLimitsTest {
             startAt(simulation, 0, () -> batch.forEach(nCopies(100, ofMillis(100)), Context::sleep));
             sleep(5);
             ALL.withPermits(pool).forEach(nCopies(10, 30), Simulation::sleep);
-            sleep(10); // lets the ten attempts that the stall delayed get their tokens
+            sleep(10); // gives the ten attempts delayed by the stall time to get their tokens
 
             for (int i = 0; i < 40; i++) {
                 Context.sleep(ofMillis(1_010));
@@ -204,7 +204,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void a_paused_rate_does_not_block_a_tenant_whose_attempts_are_backed_up_at_the_global_pool() {
+    void attempts_waiting_for_a_paused_rate_do_not_block_other_calls_that_use_the_same_pools() {
         inManySchedules(simulation -> {
             Permits quiet = Permits.of(2);
             Permits busy = Permits.of(2);

@@ -46,7 +46,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void a_quiet_tenant_does_not_queue_behind_the_backlogs_that_exhaust_the_shared_pool() {
+    void a_quiet_tenant_does_not_queue_behind_the_backlogs_of_busy_tenants() {
         inManySchedules(simulation -> {
             Permits shared = Permits.of(4);
             for (int tenant = 0; tenant < 3; tenant++) {
@@ -103,7 +103,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void P4_a_large_attempt_does_not_starve_between_busy_limits() {
+    void P4_a_heavy_attempt_that_needs_several_busy_limits_does_not_starve() {
         inManySchedules(simulation -> {
             Permits first = Permits.of(2);
             Permits second = Permits.of(2);

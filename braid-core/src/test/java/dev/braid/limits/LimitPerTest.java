@@ -285,7 +285,10 @@ class LimitPerTest {
                 .hasMessage("key");
     }
 
-    /** The iterator runs out while some tasks are still deferred, and the run does not poll the source again after those tasks. */
+    /**
+     * The iterator runs out while some tasks are still deferred. The run learns the total number of tasks at that point, and does not poll
+     * the source again after the deferred tasks have run.
+     */
     @Test
     void P7_no_result_is_missing_if_tasks_are_still_deferred_when_the_iterator_runs_out() throws Exception {
         var ended = new CountDownLatch(1);

@@ -53,7 +53,7 @@ class LoadSheddingTest {
     }
 
     @Test
-    void users_of_the_same_pool_without_the_bound_still_wait() {
+    void callers_that_use_the_same_pool_without_a_queue_bound_wait_instead_of_being_rejected() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             simulation.runConcurrently(() -> pool.run(() -> sleep(5)));

@@ -126,7 +126,7 @@ class LostElementsTest {
     }
 
     @Test
-    void a_failed_sink_reports_the_total_of_all_stages() {
+    void the_exception_from_a_failed_sink_counts_the_elements_dropped_by_all_stages() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             Pipeline<Integer> first = Pipeline.from(ledger.input()).parallel(policy(Limit.PERMITS), ledger::succeed);

@@ -114,7 +114,7 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void a_policy_with_some_hanging_calls_is_not_starved_by_a_batch_that_keeps_a_short_queue() {
+    void a_batch_with_a_short_backlog_does_not_starve_a_policy_whose_calls_sometimes_hang() {
         var sent = new AtomicInteger();
 
         withSchedule(0, simulation -> {

@@ -48,7 +48,10 @@ final class Traffic {
         return traffic;
     }
 
-    /** Returns the goodput between the warmup and the last arrival. This includes the onset of a mild overload. */
+    /**
+     * Returns the requests served per second between the end of the warmup and the last arrival. A mild overload builds up slowly, so its
+     * onset falls within this period.
+     */
     double servedPerSecond() {
         return (double) servedWhileMeasuring / seconds;
     }

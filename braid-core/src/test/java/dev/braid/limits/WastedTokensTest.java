@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rate limit must not withhold tokens that waiting attempts could use. */
+/** A rate limit must not withhold tokens that waiting attempts could use. The tasks model LLM prompts, whose cost is their size. */
 class WastedTokensTest {
 
     @ParameterizedTest(name = "timeout of {0} s")

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The thread that runs out of memory drops the results of its call before it cancels anything. The heap here is only nearly full, because
- * the JDK may lose a virtual thread when it is completely full.
+ * A thread that runs out of memory drops the results of its call before it cancels anything. This test leaves a little of the heap free,
+ * because the JDK may lose a virtual thread when the heap is completely full.
  */
 @Tag("slow")
 class DroppedResultsTest {

@@ -47,7 +47,7 @@ class FirstFailureTest {
         assertThat(SmallJvm.run(List.of("-XX:+UseG1GC", "-Xmx32m"), Program.class, job.name())).isEqualTo("returned\n");
     }
 
-    /** Loads a new copy of Braid, and then fails to load classes for one thread, as a full heap would. */
+    /** A class loader for a fresh copy of Braid. It can make class loading fail on one thread, as a full heap would. */
     private static final class ColdLoader extends ClassLoader {
 
         private final AtomicInteger failingLoads = new AtomicInteger();

@@ -57,7 +57,10 @@ class BadPolicyInputTest {
             Duration.ofNanos(Long.MAX_VALUE),
             Duration.ofNanos(Durations.MAX_NANOS + 1));
 
-    /** A method that takes a duration. Error messages call it {@code name}. {@code policy} invokes it and returns a policy to test. */
+    /**
+     * A method that takes a duration, and its name in error messages. The {@code policy} function invokes the method and returns a policy
+     * to test.
+     */
     record DurationMethod(String name, Function<Duration, FanOut> policy) {
 
         @Override

@@ -108,7 +108,7 @@ final class CallNestingChecks {
         assertThat(simulation.seconds()).isEqualTo(10); // no more time has passed, so the second call failed immediately
     }
 
-    static void a_task_without_a_slot_is_cancelled_after_0_attempts(Simulation simulation) throws Exception {
+    static void a_task_that_never_gets_a_slot_is_cancelled_after_0_attempts(Simulation simulation) throws Exception {
         List<Outcome<Integer>> outcomes = PARTIAL.withLimit(1).outcomes(List.of(20, 1), sleeping(simulation));
 
         assertCancelled(outcomes.getFirst(), 1);

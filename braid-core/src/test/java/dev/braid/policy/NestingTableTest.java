@@ -62,7 +62,7 @@ class NestingTableTest {
             new Row("partial", "tolerance", "a task that the deadline ends has not failed; one failure too many is thrown at once",
                     CallNestingChecks::a_task_cancelled_by_the_deadline_does_not_count_as_a_failure),
             new Row("partial", "limit", "a task without a slot is Cancelled, after 0 attempts",
-                    CallNestingChecks::a_task_without_a_slot_is_cancelled_after_0_attempts),
+                    CallNestingChecks::a_task_that_never_gets_a_slot_is_cancelled_after_0_attempts),
             new Row("partial", "limit per key", "a task that was set aside is Cancelled, after 0 attempts, "
                     + "or in its first if it was taken from an iterator",
                     CallNestingChecks::a_deferred_task_is_cancelled_after_0_attempts),

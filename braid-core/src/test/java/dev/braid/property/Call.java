@@ -355,7 +355,8 @@ final class Call {
         if (!consequence || !mayBeCancelled()) {
             recordCompletion(new Completion(-1, null, thrown, false, position, host.time()));
         } else {
-            // The exception may instead come from a nested run that was cancelled independently, in which case it cancels the scope.
+            // The exception probably just reports the scope's cancellation. However, it may come from a nested run that was cancelled
+            // independently, in which case it is this exception that cancels the scope.
             recordPossibleCancel(position);
         }
     }
@@ -451,7 +452,10 @@ final class Call {
         return runningTasks;
     }
 
-    /** Returns the number of tasks that have succeeded or failed. Like a result, a failure stays buffered until delivery reaches it. */
+    /**
+     * Returns the number of tasks that have succeeded or failed. Failures are included because, like results, they occupy the window until
+     * all earlier results have been delivered.
+     */
     long results() {
         return completions.succeeded() + completions.failures();
     }
@@ -502,7 +506,10 @@ final class Call {
         return host.time() >= deadline;
     }
 
-    /** Returns whether the deadline has passed and the policy allows partial results, regardless of any simultaneous events. */
+    /**
+     * Returns whether the call may return partial results, because the policy allows them and the deadline has passed. Other events at the
+     * same instant are ignored.
+     */
     boolean isPartial() {
         return run.policy().bounds().partial() && hasExpired();
     }

@@ -6,12 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every interrupt of a call's caller or tasks has a legitimate source and target. <em>User</em> interrupts are sent by the test
- * itself, as the tree specifies. All other interrupts come from Braid.
+ * Checks that every interrupt received by a caller or its tasks has a legitimate source and target. <em>User</em> interrupts are sent by
+ * the test itself, as the tree specifies. All other interrupts come from Braid.
  */
 final class InterruptChecks {
 
-    /** The allowed timer delay. The task timeout timer may pause for 8 µs per worker, and calls in a tree have only a few workers. */
+    /**
+     * How late a timeout may fire. The timer that enforces task timeouts may pause for 8 µs per worker, and calls in a tree have only a few
+     * workers.
+     */
     private static final long MAX_TIMER_PAUSE_NANOS = 500_000;
 
     private final VirtualTimeHost host;
@@ -85,7 +88,9 @@ final class InterruptChecks {
             return false;
         }
         boolean cancelled = parent.mayBeCancelled() || parent.mayBeCancelledAlone(parentAttempt);
-        return parentAttempt.isBlock() ? parent.interruptChecks().mayBeInterruptedByParent() : parent.run().policy().interrupts() && cancelled;
+        return parentAttempt.isBlock()
+                ? parent.interruptChecks().mayBeInterruptedByParent()
+                : parent.run().policy().interrupts() && cancelled;
     }
 
     // Interrupts of tasks and blocks

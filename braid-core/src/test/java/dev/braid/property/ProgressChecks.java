@@ -7,7 +7,10 @@ final class ProgressChecks {
 
     private ProgressChecks() {}
 
-    /** Checks that a call whose caller is waiting runs as many tasks as it may, and at least one. Called when all threads are blocked. */
+    /**
+     * Checks that a call is running as many tasks as its limits allow, and at least one if its caller is waiting. Called when all threads
+     * are blocked.
+     */
     static void checkIdle(Call call) {
         boolean isScope = call.run().form() == Tree.Form.SCOPE; // a scope's forks run even while its block is not waiting
         boolean isInUserCode = call.sourceChecks().isBusy() || call.keyChecks().isBusy();
@@ -23,7 +26,7 @@ final class ProgressChecks {
         call.require(call.mayBeCancelled() || inOrder, "P8 tasks that could wait for one another start in order", call.startedTasks());
     }
 
-    /** Returns whether the next task could start or, with a per-key limit, any task within the run's lookahead. */
+    /** Returns whether the next task could start. With a per-key limit, any task within the run's lookahead counts. */
     private static boolean canAnyTaskStart(Call call) {
         if (call.run().policy().bounds().keys() == 0) {
             return call.startedTasks() < call.size() && isWindowOpen(call, 0);

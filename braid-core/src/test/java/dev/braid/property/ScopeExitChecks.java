@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks how a scope exited. It must throw its block's exception, if any, or else the first failure, unless a join has already reported
- * that failure.
+ * Checks how a scope exited. If its block threw, the scope must throw that exception. Otherwise, it must throw the first failure, unless a
+ * join has already reported that failure.
  */
 final class ScopeExitChecks {
 
@@ -48,7 +48,7 @@ final class ScopeExitChecks {
             ResultChecks.checkThrown(call, thrown);
         }
         Throwable joinFailure = block.joinFailure();
-        // If the join's exception refers to the thrown exception, a reference in the other direction would create a cycle.
+        // If the join's exception already refers to the thrown exception, the thrown exception cannot refer back without creating a cycle.
         boolean shownByJoin = joinFailure != null && ResultChecks.refersTo(joinFailure, thrown);
         firstFailure(call).ifPresent(end -> call.require(
                 shownByJoin

@@ -11,7 +11,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/** Generates random scopes, whose blocks fork, join and cancel, and steps in which a task forks another task. */
+/** Generates random scopes whose blocks fork, join and cancel. It also generates steps in which a task forks another task. */
 final class ScopeGenerator {
 
     private static final int MAX_STEPS = 8;

@@ -134,7 +134,10 @@ final class StepRunner {
         };
     }
 
-    /** Returns an onCancel action that checks that it runs at most once and only after cancellation, and then starts a run of its own. */
+    /**
+     * Returns an onCancel action. The action checks that it is called at most once and only after cancellation, and then starts a run of
+     * its own.
+     */
     private Consumer<Throwable> onCancel(Call call, int task) {
         boolean[] called = new boolean[1];
         return cause -> {

@@ -165,8 +165,8 @@ final class TaskAttempts {
     }
 
     /**
-     * Records and checks the task's outcome. Returns the trace position at which the last attempt finished, provided that the task finished
-     * at the same point.
+     * Records and checks the task's outcome. If the task finished together with its last attempt, returns the trace position at which that
+     * attempt finished.
      */
     Optional<Integer> taskEnds(Outcome<?> outcome) {
         call.require(!ended, "a task ends once", task);

@@ -38,8 +38,8 @@ class TaskTimeoutRaceTest {
     }
 
     /**
-     * The timeout watchdog rests between scans to limit its cost. A stall during a scan, such as a GC pause, must not lengthen that rest,
-     * or the last task would overrun its timeout and succeed.
+     * The timeout watchdog pauses between scans to limit its cost. A stall during a scan, such as a garbage collection, must not lengthen
+     * the next pause, or the last task would overrun its timeout and succeed.
      */
     @Test
     void P9_a_stall_in_the_timeout_watchdog_does_not_delay_later_timeouts() {
@@ -53,8 +53,8 @@ class TaskTimeoutRaceTest {
     }
 
     /**
-     * The failure of an overdue attempt must be recorded before the attempt interrupts its own thread. Otherwise, another thread could read
-     * from the source in between.
+     * When an attempt throws after its timeout, its failure must be recorded before it interrupts its own thread. Otherwise, another thread
+     * could read from the source in between.
      */
     @Test
     void P3_nothing_is_taken_from_the_source_after_an_overdue_attempt_has_thrown() {

@@ -76,7 +76,7 @@ class ExhaustedRetriesTest {
         };
     }
 
-    /** Runs one task in some form, and returns its result or throws its failure. */
+    /** Runs one task using a particular form, and returns the task's result or throws its failure. */
     interface Form {
         Object call(FanOut policy, TaskCallable<Reply, RuntimeException> task) throws Throwable;
     }
@@ -106,7 +106,7 @@ class ExhaustedRetriesTest {
     // Default behavior
 
     @Test
-    void the_predicate_does_not_see_the_last_result() throws Exception {
+    void the_predicate_is_not_applied_to_the_result_of_the_last_attempt() throws Exception {
         List<Object> tested = new ArrayList<>();
 
         Reply last = FanOut.limit(1).withRetry(Retry.times(1).onResult(tested::add)).call(replying(503));
@@ -135,7 +135,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void an_observer_does_not_make_the_predicate_consume_the_returned_body() throws Exception {
+    void adding_an_observer_does_not_cause_the_predicate_to_consume_the_final_response_body() throws Exception {
         Retry retry = Retry.times(2).onResult(result -> result instanceof ByteArrayInputStream body && body.readAllBytes().length > 0);
 
         var last = FanOut.limit(1).withRetry(retry).withObserver(observer).call(() -> new ByteArrayInputStream(new byte[5]));
@@ -222,7 +222,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void P2_a_cancelled_task_that_returns_a_rejected_result_adds_nothing_to_the_real_failure() {
+    void P2_a_rejected_result_from_a_cancelled_task_is_not_attached_to_the_real_failure() {
         Simulation.inManySchedules(simulation -> {
             var failure = new AssertionError("the real failure");
 

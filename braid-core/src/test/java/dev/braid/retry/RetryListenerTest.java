@@ -59,7 +59,7 @@ class RetryListenerTest {
         });
     }
 
-    /** Runs one task in some form. */
+    /** Runs one task using a particular form, such as {@code map} or a pipeline. */
     interface Form {
         void run(FanOut policy) throws Exception;
     }

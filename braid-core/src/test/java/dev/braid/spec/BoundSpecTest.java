@@ -69,8 +69,8 @@ class BoundSpecTest {
     @ValueSource(ints = {2, 3, 4, 64})
     void P8_tasks_that_wait_for_the_next_task_finish_at_any_limit_of_at_least_2(int limit)
             throws InterruptedException {
-        // Tasks that are claimed in a batch but not yet started must not count toward the limit. Otherwise, no thread could start the tasks
-        // that the running tasks are waiting for.
+        // Tasks that are claimed in a batch but not yet started must not count toward the limit. Otherwise, each running task would wait
+        // for a neighbor that no thread is allowed to start.
         int n = 20_000;
         var ended = new AtomicIntegerArray(n);
         for (int round = 0; round < 5; round++) {

@@ -310,7 +310,7 @@ class DiscardedSpecTest {
         }
     }
 
-    /** Runs a call, and returns all results of its tasks. */
+    /** Runs a call, and returns every result that its tasks created. */
     private static List<Item> run(Call call, End end, Random random) {
         List<Item> created = Collections.synchronizedList(new ArrayList<>());
         CancellableContext context = Context.current().withCancel();

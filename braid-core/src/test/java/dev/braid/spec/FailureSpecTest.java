@@ -213,7 +213,8 @@ class FailureSpecTest {
         assertThat(closed.getSuppressed()).isEmpty();
     }
 
-    // By contrast, Gatherers.mapConcurrent checks results in order, so a first task that takes two seconds delays the failure by as long.
+    // By contrast, Gatherers.mapConcurrent checks results in order, so if the first task takes two seconds, a later task's failure is
+    // reported two seconds late.
     @Test
     void P2_a_failure_is_thrown_without_waiting_for_a_slow_earlier_task() {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();

@@ -54,7 +54,7 @@ class LimitPerSpecTest {
         }
     }
 
-    /** A window of 1 cannot hold both a buffered result and the deferred task that precedes it, so it is the most likely to deadlock. */
+    /** A window of 1 can hold either a buffered result or the deferred task that the result is waiting for, but not both. */
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
     void P4_P7_a_per_key_limit_does_not_deadlock_with_a_window_of_1(Combination combination) throws Exception {

@@ -102,7 +102,8 @@ class ShortTasksSpecTest {
             return task;
         });
 
-        // With forComputing(), threads claim tasks beyond the limit, and must start the first of those if all running tasks block.
+        // With forComputing(), threads claim batches beyond the limit. If all running tasks block, the earliest claimed task must still
+        // start, so concurrency can exceed the limit.
         if (combination.computing()) {
             assertThat(maxRunning.get()).isBetween(limit, 2 * limit - 1);
         } else {

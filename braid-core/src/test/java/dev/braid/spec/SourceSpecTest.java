@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Iterators and streams are read on demand, by one thread at a time. A call waits for a read in progress, even if it throws or blocks. */
+/**
+ * Iterators and streams are read on demand, by one thread at a time. A call does not return while a read is in progress, even if the source
+ * throws or blocks.
+ */
 class SourceSpecTest {
 
     static Stream<Combination> iteratorsAndStreams() {

@@ -110,7 +110,8 @@ class ThreadStateSpecTest {
     @Test
     void P11_executor_tasks_do_not_leak_thread_state_to_each_other() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withName("crawl").executor()) {
-            List<Future<Integer>> futures = IntStream.range(0, TASKS).mapToObj(i -> executor.submit(() -> recordAndChangeThreadState(i))).toList();
+            List<Future<Integer>> futures =
+                    IntStream.range(0, TASKS).mapToObj(i -> executor.submit(() -> recordAndChangeThreadState(i))).toList();
             executor.execute(() -> recordAndChangeThreadState(0));
             executor.execute(() -> recordAndChangeThreadState(0));
             assertThat(futures.getLast().get()).isEqualTo(TASKS - 1);

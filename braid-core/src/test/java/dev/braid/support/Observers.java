@@ -8,7 +8,7 @@ import dev.braid.Observer.OfTask;
 import dev.braid.Observer.Task;
 import java.util.function.Function;
 
-/** Factory methods that build an observer from a function, which supplies the observer for each run, task or attempt. */
+/** Factory methods that build an observer from a function. The function supplies a separate observer for each run, task or attempt. */
 public final class Observers {
 
     private Observers() {}

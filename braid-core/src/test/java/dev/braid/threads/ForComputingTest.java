@@ -21,7 +21,7 @@ class ForComputingTest {
     /** More tasks than there are carriers. */
     private static final int MANY = Runtime.getRuntime().availableProcessors() + 1;
 
-    /** Long compared with the time that a platform thread takes to start. */
+    /** A task duration that is much longer than the startup time of a platform thread. */
     private static final long LONG_NANOS = 5_000_000;
 
     private static final InheritableThreadLocal<String> INHERITED = new InheritableThreadLocal<>();

@@ -100,7 +100,8 @@ class PipedInputTest {
         private final Semaphore packets = new Semaphore(0);
 
         @Override
-        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // the writer needs the monitor during the wait
+        // Not synchronized, because the writer needs the monitor while this method waits.
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
         public int read(byte[] buffer, int offset, int length) throws IOException {
             try {
                 packets.acquire();

@@ -61,7 +61,7 @@ class SharedLockTest {
     private final Probe probe = new Probe();
 
     @Test
-    void suppressing_does_not_call_getCause_under_the_monitor_of_a_shared_exception() {
+    void suppress_does_not_call_getCause_while_holding_the_monitor_of_a_shared_exception() {
         Failures.suppress(new IOException("cached"), List.of(probe));
 
         assertThat(probe.calls).containsOnly("unlocked");

@@ -22,8 +22,8 @@ class StarvedThreadTest {
     private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
 
     /**
-     * The more carriers there are, the fewer tasks each gets. With {@code -Dtest.cpus}, many carriers may share a few cores, and 1,000
-     * tasks would then take minutes.
+     * The number of tasks per carrier decreases as the number of carriers grows. With {@code -Dtest.cpus}, many carriers may share a few
+     * cores, and 1,000 tasks would then take minutes.
      */
     private static final List<Integer> TASKS = IntStream.range(0, Math.clamp(128, 2 * CARRIERS, 16 * CARRIERS)).boxed().toList();
 

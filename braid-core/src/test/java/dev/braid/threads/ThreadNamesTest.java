@@ -28,7 +28,7 @@ class ThreadNamesTest {
 
     private static final FanOut CRAWL = FanOut.limit(1).withName("crawl");
 
-    /** Long enough that a batch holds only one such task. */
+    /** A task duration that is long enough for each batch to hold only one task. */
     private static final long LONG_NANOS = 200_000;
 
     private static String name() {
