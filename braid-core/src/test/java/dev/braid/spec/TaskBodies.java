@@ -1,7 +1,5 @@
 package dev.braid.spec;
 
-import java.util.concurrent.CountDownLatch;
-
 /** Helper methods for the task bodies in this package's tests. */
 final class TaskBodies {
 

@@ -127,13 +127,13 @@ final class MemberLink {
         hasFailed = false;
         defect = null;
         int otherTasks = connection.otherTasks();
-        boolean hadDebts = hasPendingWork();
+        boolean hadPendingWork = hasPendingWork();
         List<Event> events = connection.receive(request, response);
         if (events != null && !events.isEmpty() && events.getFirst() instanceof Event.Offer offered) {
             offer = offered;
         }
         hasReleased &= !connection.isConfirmed();
-        if (otherTasks != connection.otherTasks() || hadDebts != hasPendingWork()) {
+        if (otherTasks != connection.otherTasks() || hadPendingWork != hasPendingWork()) {
             onLoadChanged.accept(this);
         }
         return events;

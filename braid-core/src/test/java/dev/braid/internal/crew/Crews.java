@@ -6,7 +6,6 @@ import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.run.TaskWorker;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 
 /** Test helpers that create crews and their settings, and access their private state. */
