@@ -28,7 +28,10 @@ public final class Subprocess {
     public static void run(ProcessBuilder command, TaskConsumer<String, IOException> onLine) throws IOException, InterruptedException {
         Context context = Context.current();
         context.throwIfCancelled();
-        Process process = command.redirectError(Redirect.INHERIT).start();
+        if (command.redirectError().equals(Redirect.PIPE)) {
+            command.redirectError(Redirect.INHERIT); // an unread pipe could block the process
+        }
+        Process process = command.start();
         try (var _ = context.onCancel(_ -> kill(process))) {
             process.getOutputStream().close();
             for (String line; (line = process.inputReader().readLine()) != null && !context.isCancelled(); ) {

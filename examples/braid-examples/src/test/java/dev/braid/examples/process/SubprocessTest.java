@@ -12,6 +12,7 @@ import dev.braid.examples.Scenario;
 import dev.braid.examples.Scenario.Ending;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -95,6 +97,15 @@ class SubprocessTest {
                 .hasMessage("exit status 3");
 
         assertThat(lines).containsExactly("tried", "tried");
+    }
+
+    @Test
+    void standard_error_goes_where_the_caller_redirected_it(@TempDir Path directory) throws Exception {
+        Path log = directory.resolve("errors.log");
+
+        Subprocess.run(shell("echo warning >&2").redirectError(log.toFile()), _ -> {});
+
+        assertThat(log).hasContent("warning");
     }
 
     private void assertScriptStops(Ending ending, UnaryOperator<FanOut> options) throws Exception {
