@@ -14,7 +14,7 @@ import java.time.Duration;
  * exception for an error status.
  *
  * <p>When an attempt wins, its context may be cancelled along with the loser's, so the result
- * {@linkplain TaskForms#firstSuccess must not depend on it}.
+ * {@linkplain TaskForms#firstSuccess must not depend on that context}.
  *
  * <p>If the first attempt fails within the delay, the task fails. After that, it fails only if both attempts fail. It then throws the
  * earlier failure, with the later one attached as a suppressed exception. A second attempt that is still waiting for permits or a token

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
  * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
  *
- * <p>Part names must be unique. If one part starts another, the new part keeps running after the attempt that started it has finished. So
- * if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside it.
+ * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
+ * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside it.
  *
  * <p><b>Failures.</b> If a required part fails, all other parts are cancelled. The exception is thrown by the next method that waits for a
  * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put it around the whole call. If an

@@ -76,8 +76,8 @@
  * exception without being cancelled has failed. This guarantee has three exceptions:
  * <ul>
  * <li>A call waits for a read of its input. Interrupts do not abort a read from {@code System.in} or from a process, so a quiet input
- *     delays the call despite any deadline. Kill the process and its descendants in an {@link dev.braid.Context#onCancel onCancel} action,
- *     or let a daemon thread feed a channel.
+ *     delays the call despite any deadline. Kill the process and its descendants in an {@link dev.braid.Context#onCancel onCancel} action
+ *     and again in a {@code finally} block, or let a daemon thread feed a channel.
  * <li>A call waits for the functions in its policy. One that needs a lock that the caller holds can deadlock the call, despite any
  *     deadline.
  * <li>A call can hang if the JVM <a href="#out-of-memory">runs out of memory</a>.
@@ -118,8 +118,8 @@
  * {@linkplain dev.braid.Hedge hedged} task can run two attempts at once, so hedging allows 2n concurrent calls of the function. Limits
  * apply per call, so nested runs cannot deadlock on them. The bounds have three exceptions:
  * <ul>
- * <li>If an input stream contains {@code flatMap}, the JDK {@linkplain dev.braid.TaskForms buffers each inner stream}, and cancellation
- *     cannot stop that.
+ * <li>If an input stream contains {@code flatMap}, the JDK {@linkplain dev.braid.TaskForms##flat-map buffers each inner stream}, and
+ *     cancellation cannot stop that.
  * <li>Unless you set a window, {@code withLimitPer} may defer every element of a collection or map, at about 50 bytes each.
  *     {@code collect}, {@code stream} and pipelines always keep their window.
  * <li>{@code perCore()} and {@code forComputing()} claim short tasks in batches. If tasks then block or run long while an earlier one has
@@ -147,8 +147,8 @@
  *
  * <p>A parallel stage inside a pipeline's {@code using}, {@code flatMap} or {@code groupBy} is created later, on another thread, and
  * captures that thread's values. To give it the caller's values, list them both in the stage's policy and in the pipeline's:
- * {@code pipeline.under(p -> p.withScopedValues(…))}. Do not pass the stage's whole policy, because its discard action would then also undo
- * the results of other stages.
+ * {@code pipeline.under(p -> p.withScopedValues(…))}. Do not pass the stage's whole policy to {@code under}, because its discard action
+ * could then undo the results of other stages.
  *
  * <p>Worker threads inherit no thread-locals. A thread-local that one task leaves behind may be visible to a later task of the same run or
  * executor, unless you use {@link dev.braid.FanOut#threadPerTask() threadPerTask()}.
@@ -231,10 +231,10 @@
  *
  * <h3 id="pipes">Reading from a pipe</h3>
  *
- * <p>A {@link java.io.PipedInputStream}, which SSH clients use, fails its writer once its last reader has exited, and <b>the input may then
- * appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole pipe. Before
- * {@code balance}, with {@code threadPerTask()}, or if you may exceed the bounds above, read it on a single thread with
- * {@code Pipeline.lines(in).buffer(n)}.
+ * <p>A {@link java.io.PipedInputStream}, which SSH clients use, makes writes fail once the thread that last read from it has exited, and
+ * <b>the input may then appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole
+ * pipe. Read it on a single thread, with {@code Pipeline.lines(in).buffer(n)}, if it feeds {@code balance}, if the policy has
+ * {@code threadPerTask()}, or if the run may exceed the above limits on idle threads.
  *
  * <h2 id="executors">Executors</h2>
  *
@@ -247,10 +247,10 @@
  *
  * <h3>Cancellation and shutdown</h3>
  *
- * <p>Cancelling a future before its task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of
- * {@code invokeAll} and {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if
- * you run them. It returns only queued tasks. A task that has left the queue counts as running, even while it waits for permits or a rate
- * limit: its future fails, or its command runs in a cancelled context.
+ * <p>Cancelling a future before its task starts frees its place in the queue. {@code shutdownNow()} cancels the running tasks, and also the
+ * futures of {@code invokeAll} and {@code invokeAny}, so that their callers stop waiting. It returns only queued tasks. Apart from those of
+ * {@code invokeAll} and {@code invokeAny}, the returned tasks complete their futures if you run them. A task that has left the queue counts
+ * as running, even while it waits for permits or a rate limit: its future fails, or its command runs in a cancelled context.
  *
  * <p>When the {@linkplain dev.braid.FanOut#withBaseContext base context} is cancelled, queued tasks are treated as if their deadline had
  * passed: a submitted task fails without running, and a command passed to {@code execute} runs in a cancelled context. New submissions are
@@ -258,22 +258,22 @@
  *
  * <h3 id="load-shedding">Overload and load shedding</h3>
  *
- * <p>{@link dev.braid.Permits} and rate limits skip tasks that have too little time left only if this policy has a timeout. The queue for
- * the concurrency limit never skips tasks.
+ * <p>{@link dev.braid.Permits} and rate limits skip tasks that have too little time left only if the executor's policy has a timeout. The
+ * queue for the concurrency limit never skips tasks.
  *
  * <p>{@code execute} throws {@link dev.braid.QueueFullException} if a {@linkplain dev.braid.Permits#withMaxWaiting bounded permit queue}
- * would overflow, counting the tasks that were accepted but have not reached it yet. Tasks that first have to wait for the concurrency
- * limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly concurrently, and a
- * command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists {@code QueueFullException} turns
- * the check off. {@code submit} reports a full queue through its future instead. To queue a burst instead of rejecting it, set a
- * concurrency limit that is no greater than the number of permits plus the queue's bound.
+ * would overflow, counting the tasks that were accepted but have not reached that queue yet. Tasks that first have to wait for the
+ * concurrency limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly
+ * concurrently, and a command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists
+ * {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead. To queue a burst instead
+ * of rejecting it, set a concurrency limit that is no greater than the number of permits plus the queue's bound.
  *
  * <h3>Failures before a command starts</h3>
  *
- * <p>An accepted command runs in a cancelled context if it finds the permit queue full after all, for example because of other callers or a
- * shrinking pool, or if a key function, a cost function or a propagator throws. That exception is the context's cause, and goes to the
- * uncaught exception handler. The command then has no permits or tokens, and may lack the propagated state, so check for cancellation
- * before doing work that depends on them.
+ * <p>A command that {@code execute} has accepted runs in a cancelled context if it finds the permit queue full after all, for example
+ * because of other callers or a shrinking pool, or if a key function, a cost function or a propagator throws. The resulting exception is
+ * the context's cause, and goes to the uncaught exception handler. The command then has no permits or tokens, and may lack the propagated
+ * state, so check for cancellation before doing work that depends on them.
  *
  * <h3>Blocked submissions</h3>
  *

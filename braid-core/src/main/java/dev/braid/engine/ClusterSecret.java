@@ -124,9 +124,9 @@ public final class ClusterSecret {
     }
 
     /**
-     * Authenticates the member's side of the messages from {@link #signing}. Create one function for each member, and keep it. It passes
-     * only requests that were signed for it to {@code handler}, and logs rejected ones at most once a minute. It is thread-safe and blocks
-     * only if {@code handler} does.
+     * Authenticates the member's side of the messages from {@link #signing}. Create one function for each member, and keep it. The function
+     * passes a request to {@code handler} only if the request was signed for that member, and logs rejected requests at most once a minute.
+     * It is thread-safe and blocks only if {@code handler} does.
      *
      * @param handler must be idempotent, because requests may be repeated. Its responses are signed; its exceptions propagate unsigned
      */

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
  * deserialize because a class is missing or has a different version. The task fails after three unreadable results, or after three to six
- * lost members if it is the likely cause. Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
+ * member crashes that it probably caused. Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
  *
  * <h2>Cancellation</h2>
  *

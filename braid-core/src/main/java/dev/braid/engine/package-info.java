@@ -65,13 +65,13 @@
  * <h2 id="load-balancing">Load balancing</h2>
  *
  * <p>Members report how many tasks they have from all callers. For each task, the caller compares the member to which it has sent the least
- * work with a random one, and picks the less busy of the two. A suppressed exception in each failure identifies the member.
+ * work with a random one, and picks the less busy of the two. If a task fails, a suppressed exception identifies the member that ran it.
  *
  * <p>Slots may stay idle if tasks have {@linkplain dev.braid.engine.RemoteFanOut#withAffinity affinity} or avoid a failing member.
  *
  * <p>A retry prefers a member that has not run the task yet. It waits for a slot there about as long as another attempt and its backoff
- * would take, or indefinitely if it needs all its remaining attempts to reach those members. The same applies when a local task is retried
- * and makes a call with a single remote task.
+ * would take, or indefinitely if it needs all its remaining attempts for the members that it has not tried. The same applies when a local
+ * task is retried and makes a call with a single remote task.
  *
  * <p>Between attempts, a task lends its slot to another task, within the call's concurrency limit and window. Up to three tasks per slot
  * can wait this way. Slots are lent only while later attempts succeed, so backoff still slows the call down during an outage or overload.
@@ -82,8 +82,8 @@
  *
  * <p>A member that fails far more tasks than the others is taken out of rotation, and one warning is logged. Six consecutive exceptions are
  * enough if the other members have none; a {@code CancellationException} does not count. Each caller tracks this separately for each
- * function and remembers it between calls. The member then receives single tasks as probes until they succeed. The backoff between probes
- * grows to 30 seconds, or to twice the duration of a task. Probes are real tasks, so configure retries if no task may fail.
+ * function and remembers it between calls. A member that is out of rotation receives single tasks as probes until they succeed. The backoff
+ * between probes grows to 30 seconds, or to twice the duration of a task. Probes are real tasks, so configure retries if no task may fail.
  *
  * <p>The {@linkplain dev.braid.engine.RemoteFanOut#withAffinity owner of a key} and the last suitable member always keep their tasks,
  * including retries. If nearly all members are broken, none is taken out of rotation. When tasks fail everywhere, the first member to
@@ -102,9 +102,9 @@
  * member and the caller log stuck tasks.
  *
  * <p>When a call gives up on an unreachable member, it logs the unconfirmed tasks. By then the member has cancelled them and starts no
- * more, because its lease runs from the last response that the caller received. A task can still outlive the call if it ignores
- * cancellation or its process is paused. A task on a member that the engine no longer lists can also outlive the call, until the lease
- * expires. If a paused caller resumes after the lease has expired, it receives the finished results and restarts the other tasks.
+ * more, because its lease expires 10 seconds after the last response that the caller received. A task can still outlive the call if it
+ * ignores cancellation or its process is paused. A task on a member that the engine no longer lists can also outlive the call, until the
+ * lease expires. If a paused caller resumes after the lease has expired, it receives the finished results and restarts the other tasks.
  */
 @NullMarked
 package dev.braid.engine;

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Cancellation</h2>
  *
- * <p>While a task is in the driver, Braid defers its interrupt. It cancels a running statement, and the driver's {@link SQLException}
- * reaches the task. If the statement does not stop, Braid aborts the connection. A cancel request stops whatever the connection is running,
- * so concurrent tasks must not share a connection.
+ * <p>While a task is in the driver, Braid defers its interrupt. Braid cancels the running statement instead, and the driver's
+ * {@link SQLException} reaches the task. If the statement does not stop, Braid aborts the connection. A cancel request stops whatever the
+ * connection is running, so concurrent tasks must not share a connection.
  *
  * <p>A statement is cancelled only if Braid would have interrupted its thread: never in a {@linkplain Context#shielded() shield} or
  * {@linkplain dev.braid.FanOut#withoutInterrupts() without interrupts}. Outside tasks, use {@link Context#callInterruptibly} or
@@ -49,8 +49,9 @@ import org.jspecify.annotations.Nullable;
  * wrapper, as a JTA commit does. Braid cannot know about statements that a task never attempts, so <b>roll back if you leave a transaction
  * early</b>.
  *
- * <p>To write in a {@code finally} block, roll back first or use another connection. Finish that cleanup transaction with {@code commit()},
- * because {@code setAutoCommit(true)} may roll it back.
+ * <p>Statements in an already open transaction are rejected while the interrupt status is set. So to write in a {@code finally} block, roll
+ * back first or use another connection. Finish that cleanup transaction with {@code commit()}, because {@code setAutoCommit(true)} may roll
+ * it back.
  *
  * <h2>Database-specific risks</h2>
  *
@@ -98,8 +99,8 @@ public final class CancellableJdbc {
      *
      * <p>Wrapped objects are proxies that implement the public interfaces of the originals, so use {@link java.sql.Wrapper#unwrap} instead
      * of casting to a driver class. Calls on unwrapped objects, such as PostgreSQL's {@code COPY}, get an ordinary interrupt. So do LOB
-     * streams, ref cursors and {@code ResultSetMetaData} lookups. Code that needs the pool's own connection class, such as
-     * {@code HikariProxyConnection}, must call this method first.
+     * streams, ref cursors and {@code ResultSetMetaData} lookups. To cast a connection to the pool's own class, such as
+     * {@code HikariProxyConnection}, call this method first.
      */
     public static Connection unwrap(Connection connection) {
         return (Connection) JdbcProxy.unwrap(Objects.requireNonNull(connection, "connection"));
@@ -114,11 +115,12 @@ public final class CancellableJdbc {
     }
 
     /**
-     * Returns whether the calling task or block has been cancelled, and the open transaction of {@code connection} has neither written
-     * since the cancellation nor written in a shield. A framework can roll back such a transaction without losing a cleanup write. Every
-     * statement counts as a write, except for a query that reads tables and calls only common functions. Returns false if the connection
-     * is not wrapped, or if the transaction has used it in another thread or through {@link Connection#unwrap}, or has obtained a
-     * {@code Blob} or {@code Clob}, through which it could write.
+     * Returns whether the calling task or block has been cancelled, and a framework can roll back the open transaction of
+     * {@code connection} without losing a cleanup write. That is the case if the transaction has not written since the cancellation, and
+     * has not written in a shield. Every statement counts as a write, except for a query that reads tables and calls only common functions.
+     *
+     * <p>Returns false if a write could have gone unnoticed: the connection is not wrapped, the transaction has used it in another thread
+     * or through {@link Connection#unwrap}, or the transaction has obtained a {@code Blob} or {@code Clob}.
      */
     public static boolean hasAbandonedTransaction(Connection connection) {
         return JdbcProxy.hasAbandonedTransaction(Objects.requireNonNull(connection, "connection"));

@@ -78,8 +78,8 @@
  * <h2 id="connection-eviction">Connection eviction</h2>
  *
  * <p>A query or DML statement that is cancelled while it runs keeps its connection. Closing the connection rolls back a transaction that
- * the task started and left open, and restores auto-commit. It evicts the connection from its pool in these cases, where the session's
- * state is unknown:
+ * the task started and left open, and restores auto-commit. Closing also evicts the connection from its pool in these cases, where the
+ * session's state is unknown:
  *
  * <ul>
  *   <li>A statement that started after the interrupt failed or was rejected. It may have been meant to release a lock. A rejected query

@@ -54,11 +54,11 @@
  *
  * <h3>When a result counts as received</h3>
  *
- * <p>A function receives a result by returning another object for it, rejecting it or throwing. A function that passes the same object on
- * has not received the result, which keeps its first discard handler. Key functions, weight functions, comparators and the predicate of
- * {@code partition} do not count as receiving a result either. Sinks, collectors, listeners, {@link dev.braid.FanOut#handlingUnstarted}
- * actions and the function of {@code flatMap} always receive their arguments. Receiving a batch or an outcome means receiving the results
- * in it.
+ * <p>A function counts as having received a result if it returns a different object, rejects the result or throws. A function that passes
+ * the same object on has not received the result, which keeps its first discard handler. Key functions, weight functions, comparators and
+ * the predicate of {@code partition} do not count as receiving a result either. Sinks, collectors, listeners,
+ * {@link dev.braid.FanOut#handlingUnstarted} actions and the function of {@code flatMap} always receive their arguments. Receiving a batch
+ * or an outcome means receiving the results in it.
  *
  * <p>For example, {@code filter} does not discard the results that its predicate rejects, whereas {@code drop}, {@code distinct},
  * {@code sample} and {@code debounce} discard the results that they skip. {@code toList} and {@code first} deliver their results only if
@@ -76,7 +76,8 @@
  *
  * <p>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
  * {@link dev.braid.pipeline.Pipeline#under under}, or the handler of a stage outside the {@code flatMap}, {@code groupBy} or {@code using}
- * that it is nested in. Such an outer handler never gets strings, numbers or UUIDs, which may be another table's IDs. Finally,
+ * that it is nested in. An outer stage's handler never gets strings, numbers or UUIDs, which may be another table's IDs. The handler of
+ * {@code under} does get them, so do not give {@code under} an action that undoes a single stage's work. Finally,
  * {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same pipeline, and the stages nested in it.
  *
  * <h2 id="size-limits">Size limits</h2>

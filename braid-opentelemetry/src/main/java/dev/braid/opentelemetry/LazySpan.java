@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * solve this: it decides up front, and dropping a parent orphans its children. The SDK has neither tail sampling nor discardable spans.
  *
  * <p>So the first tasks and a sample of the rest get a span immediately. The others get a lazy span, which also starts if the task fails or
- * turns out to be slow. This does not work under the Java agent, which asks every span for its ID right away.
+ * turns out to be slow. Lazy spans do not work under the Java agent, which asks every span for its ID right away.
  */
 final class LazySpan implements Span {
 

@@ -20,7 +20,8 @@ final class SpanOutcome {
         switch (outcome) {
             case Outcome.Success<?> _ -> {}
             case Outcome.Failure<?>(var failure, _) -> recordFailure(run, span, failure);
-            case Outcome.Cancelled<?>(var cause, _, _) -> recordCancellation(run, SpanNames.TASK_CANCELLED, context, span, cause, epochNanos);
+            case Outcome.Cancelled<?>(var cause, _, _) ->
+                    recordCancellation(run, SpanNames.TASK_CANCELLED, context, span, cause, epochNanos);
         }
     }
 

@@ -10,9 +10,10 @@ import java.io.Serializable;
 /**
  * Propagates the caller's OpenTelemetry context to tasks, unless something else provides a more specific one.
  *
- * <p>A thread that is already in the caller's trace keeps its context. The Java agent stores gRPC's context in it, so replacing it would
- * undo the work of {@code IncomingGrpc}. The propagated context is also marked, so that a {@link CapturedContext} can replace it.
- * Otherwise, the spans in a traced pipeline would become children of the caller's span instead of the pipeline's.
+ * <p>A thread that is already in the caller's trace keeps its context. The Java agent stores gRPC's context inside that OpenTelemetry
+ * context, so replacing it would undo the work of {@code IncomingGrpc}. The propagated context is also marked, so that a
+ * {@link CapturedContext} can replace it. Otherwise, the spans in a traced pipeline would become children of the caller's span instead of
+ * the pipeline's.
  */
 final class TracePropagator implements Propagator {
 

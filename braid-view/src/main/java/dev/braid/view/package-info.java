@@ -36,7 +36,8 @@
  *
  * <p>A report consists of the viewer followed by JSON Lines in {@code <script type="application/x-ndjson">} elements. Because each report
  * embeds its own viewer, old reports keep working. Times are in microseconds, and timestamps are relative to the header's {@code at}. They
- * can be negative in a report built from several earlier runs.
+ * can be negative in a report built from several earlier runs. Tasks beyond the {@linkplain dev.braid.view.Report report's size limits} are
+ * merged into <em>blocks</em>.
  *
  * <table class="striped">
  * <caption>Records</caption>

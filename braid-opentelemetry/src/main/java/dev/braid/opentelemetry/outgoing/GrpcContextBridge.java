@@ -13,7 +13,9 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Gives one RPC a Braid context with its deadline and cancellation, and propagates the handler's gRPC context to tasks. */
+/**
+ * Creates a Braid context that has an RPC's deadline and is cancelled with the RPC. Also propagates the handler's gRPC context to tasks.
+ */
 final class GrpcContextBridge implements Propagator {
 
     private final io.grpc.Context rpc = io.grpc.Context.current();

@@ -50,7 +50,7 @@ final class GrpcContextMirror implements Snapshot {
 
     /**
      * The number of tasks that are using the mirror. A task increments the count before it checks whether the source is cancelled, and a
-     * cancelling thread reads the count after the source has been cancelled.
+     * cancelling thread reads the count after the source has been cancelled. At least one of them therefore sees the other's write.
      */
     private final AtomicInteger tasks = new AtomicInteger();
 

@@ -14,12 +14,13 @@ import io.grpc.ServerInterceptor;
  * <li>If the RPC is cancelled or its deadline passes, the handler's runs are cancelled and their tasks are not retried. The handler's own
  *     thread is not interrupted.
  * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. As with any propagator, the input's iterator,
- *     collectors and discard handlers may not see it. If an iterator makes gRPC calls, for example to fetch pages, enter gRPC's context
- *     in it yourself.
- * <li>Executor tasks, {@linkplain Context#detached() detached contexts} and {@linkplain Context#shielded() shields} see its keys, without
- *     the deadline or cancellation. So do tasks that the RPC's cancel and close handlers start. Tasks on a cluster see no keys.
+ *     collectors and discard handlers may not see it. If an iterator makes gRPC calls, for example to fetch pages, attach gRPC's context
+ *     inside the iterator yourself.
+ * <li>Executor tasks, {@linkplain Context#detached() detached contexts} and {@linkplain Context#shielded() shields} see the gRPC context's
+ *     keys, without the deadline or cancellation. So do tasks that the RPC's cancel and close handlers start. Tasks on a cluster see no
+ *     keys.
  * <li>Normal completion cancels neither the tasks that outlive the RPC nor their outgoing calls, but the deadline still applies to them.
- *     As in the handler itself, it does cancel an asynchronous call that a finished task has left running.
+ *     Completion does cancel an asynchronous call that a finished task has left running, as it would if the handler had made that call.
  * </ul>
  *
  * <p>At the deadline, expect either a {@link dev.braid.DeadlineExceededException} or a {@link dev.braid.CancelledException}, because the

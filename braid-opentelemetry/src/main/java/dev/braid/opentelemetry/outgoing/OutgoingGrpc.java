@@ -27,9 +27,10 @@ import java.util.function.Supplier;
  * the earlier of its own deadline and the context's. Cancelling the context cancels the call, even an asynchronous one. If the context is
  * already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
- * <p>A hedge, {@code race}, {@code firstSuccess} and {@code quorum} cancel the winner's context under some policies only, so rely on
- * neither behavior. If such a task returns a stream that must stay open, start the call inside {@code Context.detached().call(…)} and
- * return it immediately. Cancel the winner's stream yourself, and the others with {@link dev.braid.FanOut#handlingDiscarded}.
+ * <p>With a hedge, {@code race}, {@code firstSuccess} or {@code quorum}, the winner's context may or may not be cancelled, depending on the
+ * policy. Do not rely on either behavior. If such a task returns a stream that must stay open, start the call inside
+ * {@code Context.detached().call(…)} and return the stream immediately. Cancel the winner's stream yourself, and the others with
+ * {@link dev.braid.FanOut#handlingDiscarded}.
  *
  * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are then still left to gRPC's own context.
  *

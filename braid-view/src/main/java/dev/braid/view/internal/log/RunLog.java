@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Writes runs as the JSON lines that the HTML report and the live dashboard read. Users depend on this versioned format, which is
- * documented in {@link dev.braid.view.Report}.
+ * specified in the {@linkplain dev.braid.view##report-data-format documentation of the public package}.
  */
 public final class RunLog implements RunView {
 
