@@ -85,7 +85,7 @@ public final class Scenario {
 
     /** Runs {@code task} together with a sibling that fails or wins after {@link #trigger}. Returns the task's result, if it is returned. */
     public <R> List<R> call(FanOut policy, TaskCallable<R, Exception> task) throws Exception {
-        List<TaskCallable<@Nullable R, Exception>> tasks = List.of(task::call, () -> {
+        List<TaskCallable<@Nullable R, Exception>> tasks = List.of(task, () -> {
             runSibling();
             return null;
         });

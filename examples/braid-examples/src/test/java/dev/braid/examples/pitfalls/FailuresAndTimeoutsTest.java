@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailuresAndTimeoutsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"buffer", "merge", "generate"})
+    @ValueSource(strings = {"buffer", "merge", "generate", "parallel"})
     @InVirtualTime
     void a_shielded_sink_drains_the_buffer_after_the_deadline_unless_it_checks_for_cancellation(String stage) {
         Pipeline<Long> ids = buffered(stage).under(p -> p.withTimeout(ofMillis(500)));
@@ -190,6 +190,7 @@ class FailuresAndTimeoutsTest {
         return switch (stage) {
             case "buffer" -> Pipeline.range(0, 1_000).buffer(256);
             case "merge" -> Pipeline.range(0, 1_000).merge(Pipeline.empty());
+            case "parallel" -> Pipeline.range(0, 1_000).parallel(FanOut.limit(4).withWindow(200), id -> id);
             default -> Pipeline.generate(out -> {
                 for (long id = 0; id < 1_000; id++) {
                     out.emit(id);
