@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Observes an attempt and records its span. A first attempt that succeeds without being hedged gets no span, because that span would
- * duplicate the task span. This is known only when the attempt finishes, so any spans that a first attempt's function starts are children
- * of the task span.
+ * duplicate the task span. Whether a first attempt needs a span is known only when it finishes, so any spans started during that attempt
+ * are children of the task span.
  */
 final class AttemptSpan implements Observer.OfAttempt {
 
@@ -80,8 +80,8 @@ final class AttemptSpan implements Observer.OfAttempt {
     }
 
     /**
-     * Returns whether this attempt gets its own span, and if so charges that span to the run's budget. An attempt qualifies if its task has
-     * a span, and it either failed or is one of several attempts.
+     * Returns whether this attempt gets its own span, and if so charges that span to the run's budget. An attempt qualifies if it failed or
+     * is one of several attempts, provided that its task has a span.
      */
     private boolean tryReserveSpan(Outcome<?> outcome) {
         boolean differsFromTask = !isFirst() || task.isHedged() || outcome instanceof Outcome.Failure<?>;

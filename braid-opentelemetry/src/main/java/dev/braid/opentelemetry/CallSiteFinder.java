@@ -19,7 +19,7 @@ final class CallSiteFinder {
     /** The prefix of Braid's package names. It is computed at runtime, because shading may have relocated the packages. */
     private static final String PACKAGES = Observer.class.getPackageName() + ".";
 
-    /** The package prefix of the {@code braid} command-line tool, whose frames do not count as user code either. */
+    /** The package prefix of the {@code braid} command-line tool, whose frames do not count as user code. */
     private static final String COMMAND_PACKAGES = "dev.braid.cli.";
 
     private CallSiteFinder() {}

@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A captured OpenTelemetry context, which is made current on another thread unless that thread has its own. When it is sent to a cluster
- * member, it is serialized as a {@link SentTrace}.
+ * A captured OpenTelemetry context. It is made current on another thread unless that thread already has a context. When sent to a cluster
+ * member, this object is serialized as a {@link SentTrace}.
  */
 final class CapturedContext implements Propagator.Snapshot, Serializable {
 
@@ -52,7 +52,7 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
         return sent().hashCode();
     }
 
-    /** The serialized form of a context, which is sent to cluster members: the span's IDs and the baggage. */
+    /** The serialized form in which a context is sent to cluster members. It contains the span's IDs and the baggage. */
     record SentTrace(String trace, String span, byte flags, HashMap<String, String> state, HashMap<String, String> baggage)
             implements Propagator.Snapshot, Serializable {
 

@@ -3,7 +3,7 @@ package dev.braid.opentelemetry;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The {@code error.type} of failures, according to the semantic conventions. */
+/** Determines the {@code error.type} attribute of a failure, following the OpenTelemetry semantic conventions. */
 final class ErrorType {
 
     private ErrorType() {}

@@ -6,7 +6,7 @@ import io.opentelemetry.context.Context;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A failed attempt. Its span stays open until it is known whether the task has failed with the same exception. */
+/** A failed attempt. Its span stays open until Braid knows whether the task fails with the same exception. */
 record FailedAttempt(Span span, Context context, Throwable failure, long endedAt) {
 
     /** Records the failure and ends the span. {@code taskFailure} is the task's final exception, or null if the task has not failed. */

@@ -8,7 +8,8 @@ import io.opentelemetry.context.ContextKey;
  * Decides whether a failure is logged as a warning or as an error. The semantic conventions call for a warning if the exception is expected
  * to be handled. That expectation is part of the context, so it also applies to the runs that an optional task starts.
  *
- * <p>Waiting to see whether the outermost call fails would be exact, but would delay the log records of a long run until it finishes.
+ * <p>Waiting to see whether the outermost call fails would always give the right severity, but a long run could then emit no log records
+ * until it finished.
  */
 final class FailureSeverity {
 

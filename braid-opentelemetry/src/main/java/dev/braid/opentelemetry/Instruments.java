@@ -11,8 +11,8 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 
 /**
- * The metric instruments that all runs share. {@link Metrics} documents them, and the Micrometer module reports the same metrics. They use
- * the span attribute keys, plus the two keys declared here.
+ * The metric instruments that all runs share. {@link Metrics} documents them, and the Micrometer module reports the same metrics. The
+ * instruments use the span attribute keys, plus the two keys declared here.
  */
 record Instruments(
         DoubleHistogram taskDuration,

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A span that starts only when it is needed: when its ID is requested, for example by a child span. Until then it buffers attributes. If it
+ * A span that starts only when its ID is requested, for example by a child span. Until then it buffers attributes. If it
  * is closed before it has started, it delegates to its parent.
  *
  * <p>A million tasks must not create a million spans, because the SDK's batch processor drops whatever overflows its fixed-size queue.
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class LazySpan implements Span {
 
     /**
-     * Set while Braid makes a context current on this thread or restores the previous one. Micrometer's listener reads the span's IDs on
-     * each such switch to put them into the MDC, and that read must not start a lazy span.
+     * Set while Braid makes a context current on this thread or restores the previous one. On each such switch, Micrometer's listener reads
+     * the span's IDs for the MDC. That read must not start a lazy span.
      */
     private static final ThreadLocal<@Nullable Boolean> SWITCHING = new ThreadLocal<>();
 
@@ -48,8 +48,8 @@ final class LazySpan implements Span {
     }
 
     /**
-     * Returns whether a span can be stored in a context without being started. Under the Java agent it cannot, because the agent converts
-     * each span in a context to its own type and requests the span's ID.
+     * Returns whether a span can be stored in a context without being started. This is impossible under the Java agent, which converts each
+     * span in a context to the agent's span type and requests the span's ID.
      */
     static boolean staysLazyInContexts() {
         AtomicBoolean idRequested = new AtomicBoolean();
@@ -71,7 +71,7 @@ final class LazySpan implements Span {
         }
     }
 
-    /** Returns the IDs of any span without starting it. */
+    /** Returns the IDs of {@code span}, without starting it if it is a lazy span. */
     static SpanContext idsOf(Span span) {
         return span instanceof LazySpan lazy ? lazy.idsWithoutStarting() : span.getSpanContext();
     }
@@ -116,9 +116,9 @@ final class LazySpan implements Span {
     }
 
     /**
-     * Returns the underlying span, starting it if necessary. An unstarted span returns its parent instead after {@link #close()}, inside
-     * {@link #withoutStarting}, and while it is being started. The last case prevents recursion: span processors run during the start and
-     * may query the current span, which is this one.
+     * Returns the underlying span, starting it if necessary. If the span has not started, this method returns the parent instead in three
+     * cases: after {@link #close()}, inside {@link #withoutStarting}, and while the span is being started. The last case prevents
+     * recursion: span processors run during the start and may query the current span, which is this one.
      */
     private synchronized Span startedOrParent() {
         return span == null && (closed || starting || SWITCHING.get() != null) ? parent : getOrStart();

@@ -42,7 +42,7 @@ import java.util.function.Function;
  * <tr><td>{@code braid.task.retries}</td><td>counter</td><td>Retried attempts</td><td>{@code error.type}</td></tr>
  * <tr><td>{@code braid.task.hedges}</td><td>counter</td><td>Finished hedge attempts</td><td>{@code braid.hedge.won}</td></tr>
  * <tr><td>{@code braid.task.stuck}</td><td>counter</td><td>Cancelled tasks still running after the grace period</td><td></td></tr>
- * <tr><td>{@code braid.stage.failures}</td><td>counter</td><td>Elements that failed in a pipeline stage without stopping it</td>
+ * <tr><td>{@code braid.stage.failures}</td><td>counter</td><td>Failed elements that did not stop their pipeline stage</td>
  *     <td>{@code braid.stage.name}, {@code error.type}</td></tr>
  * <tr><td>{@code braid.run.duration}</td><td>histogram</td><td>Run duration</td><td>{@code braid.run.end}, {@code error.type}</td></tr>
  * <tr><td>{@code braid.run.active}</td><td>up-down counter</td><td>Runs in progress</td><td></td></tr>
@@ -64,8 +64,8 @@ import java.util.function.Function;
  *     {@code braid.task.waiting}, until the run finishes.
  * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link dev.braid.Rate} skips are not
  *     counted.
- * <li>The first run with a given name initializes its counters to zero. Error types are not known in advance, so Prometheus's
- *     {@code increase} misses the first retry or failed element of each type.
+ * <li>The counters for a run name are initialized to zero when the first such run starts. Error types are not known in advance, so
+ *     Prometheus's {@code increase} misses the first retry or failed element of each type.
  * </ul>
  */
 public final class Metrics implements Observer {
@@ -79,8 +79,8 @@ public final class Metrics implements Observer {
     }
 
     /**
-     * Returns an observer that records metrics with {@code openTelemetry}. Pass your SDK or the global instance, which the Java agent
-     * provides if it is attached.
+     * Returns an observer that records metrics with {@code openTelemetry}. Pass your SDK or the global instance. If the Java agent is
+     * attached, it provides the global instance.
      */
     public static Metrics of(OpenTelemetry openTelemetry) {
         return of(Objects.requireNonNull(openTelemetry, "openTelemetry").getMeterProvider());
@@ -96,7 +96,7 @@ public final class Metrics implements Observer {
      * calls, and the number of skipped and rejected attempts. Does not block.
      *
      * @param name the value of the {@code braid.permit.name} attribute; must be unique
-     * @return a handle that stops reporting when closed; it can be ignored if the permits are never discarded
+     * @return a handle that stops reporting when closed; you can ignore the handle if the permits are never discarded
      */
     public BatchCallback watch(String name, Permits permits) {
         Attributes attributes = Attributes.of(Instruments.PERMIT_NAME, Objects.requireNonNull(name, "name"));

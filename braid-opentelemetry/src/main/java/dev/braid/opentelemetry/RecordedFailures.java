@@ -10,8 +10,8 @@ import java.util.Objects;
 
 /**
  * Tracks the failures that have been recorded in a run and its nested runs, to avoid duplicates. A failure propagates from an attempt to
- * its task, then to the run, and then to the task that started the run. The first of these that has a span records it. A failure that was
- * logged as a warning is logged again as an error if it turns out not to be handled.
+ * its task, then to the run, and then to the task that started the run. The failure is recorded at the first of these levels that has a
+ * span. A failure that was logged as a warning is logged again as an error if it turns out not to be handled.
  */
 final class RecordedFailures {
 
@@ -34,7 +34,10 @@ final class RecordedFailures {
         return context.get(KEY) != null;
     }
 
-    /** Returns {@code caller} with a new {@code RecordedFailures} added, unless it already has one. Nested runs thus share an instance. */
+    /**
+     * Adds a new {@code RecordedFailures} to {@code caller}, unless that context already contains one, and returns the resulting context.
+     * Nested runs therefore share an instance.
+     */
     static Context addToContext(Context caller) {
         return caller.get(KEY) == null ? caller.with(KEY, new RecordedFailures()) : caller;
     }
@@ -61,7 +64,7 @@ final class RecordedFailures {
 
     /**
      * Returns whether two exceptions represent the same failure. Deadline exceptions are compared by message, because a run that misses its
-     * deadline throws a different instance from the one that it was cancelled with.
+     * deadline is cancelled with one instance but throws another.
      */
     private static boolean isSame(Throwable one, Throwable other) {
         return one == other

@@ -151,8 +151,8 @@ final class RunMetrics implements OfRun {
         private int lastSucceeded;
 
         /**
-         * The attributes to record if the task exhausted its retries and returned a rejected result. Only the task's thread uses this
-         * field.
+         * The attributes to record if the task exhausted its retries and returned a result that the retry policy rejected. Only the task's
+         * thread uses this field.
          */
         private @Nullable Attributes exhausted;
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
 /** Observes a run and records its span. */
 final class RunSpan implements Observer.OfRun {
 
-    /** How many failed elements of each stage get a log record. */
+    /** The maximum number of failed elements that are logged for each stage. */
     private static final int LOGGED_PER_STAGE = 10;
 
     private final Tracing tracing;
@@ -64,7 +64,8 @@ final class RunSpan implements Observer.OfRun {
     /** Starts a run's span as a child of the span in {@code caller}, and returns the run's observer. */
     static Observer.OfRun start(Tracing tracing, Run run, Context caller, Function<Throwable, String> errorTypes) {
         RunSpan started = new RunSpan(tracing, run, caller, errorTypes);
-        // If the run is not sampled, its tasks still run in its context, so that their spans and outgoing calls are not sampled either.
+        // Even if the run is not sampled, tasks execute in the run's context, so that their spans and outgoing calls are not sampled
+        // either.
         return started.span.isRecording() ? started : started.tasksWithoutSpans;
     }
 
@@ -164,7 +165,7 @@ final class RunSpan implements Observer.OfRun {
     }
 
     private Severity severity(Summary summary) {
-        // If the deadline has cancelled the calling task too, only the enclosing run knows whether that is an error.
+        // If the deadline has also cancelled the calling task, only the enclosing run knows whether the missed deadline is an error.
         boolean inherited = nested && summary.end() == Observer.End.DEADLINE_EXCEEDED && dev.braid.Context.current().isCancelled();
         return partial || inherited ? Severity.WARN : FailureSeverity.in(context);
     }

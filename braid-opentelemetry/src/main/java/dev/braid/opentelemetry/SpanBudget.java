@@ -21,7 +21,7 @@ final class SpanBudget {
     /** The slowest tasks that have no span, with the fastest of them at the head of the queue. Guarded by its own monitor. */
     private final PriorityQueue<TaskSpan> slowest = new PriorityQueue<>(Comparator.comparingLong(TaskSpan::elapsedNanos));
 
-    /** A task must take longer than this, in nanoseconds, to be among the slowest. Written under the lock, read without it. */
+    /** The duration, in nanoseconds, that a task must exceed to be among the slowest. Written under the lock, read without it. */
     private volatile long slowThreshold = -1;
 
     SpanBudget(int first) {

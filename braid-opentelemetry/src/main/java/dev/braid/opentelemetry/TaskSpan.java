@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Observes a task and records its span, if it gets one. */
+/** Observes a task and records the task's span, if any. */
 final class TaskSpan implements Observer.OfTask {
 
     private final RunSpan run;
@@ -32,14 +32,14 @@ final class TaskSpan implements Observer.OfTask {
 
     /**
      * Failed attempts whose spans are still open. Up to two concurrent attempts add to this list while synchronized on this object. The
-     * task's thread reads the list after it has joined them.
+     * task's thread reads the list after joining those attempts.
      */
     private @Nullable List<FailedAttempt> failedAttempts;
 
     /** Whether the task was hedged. Written by the hedge's thread, which is joined before the task finishes. */
     private volatile boolean hedged;
 
-    /** Set by the task's thread if the task returns a rejected result. */
+    /** Set by the task's thread if the task returns a result that the retry policy rejected. */
     private @Nullable RetriesExhaustedException exhaustion;
 
     // These fields are set when the task finishes. The outcome is kept only if the task has no span yet and may still get one.
@@ -101,7 +101,7 @@ final class TaskSpan implements Observer.OfTask {
         hedged = true;
     }
 
-    /** Keeps the span of a failed attempt open until it is known whether another attempt follows. */
+    /** Keeps the span of a failed attempt open until Braid knows whether another attempt will follow. */
     synchronized void attemptFailed(FailedAttempt attempt) {
         if (failedAttempts == null) {
             failedAttempts = new ArrayList<>(2);

@@ -8,12 +8,13 @@ import io.opentelemetry.context.ContextKey;
 import java.io.Serializable;
 
 /**
- * Propagates the caller's OpenTelemetry context to tasks, unless something else provides a more specific one.
+ * Propagates the caller's OpenTelemetry context to tasks, unless a task already has a more specific context.
  *
- * <p>A thread that is already in the caller's trace keeps its context. The Java agent stores gRPC's context inside that OpenTelemetry
- * context, so replacing it would undo the work of {@code IncomingGrpc}. The propagated context is also marked, so that a
- * {@link CapturedContext} can replace it. Otherwise, the spans in a traced pipeline would become children of the caller's span instead of
- * the pipeline's.
+ * <p>A thread that is already in the caller's trace keeps its context. The Java agent stores gRPC's context inside the OpenTelemetry
+ * context, so replacing the OpenTelemetry context would undo the work of {@code IncomingGrpc}.
+ *
+ * <p>The propagated context carries a marker that allows a {@link CapturedContext} to replace it. Without the marker, the spans in a traced
+ * pipeline would become children of the caller's span instead of the pipeline's span.
  */
 final class TracePropagator implements Propagator {
 

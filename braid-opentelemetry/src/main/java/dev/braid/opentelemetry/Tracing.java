@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * }</pre>
  *
  * <p>Tasks run in the caller's {@link Context}, including its baggage. The caller is the thread that invokes the fan-out method or the
- * pipeline's sink. For a {@link dev.braid.FanOut} stream, it is the thread that first reads from the stream, unless that stream is
+ * pipeline's sink. For a {@link dev.braid.FanOut} stream, the caller is the thread that first reads from the stream, unless that stream is
  * the input of another run.
  *
  * <p>Instances are immutable and can be shared by any number of policies.
@@ -36,20 +36,20 @@ import java.util.function.LongSupplier;
  *
  * <p>The first <i>n</i> tasks of a run each get a span (see {@link #withTaskSpans}). After that, spans are created only for:
  * <ul>
- * <li>tasks that need one because they start a child span, propagate the trace, or record a measurement with exemplars;
+ * <li>tasks that need a span because they start a child span, propagate the trace, or record a measurement with exemplars;
  * <li>up to <i>n</i>/2 failed tasks, and the 20 slowest tasks;
- * <li>a sample that grows logarithmically with the number of tasks (32 each time that number doubles).
+ * <li>a sample that grows logarithmically with the number of tasks (32 more tasks each time that number doubles).
  * </ul>
  * A run also has up to <i>n</i>/5 attempt spans, all within tasks that have a span. With the default settings, a million tasks
- * produce about 1,340 spans, or at most 2,040 if many fail and are retried. This fits in the 2,048-span queue of the SDK's batch
- * processor, apart from spans created on demand. The counts on the run span always cover all tasks.
+ * produce about 1,340 spans, or at most 2,040 if many fail and are retried. That total, which excludes spans created on demand, fits in the
+ * 2,048-span queue of the SDK's batch processor. The counts on the run span always cover all tasks.
  *
  * <h2>Failures and cancellation</h2>
  *
  * <p>A failed span has status ERROR and an {@code error.type}, as does a task that {@linkplain dev.braid.Observer.OfTask#exhausted
  * exhausted its retries}. If a task succeeds on a retry, only the earlier attempts that threw are marked as failed. A run is marked as
- * failed if a failure or its deadline stopped it, or if its collector's finisher or closing its input threw. Cancellation is not an error,
- * and is recorded as an attribute and an event.
+ * failed if it was stopped by a failure or by its deadline. The same applies if the collector's finisher throws, or if closing the input
+ * fails. Cancellation is not an error, and is recorded as an attribute and an event.
  *
  * <p>Each exception is recorded once, for the innermost span that failed with it. Because the semantic conventions have deprecated span
  * events, exceptions and events are emitted as log records in the span's context. <b>An SDK that exports only traces therefore shows no
@@ -94,8 +94,8 @@ public final class Tracing implements Observer {
     }
 
     /**
-     * Returns an observer that creates spans with {@code openTelemetry}. Pass your SDK or the global instance, which the Java agent
-     * provides if it is attached.
+     * Returns an observer that creates spans with {@code openTelemetry}. Pass your SDK or the global instance. If the Java agent is
+     * attached, it provides the global instance.
      */
     public static Tracing of(OpenTelemetry openTelemetry) {
         return of(openTelemetry, ExceptionSignal.ofEnvironment(), System::nanoTime);
@@ -164,7 +164,7 @@ public final class Tracing implements Observer {
 
     /**
      * Captures the caller's trace context. The snapshot has no effect on a thread that has its own context, such as a task span. On a
-     * cluster member, it becomes the remote parent of any spans that the task starts.
+     * cluster member, the captured span becomes the remote parent of any spans that the task starts.
      */
     @Override
     public Propagator.Snapshot capture() {

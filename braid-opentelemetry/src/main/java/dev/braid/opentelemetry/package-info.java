@@ -14,7 +14,7 @@
  * <tr><td>{@code braid.run.tasks}</td><td>Run</td><td>Number of tasks, if known</td></tr>
  * <tr><td>{@code braid.run.tasks.succeeded}, {@code .failed}, {@code .cancelled}, {@code .not_started}</td><td>Run</td><td>Task counts,
  *     including tasks without spans</td></tr>
- * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the succeeded tasks returned a result that
+ * <tr><td>{@code braid.run.tasks.exhausted}</td><td>Run</td><td>How many of the successful tasks returned a result that
  *     {@code onResult} {@linkplain dev.braid.Observer.OfTask#exhausted tested and rejected}, if any</td></tr>
  * <tr><td>{@code braid.stage.failures.NAME}</td><td>Pipeline</td><td>Number of failed elements in the stage {@code NAME}</td></tr>
  * <tr><td>{@code braid.run.tasks.traced}</td><td>Run</td><td>Number of tasks with spans</td></tr>
@@ -39,10 +39,10 @@
  * children of the run span.
  *
  * <p>Spans started by a {@linkplain dev.braid.FanOut#on remote task} belong to the caller's trace. Their parent is the task span, or the
- * run span if the task does not have one yet.
+ * run span if the task has no span yet.
  *
  * <p>Pipeline stages are children of the caller's span. If the pipeline runs {@code under} a traced policy, they are children of the task
- * span that represents the whole pipeline. The exception is a stage that another stage starts, such as one upstream of a buffer: its span
+ * span that represents the whole pipeline. The exception is a stage started by another stage, for example upstream of a buffer. Its span
  * is a sibling of that task span.
  *
  * <h2 id="log-records">Log records</h2>
@@ -50,13 +50,13 @@
  * <table class="striped">
  * <caption>Log records</caption>
  * <tr><th>Log record</th><th>Level</th><th>Emitted when</th></tr>
- * <tr><td>{@code braid.task.exception}</td><td>ERROR, or WARN if handled</td><td>A task fails. The record belongs to its last attempt
- *     span, if any. A task that returns a rejected result logs a WARN.</td></tr>
+ * <tr><td>{@code braid.task.exception}</td><td>ERROR, or WARN if handled</td><td>A task fails. The record belongs to the last attempt span,
+ * if any. A task that returns a rejected result logs a WARN.</td></tr>
  * <tr><td>{@code braid.stage.exception}</td><td>WARN</td><td>A pipeline element fails, and the stage ({@code braid.stage.name})
  *     continues. Only the first 10 per stage are logged.</td></tr>
  * <tr><td>{@code braid.attempt.exception}</td><td>WARN</td><td>An attempt fails, but another follows or succeeds.</td></tr>
  * <tr><td>{@code braid.run.exception}</td><td>ERROR, or WARN if handled</td><td>A run fails with an exception that no task logged at this
- *     level, such as from a deadline or scope body.</td></tr>
+ *     level, such as a deadline or scope body exception.</td></tr>
  * <tr><td>{@code braid.task.cancelled}, {@code braid.run.cancelled}</td><td>DEBUG</td><td>A task or run is cancelled
  *     ({@code braid.cause.type}, {@code braid.cause.message}).</td></tr>
  * <tr><td>{@code braid.task.stuck}</td><td>WARN</td><td>A cancelled task outlasts the grace period ({@code braid.task.late},

@@ -26,7 +26,7 @@ class ErrorTypesTest {
     }
 
     @Test
-    void the_error_type_is_the_canonical_class_name_or_else_the_binary_name() {
+    void the_error_type_is_the_canonical_class_name_with_the_binary_name_as_a_fallback() {
         Exception anonymous = new IOException("no route") {
             private static final long serialVersionUID = 1;
         };

@@ -31,7 +31,7 @@ class IdsInMdcTest {
     }
 
     @Test
-    void the_MDC_of_a_task_contains_its_span_ids_and_the_callers_MDC_is_unchanged() throws Exception {
+    void a_tasks_MDC_contains_the_ids_of_the_task_span_and_the_callers_MDC_is_unchanged() throws Exception {
         MDC.put("trace_id", "the caller's");
         FanOut policy = FanOut.limit(1).withObserver(tracing);
 

@@ -141,7 +141,7 @@ class MetricsTest extends MetricsSpec {
     }
 
     @Test
-    void the_SDK_reports_the_exact_values_for_the_workload() throws Exception {
+    void the_SDK_reports_the_expected_metric_values_for_a_known_workload() throws Exception {
         var sdk = afterWorkload(new SdkMetricsFixture());
 
         var failed = Attributes.of(RUN_NAME, "fail-fast", OUTCOME, "failure", ERROR_TYPE, "java.io.IOException");
@@ -244,7 +244,7 @@ class MetricsTest extends MetricsSpec {
                 .satisfies(outcomes -> assertThat(outcomes.get(1)).isEqualTo(new Outcome.Success<>("two")));
     }
 
-    /** Returns an object whose builders work, and whose instruments throw. */
+    /** Returns a proxy whose builder methods succeed, but whose instruments throw when they record a value. */
     private static <T> T broken(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getReturnType() == void.class) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Runs the code in tracing.md, metrics.md and troubleshooting.md in docs/observability. All telemetry stays in memory. */
+/** Runs the examples from tracing.md, metrics.md and troubleshooting.md in docs/observability. All telemetry stays in memory. */
 class ObservabilityExamplesTest {
 
     /** Static, because {@link Traced#CRAWL} keeps its first exporter if the test is repeated. */

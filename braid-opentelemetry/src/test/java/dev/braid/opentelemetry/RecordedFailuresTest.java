@@ -138,7 +138,7 @@ class RecordedFailuresTest {
     }
 
     @Test
-    void an_exception_is_recorded_again_in_another_run() {
+    void an_exception_thrown_in_two_separate_runs_is_recorded_twice() {
         var full = new IOException("disk full");
 
         for (int i = 0; i < 2; i++) {

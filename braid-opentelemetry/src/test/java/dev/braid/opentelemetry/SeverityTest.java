@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a failure is a warning if its call handles it, and an error if the call throws it. */
+/** Tests that a failure is logged as a warning if the Braid call handles it, and as an error if the call throws it. */
 class SeverityTest {
 
     @RegisterExtension

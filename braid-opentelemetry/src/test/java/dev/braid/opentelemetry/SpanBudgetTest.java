@@ -11,7 +11,7 @@ class SpanBudgetTest {
     private final SpanBudget budget = new SpanBudget(100);
 
     @Test
-    void the_first_tasks_by_index_get_spans_regardless_of_their_start_order() {
+    void the_tasks_with_the_lowest_indices_get_spans_regardless_of_start_order() {
         List<Integer> withSpan = IntStream.range(0, 500).map(late -> 499 - late).filter(budget::hasSpan).boxed().toList();
 
         assertThat(withSpan).containsAll(IntStream.range(0, 100).boxed().toList());

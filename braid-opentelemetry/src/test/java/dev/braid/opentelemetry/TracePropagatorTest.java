@@ -79,7 +79,7 @@ class TracePropagatorTest {
     }
 
     @Test
-    void P11_another_trace_on_the_thread_is_replaced_and_then_restored() {
+    void P11_a_snapshot_replaces_an_unrelated_trace_on_the_thread_and_restores_that_trace_afterward() {
         Span caller = TRACER.spanBuilder("caller").startSpan();
         Span other = TRACER.spanBuilder("other").startSpan();
         Propagator.Snapshot snapshot;

@@ -131,7 +131,7 @@ class TracedPipelinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "buffer", "batch", "merge", "balance"})
-    void under_a_traced_policy_spans_have_the_same_parents_with_forEachOnCaller_as_with_forEach(String shape) throws Exception {
+    void forEachOnCaller_and_forEach_produce_the_same_span_tree_under_a_traced_policy(String shape) throws Exception {
         Set<String> expected = edgesOf(() -> pipeline(shape).under(whole).forEach(_ -> store()));
 
         Set<String> edges = edgesOf(() -> pipeline(shape).under(whole).forEachOnCaller(_ -> store()));

@@ -164,7 +164,7 @@ class TracingTest {
     }
 
     @Test
-    void forks_streams_and_pipelines_are_traced_alike() throws Exception {
+    void spans_created_in_forks_streams_and_pipeline_stages_are_children_of_task_spans() throws Exception {
         crawl.<Integer, RuntimeException>scope(scope -> {
             scope.forkRun(() -> trace(tracer, "in a fork"));
             return 0;
@@ -222,7 +222,7 @@ class TracingTest {
     // Attributes
 
     @Test
-    void the_span_of_a_run_has_its_call_site_its_limit_and_the_outcomes_of_its_tasks() throws Exception {
+    void the_span_of_a_run_records_the_call_site_the_concurrency_limit_and_the_task_outcomes() throws Exception {
         FanOut.limit(8).withName("crawl").withObserver(tracing).outcomes(numbers(5), task -> {
             if (task == 3) {
                 throw new IOException("no");
@@ -428,7 +428,7 @@ class TracingTest {
     // The number of spans
 
     @Test
-    void a_long_run_has_few_spans_and_counts_all_its_tasks() throws Exception {
+    void a_long_run_creates_few_spans_but_the_run_span_counts_every_task() throws Exception {
         FanOut policy = FanOut.limit(2).withName("crawl").withObserver(tracing.withTaskSpans(100));
         int slow = 15_000;
 
@@ -476,7 +476,7 @@ class TracingTest {
     }
 
     @Test
-    void attributes_set_by_a_function_are_kept_if_its_span_is_created_lazily() throws Exception {
+    void attributes_set_by_a_task_are_kept_if_the_task_span_is_created_lazily() throws Exception {
         FanOut policy = FanOut.limit(1).withName("crawl").withObserver(tracing.withTaskSpans(0));
 
         policy.outcomes(numbers(100), task -> {

@@ -36,7 +36,8 @@ public final class BraidAssertions {
      * Runs {@code block} on the calling thread, in real time, and asserts that it leaks no Braid threads or timers. Threads that are about
      * to exit get a few seconds to do so. {@link VirtualTime#run} performs this check automatically.
      *
-     * @throws AssertionError if a thread or timer leaked; if the block also threw, this error is added to its exception as suppressed
+     * @throws AssertionError if a thread or timer leaked; if the block also threw, this error is attached to the block's exception as a
+     *     suppressed exception
      * @throws IllegalStateException if called inside a task or {@link Context#call}, where new threads cannot be tracked
      * @throws X if the block throws it; the exception is not wrapped
      */
@@ -66,7 +67,10 @@ public final class BraidAssertions {
                 : Optional.of(new AssertionError("the block finished, but leaked the following:\n" + leaks));
     }
 
-    /** Throws if the caller is already inside a context. Such a context keeps its own host, so {@code host} could not track its threads. */
+    /**
+     * Throws if the caller is already inside a context. Such a context keeps its own host, so {@code host} could not track the threads
+     * started in that context.
+     */
     private static void requireWatched(LeakTrackingHost host) {
         var _ = Context.shielded().withTimeout(Duration.ofDays(1)); // computing a deadline reads the clock of the host in use
         if (!host.isClockRead()) {

@@ -25,20 +25,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>Each task starts after the previous one finishes, regardless of the concurrency limit. A stream's tasks run as the stream is read, up
- *     to one window ahead. A scope's forks and parts run when its block waits for one of them or exits. An
+ *     to one window ahead. A scope's forks and parts run when the scope's block exits or waits for one of them. An
  *     {@linkplain dev.braid.FanOut#executor() executor} created inside the block runs each task during submission. A base context that was
  *     created outside the block is ignored.
  * <li>Tasks cannot wait for each other, for example on a latch or a channel. If a task blocks for ten seconds while others have yet to
- *     start, it is interrupted, and the block fails with an {@link AssertionError} that shows where the task was waiting. If a timeout or
- *     deadline is set, the task waits until that expires instead. A pipeline whose stages need their own threads fails in the same way,
- *     unless all elements fit in its buffers. Use {@link VirtualTime} to test such code.
+ *     start, the task is interrupted, and the block fails with an {@link AssertionError} that shows where the task was waiting. If a
+ *     timeout or deadline is set, the task instead waits until the time is up. A pipeline whose stages need their own threads fails in the
+ *     same way, unless all elements fit in its buffers. Use {@link VirtualTime} to test such code.
  * <li>A hedged attempt starts only after the original attempt has failed, if at all.
  * <li>Locks and thread-locals cannot distinguish tasks from each other or from the caller.
  * <li>Interrupting the caller interrupts the running task, which then fails.
  * </ul>
  *
  * <p>Deadlines, timeouts and cancellation interrupt the running task as usual. They use real time unless the block runs in
- * {@link VirtualTime}. The thread takes the name of the task it is running, and its name and interrupt status are restored afterward.
+ * {@link VirtualTime}. The thread takes the name of the running task. The thread's original name and interrupt status are restored
+ * afterward.
  */
 public final class CallerThread {
 

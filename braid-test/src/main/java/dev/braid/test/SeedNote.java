@@ -14,7 +14,7 @@ final class SeedNote extends RuntimeException {
     }
 
     /**
-     * Adds the note to {@code failure}, or logs it if {@code failure} does not accept suppressed exceptions.
+     * Adds the note to {@code failure}, or logs the note if {@code failure} does not accept suppressed exceptions.
      *
      * @param timedWait the name and location of a thread that waited in real time, if any
      */

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-process cluster whose members a test can kill, hang and restart. Functions, elements and results are serialized as on a real
+ * An in-process cluster that lets a test kill, hang and restart members. Functions, elements and results are serialized as on a real
  * cluster, so tests catch serialization errors. In {@link VirtualTime}, failure detection takes no real time.
  *
  * <pre>{@code
@@ -99,7 +99,7 @@ public final class TestCluster extends Engine {
     // Member lifecycle and fault injection
 
     /**
-     * Starts a member, using this caller's secret if it has one.
+     * Starts a member, using this caller's secret, if any.
      *
      * @throws IllegalArgumentException if a member with that name already exists
      */
@@ -130,7 +130,7 @@ public final class TestCluster extends Engine {
 
     /**
      * Shuts a member down gracefully. The member stops accepting tasks, and leaves the cluster when its running tasks finish or
-     * {@code timeout} expires. Blocks until it has left.
+     * {@code timeout} expires. Blocks until the member has left.
      *
      * @throws InterruptedException if the calling thread is interrupted
      */
@@ -153,7 +153,7 @@ public final class TestCluster extends Engine {
 
     /**
      * Simulates a network partition between this caller and a member. Messages between them are dropped, and the member disappears from
-     * this caller's member list after 5 seconds. Other callers can still reach it.
+     * this caller's member list after 5 seconds. Other callers can still reach the member.
      */
     public synchronized void cut(String name) {
         require(name, "cut");

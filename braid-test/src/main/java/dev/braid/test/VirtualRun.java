@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs one block in virtual time on a new host, and checks that it leaks no threads or timers. */
 final class VirtualRun<R extends @Nullable Object, X extends Exception> {
 
-    /** The number of thread switches after which a run is assumed never to finish. Reaching it takes a few seconds. */
+    /** The number of thread switches after which a run is assumed never to finish. Reaching this limit takes a few seconds. */
     private static final long MAX_STEPS = 20_000_000;
 
     private final long seed;

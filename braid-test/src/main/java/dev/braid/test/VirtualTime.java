@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * reports the seed. To reproduce the failure, pass that seed to {@link #withSeed}, or set the {@code braid.seed} system property, which
  * applies to every run without an explicit seed. By default, each run gets a new seed.
  *
- * <p>For repeatable builds, set the {@code braid.seed.base} system property to any number. All seeds are then derived from it, and
+ * <p>For repeatable builds, set the {@code braid.seed.base} system property to any number. All seeds are then derived from that number, and
  * {@link #explore} still runs all its schedules. Every call to {@link #run} then uses the same seed, so use {@link #explore} instead of a
  * loop.
  *
@@ -52,14 +52,14 @@ import org.jspecify.annotations.Nullable;
  *     due sooner in virtual time, so wait without a timeout instead. The seed does not control when the thread resumes, so the run may not
  *     be reproducible, and the suppressed exception warns about this.
  * <li>{@link java.util.concurrent.locks.Lock} and related classes are deterministic when used without timeouts, but a contended
- *     {@code synchronized} block may not be. If its owner sleeps, the run also pauses for a second of real time.
+ *     {@code synchronized} block may not be. If the monitor's owner sleeps, the run also pauses for a second of real time.
  * <li>An executor or a context that was created outside the block, as in a field or {@code @BeforeEach}, keeps the real clock, so waiting
  *     for it looks like a deadlock. If such a context is a policy's base context, it is ignored. Create executors and contexts inside the
- *     block, and do not keep them in a static field, because their timers never fire after the block.
+ *     block, and do not keep them in a static field, because their timers never fire after the block finishes.
  * <li>{@link System#nanoTime} and {@link Instant#now()} return real time. Use {@link #elapsed()}, {@link #now()} or {@link #clock()} to
  *     read virtual time.
- * <li>Waiting for a socket, a process or a thread started by other code looks like a deadlock. If a timer is pending, the clock jumps to it
- *     instead, so a timeout can expire even though the response is about to arrive.
+ * <li>Waiting for a socket, a process or a thread started by other code looks like a deadlock. If a timer is pending, the clock jumps to
+ *     that timer instead, so a timeout can expire even though the response is about to arrive.
  * <li>A task that computes or spins forever starves all other threads and hangs the run. Use {@link #spend} to simulate CPU-bound work.
  * </ul>
  *
@@ -163,7 +163,7 @@ public final class VirtualTime {
                 + " VirtualTime.threads() within that block"));
     }
 
-    /** Returns the host of the calling thread if it is in virtual time. */
+    /** Returns the calling thread's host, or empty if the thread is not running in virtual time. */
     static Optional<VirtualTimeHost> currentHost() {
         Host host = Host.CURRENT.orElse(SystemHost.INSTANCE);
         while (host instanceof ForwardingHost forwarding) {

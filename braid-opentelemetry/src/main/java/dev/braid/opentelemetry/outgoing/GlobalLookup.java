@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 
 /**
- * Provides {@code GlobalOpenTelemetry.getOrNoop()}, which was added in 1.57, on older versions too.
+ * Calls {@code GlobalOpenTelemetry.getOrNoop()}, or emulates that method on OpenTelemetry versions before 1.57.
  *
  * <p>{@code GlobalOpenTelemetry.get()} is no substitute: it installs a no-op instance, and the application then fails to register its SDK.
  */

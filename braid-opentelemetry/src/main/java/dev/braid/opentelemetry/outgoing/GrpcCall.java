@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC client call that is cancelled when the Braid context in which it was made is cancelled. */
+/** A gRPC client call that is bound to the caller's Braid context. Cancelling that context cancels the call. */
 final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
     private static final Context.Registration ENDED = () -> false;
@@ -22,7 +22,7 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
     // call closes first, start() finds ENDED and removes the registration itself.
     private final AtomicReference<Context.@Nullable Registration> registration = new AtomicReference<>();
 
-    /** Set before this class cancels the call, by the thread that cancels the context. After that, messages are dropped. */
+    /** The thread that cancels the context sets this flag just before it cancels the call. Any later messages are dropped. */
     private volatile boolean cancelled;
 
     GrpcCall(ClientCall<Q, A> call, Context context, Consumer<Metadata> injectTrace) {

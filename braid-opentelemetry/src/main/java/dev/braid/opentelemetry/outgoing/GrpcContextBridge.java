@@ -79,8 +79,8 @@ final class GrpcContextBridge implements Propagator {
     }
 
     /**
-     * Passes the RPC's cancellation or completion on to Braid and the mirrors. Only the first caller proceeds. A second thread could cancel
-     * a mirror before Braid has cancelled all tasks, and the remaining tasks would then count as failed.
+     * Notifies Braid and the mirrors that the RPC was cancelled or has completed. Only the first call has any effect. Otherwise, a second
+     * thread could cancel a mirror before Braid had cancelled all tasks, and the remaining tasks would count as failed.
      */
     private void onRpcFinished() {
         if (finished.getAndSet(true)) {

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC context of a run's tasks. It has the keys and the deadline of the handler's context, the <em>source</em>, but this class decides
- * when it is cancelled. Giving tasks the source itself would cause two problems:
+ * The gRPC context of a run's tasks. This <em>mirror</em> has the keys and the deadline of the handler's context, the <em>source</em>, but
+ * this class decides when the mirror is cancelled. Giving tasks the source itself would cause two problems:
  *
  * <ul>
  * <li>gRPC marks a context as cancelled before it calls the listeners. In between, a task's outgoing calls would fail and be retried. So
@@ -24,18 +24,20 @@ import org.jspecify.annotations.Nullable;
  *     RPC. So the mirror is cancelled only once the running tasks have finished, and tasks that start later get only the keys.
  * </ul>
  *
- * <p>The handler keeps the source, because it may rely on that cancellation to stop the very tasks that the mirror waits for.
+ * <p>The handler keeps the source, because handler code may rely on the source's cancellation to stop the running tasks. The mirror would
+ * be cancelled only after those tasks had finished.
  */
 final class GrpcContextMirror implements Snapshot {
 
     /** A scheduler that discards its tasks. gRPC requires a scheduler to set a deadline, but the source context already has a timer. */
     private static final ScheduledExecutorService NO_TIMER = discardingScheduler();
 
-    /** Lets a context that is derived from a mirror find that mirror, and keeps the mirror reachable. */
+    /** The key under which a mirror is stored. It lets derived contexts find the mirror, and keeps the mirror reachable. */
     private static final Context.Key<@Nullable GrpcContextMirror> OWNER = Context.key("braid-mirror");
 
     /**
-     * Marks a context that {@link #keysOf} has detached. The value refers to the detached context itself, and its descendants inherit it.
+     * Marks a context that {@link #keysOf} has detached. The value refers to the detached context itself. Descendant contexts inherit the
+     * value.
      */
     private static final Context.Key<AtomicReference<Context>> DETACHED = Context.key("braid-detached");
 
@@ -50,7 +52,8 @@ final class GrpcContextMirror implements Snapshot {
 
     /**
      * The number of tasks that are using the mirror. A task increments the count before it checks whether the source is cancelled, and a
-     * cancelling thread reads the count after the source has been cancelled. At least one of them therefore sees the other's write.
+     * cancelling thread reads the count after the source has been cancelled. At least one of the two threads therefore sees the other's
+     * write.
      */
     private final AtomicInteger tasks = new AtomicInteger();
 
@@ -62,7 +65,10 @@ final class GrpcContextMirror implements Snapshot {
         this.mirror = deadline == null ? keys.withCancellation() : keys.withDeadline(deadline, NO_TIMER);
     }
 
-    /** Captures the current gRPC context if it is derived from a mirror or is detached. Returns empty if it needs a new mirror. */
+    /**
+     * Captures the current gRPC context if it is detached or derived from a mirror. Otherwise returns empty, which means that a new mirror
+     * is needed.
+     */
     static Optional<Snapshot> captureNested() {
         Context current = Context.current();
         GrpcContextMirror owner = OWNER.get(current);
@@ -89,7 +95,7 @@ final class GrpcContextMirror implements Snapshot {
      */
     void onRpcFinished(dev.braid.Context braid) {
         if (!source.isCancelled()) {
-            return; // the handler forked the source context, so it outlives the RPC
+            return; // the source is a context that the handler forked, so the source outlives the RPC
         }
         cancelWithSource();
         if (!mirror.isCancelled()) {
@@ -138,7 +144,8 @@ final class GrpcContextMirror implements Snapshot {
 
     /**
      * Returns a context with the same keys but no deadline or cancellation. A context that this method has already forked is returned as
-     * is, because executor tasks may submit each other forever, and gRPC logs an error once a context has 1,000 ancestors.
+     * is. Otherwise, executor tasks that keep submitting new tasks would build an endless chain of contexts, and gRPC logs an error once a
+     * context has 1,000 ancestors.
      */
     private static Context keysOf(Context context) {
         AtomicReference<Context> enclosing = DETACHED.get(context);

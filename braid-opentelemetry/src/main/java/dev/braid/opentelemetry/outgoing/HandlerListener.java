@@ -57,7 +57,7 @@ final class HandlerListener<Q> extends ForwardingServerCallListener<Q> {
             scope.run(callback);
             return;
         }
-        // Another interceptor has set a context for this callback, so both that context and the RPC apply.
+        // Another interceptor has set a context for this callback, so combine that context with the RPC's deadline and cancellation.
         CancellableContext both = bridge.childWithDeadline(outer);
         try (var _ = scope.inner().onCancel(both::cancel)) {
             new HandlerScope(outer, both.withPropagator(bridge)).run(callback);

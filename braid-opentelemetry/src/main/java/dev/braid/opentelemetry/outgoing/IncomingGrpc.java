@@ -13,12 +13,12 @@ import io.grpc.ServerInterceptor;
  * <ul>
  * <li>If the RPC is cancelled or its deadline passes, the handler's runs are cancelled and their tasks are not retried. The handler's own
  *     thread is not interrupted.
- * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. As with any propagator, the input's iterator,
- *     collectors and discard handlers may not see it. If an iterator makes gRPC calls, for example to fetch pages, attach gRPC's context
- *     inside the iterator yourself.
+ * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. As with any propagator, that context might not be visible
+ *     to collectors, discard handlers or the input's iterator. If an iterator makes gRPC calls, for example to fetch pages, attach gRPC's
+ *     context inside the iterator yourself.
  * <li>Executor tasks, {@linkplain Context#detached() detached contexts} and {@linkplain Context#shielded() shields} see the gRPC context's
- *     keys, without the deadline or cancellation. So do tasks that the RPC's cancel and close handlers start. Tasks on a cluster see no
- *     keys.
+ *     keys, without the deadline or cancellation. The same applies to tasks started by the RPC's cancel and close handlers. Tasks on a
+ *     cluster see no keys.
  * <li>Normal completion cancels neither the tasks that outlive the RPC nor their outgoing calls, but the deadline still applies to them.
  *     Completion does cancel an asynchronous call that a finished task has left running, as it would if the handler had made that call.
  * </ul>
@@ -26,18 +26,20 @@ import io.grpc.ServerInterceptor;
  * <p>At the deadline, expect either a {@link dev.braid.DeadlineExceededException} or a {@link dev.braid.CancelledException}, because the
  * caller cancels the RPC at about the same time. To respond with partial results in time, use {@link dev.braid.FanOut#withMargin}.
  *
- * <p>Interceptors that add keys can run in any order. One that shortens the deadline must run before this one, or Braid does not see its
- * deadline. gRPC runs interceptors in the reverse of the order in which they were added, so add this one first.
+ * <p>Interceptors that add keys can run in any order. An interceptor that shortens the deadline must run before Braid's interceptor, or
+ * Braid does not see the shorter deadline. gRPC runs interceptors in the reverse of the order in which they were added, so add Braid's
+ * interceptor first.
  *
- * <p>The RPC's {@link Context} is current only during gRPC's callbacks. To continue on another thread, pass it both that context and
- * gRPC's. {@code io.grpc.Context.fork()} does not detach Braid calls; use {@link Context#detached()}. Because handlers have a context, a
- * policy's {@linkplain dev.braid.FanOut#withBaseContext base context} does not apply to their runs. {@code Server.shutdownNow()} cancels
- * them.
+ * <p>The RPC's {@link Context} is current only during gRPC's callbacks. To continue on another thread, pass both the Braid context and the
+ * gRPC context to that thread. {@code io.grpc.Context.fork()} does not detach Braid calls; use {@link Context#detached()}. Because handlers
+ * have a context, a policy's {@linkplain dev.braid.FanOut#withBaseContext base context} does not apply to their runs.
+ * {@code Server.shutdownNow()} cancels those runs.
  *
- * <p>No OpenTelemetry SDK is required. The OpenTelemetry Java agent stores gRPC's context inside its own, so under the agent, a traced task
- * gets the handler's gRPC context itself. If such a task outlives the RPC without being detached, completion cancels its gRPC calls.
- * The agent also links each propagated context to the previous one. As with gRPC's {@code currentContextExecutor}, a task that resubmits
- * itself forever then leaks memory, so start such a task outside a handler, or use a loop.
+ * <p>No OpenTelemetry SDK is required. The OpenTelemetry Java agent stores gRPC's context inside the OpenTelemetry context, so under the
+ * agent, a traced task gets the handler's gRPC context itself. If such a task outlives the RPC without being detached, the task's gRPC
+ * calls are cancelled when the RPC completes. The agent also links each propagated context to the previous one. As with gRPC's
+ * {@code currentContextExecutor}, a task that resubmits itself forever therefore leaks memory. Start such a task outside a handler, or use
+ * a loop.
  */
 public final class IncomingGrpc {
 
@@ -49,9 +51,9 @@ public final class IncomingGrpc {
     }
 
     /**
-     * Returns the current context or, directly in a handler, the context that would be current without the interceptor. Integrations that
-     * apply a context to all calls of a client, as {@link OutgoingGrpc} does, use this method so that handlers that never call Braid are
-     * unaffected. It works even if gRPC is not on the class path.
+     * Returns the current context. When called directly from a handler, this method instead returns the context that would be current
+     * without the interceptor. It is intended for integrations such as {@link OutgoingGrpc}, which apply a context to all of a client's
+     * calls but must not affect handlers that never call Braid. This method works even if gRPC is not on the class path.
      */
     public static Context contextForClients() {
         return HandlerScope.contextForClients();

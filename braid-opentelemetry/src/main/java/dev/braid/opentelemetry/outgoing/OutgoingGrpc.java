@@ -23,22 +23,22 @@ import java.util.function.Supplier;
  * Channel channel = ClientInterceptors.intercept(target, OutgoingGrpc.of(openTelemetry));
  * }</pre>
  *
- * <p>Each call is bound to the {@linkplain Context#current() context} in which it is made. It carries the current trace headers and uses
- * the earlier of its own deadline and the context's. Cancelling the context cancels the call, even an asynchronous one. If the context is
- * already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
+ * <p>Each call is bound to the {@linkplain Context#current() context} in which it is made. The call carries the current trace headers and
+ * uses the earlier of its own deadline and the context's deadline. Cancelling the context cancels the call, even an asynchronous one. If
+ * the context is already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
  * <p>With a hedge, {@code race}, {@code firstSuccess} or {@code quorum}, the winner's context may or may not be cancelled, depending on the
  * policy. Do not rely on either behavior. If such a task returns a stream that must stay open, start the call inside
- * {@code Context.detached().call(…)} and return the stream immediately. Cancel the winner's stream yourself, and the others with
- * {@link dev.braid.FanOut#handlingDiscarded}.
+ * {@code Context.detached().call(…)} and return the stream immediately. Cancel the winner's stream yourself, and cancel the losers' streams
+ * with {@link dev.braid.FanOut#handlingDiscarded}.
  *
- * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are then still left to gRPC's own context.
+ * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are still governed by gRPC's own context.
  *
  * <p>The application must supply the optional {@code io.grpc:grpc-api} dependency. Instances are immutable and thread-safe.
  */
 public final class OutgoingGrpc implements ClientInterceptor {
 
-    // Replaces existing headers: metadata may be reused, and another instrumentation may have set them.
+    // Replaces existing headers, because the metadata may be reused, or other instrumentation may already have set the headers.
     private static final TextMapSetter<Metadata> HEADERS = (headers, name, value) -> {
         if (headers != null) {
             Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);

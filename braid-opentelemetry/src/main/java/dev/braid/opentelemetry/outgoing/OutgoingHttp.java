@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>This class does not cancel requests; {@link Context#await} does. In JDK 25, the request timeout covers only the response headers, so
- * only cancellation can abort a stalled response body. With the blocking {@code HttpClient.send}, that takes an interrupt, so nothing
- * enforces the deadline for the body inside a {@linkplain Context#shielded() shield}.
+ * only cancellation can abort a stalled response body. The blocking {@code HttpClient.send} can be cancelled only by an interrupt. Inside a
+ * {@linkplain Context#shielded() shield}, the deadline is therefore not enforced while {@code send} reads the body.
  *
  * <p>Instances are immutable and thread-safe.
  */
@@ -34,7 +34,7 @@ public final class OutgoingHttp {
 
     private static final URI PLACEHOLDER = URI.create("http://localhost/");
 
-    // Replaces existing headers: a builder may be reused, and another instrumentation may have set them.
+    // Replaces existing headers, because the builder may be reused, or other instrumentation may already have set the headers.
     private static final TextMapSetter<HttpRequest.Builder> HEADERS = (request, name, value) -> {
         if (request != null) {
             request.setHeader(name, value);
@@ -64,7 +64,7 @@ public final class OutgoingHttp {
     /**
      * Sets the request's timeout and trace headers, such as {@code traceparent}, {@code tracestate} and {@code baggage}. Call this method
      * inside the task, once per attempt. It does not block or send anything. Headers are replaced rather than appended, so the same builder
-     * can be prepared again, and a tracing agent can overwrite them.
+     * can be prepared again, and a tracing agent can overwrite the headers.
      *
      * <p>The timeout is the time remaining in the {@linkplain Context#current() current context} plus one millisecond, unless the request
      * already has a shorter one. The extra millisecond ensures that a missed deadline is reported as a
@@ -93,8 +93,8 @@ public final class OutgoingHttp {
     }
 
     /**
-     * Returns the timeout that is already set on the builder. Only a built request exposes it, so this method builds a copy, with a
-     * placeholder URI in case none is set yet.
+     * Returns the timeout that is already set on the builder. A builder does not expose its timeout, so this method builds a request from a
+     * copy of the builder. The copy gets a placeholder URI in case no URI is set yet.
      */
     private static Optional<Duration> timeout(HttpRequest.Builder request) {
         return request.copy().uri(PLACEHOLDER).build().timeout();

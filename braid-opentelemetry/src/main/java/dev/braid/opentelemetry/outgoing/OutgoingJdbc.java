@@ -80,12 +80,13 @@ public final class OutgoingJdbc {
      * throws. If the cancel requests fail or hang for one second, the connection is aborted.
      *
      * <p>A wrapped data source already cancels statements in tasks. This method also cancels them outside tasks, and adds the query
-     * timeout, which is less precise than cancellation but survives a client crash if the driver has the server enforce it.
+     * timeout. That timeout is less precise than cancellation, but if the driver delegates it to the server, it applies even after a client
+     * crash.
      *
      * <p>This method waits for the function and for any cancel request in flight, so no late request can reach the statement. It restores
      * the original query timeout before returning.
      *
-     * <p>Interrupting a virtual thread closes the socket that it is reading from. To keep the connection open, obtain it from a
+     * <p>Interrupting a virtual thread closes the socket from which the thread is reading. To keep the connection open, obtain it from a
      * {@linkplain CancellableJdbc#wrap(javax.sql.DataSource) wrapped data source}.
      *
      * @return the result of {@code function}

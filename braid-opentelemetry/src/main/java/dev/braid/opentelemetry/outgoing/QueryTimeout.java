@@ -34,7 +34,10 @@ interface QueryTimeout extends AutoCloseable {
         }
     }
 
-    /** Rounds up, so that the context's deadline passes first; never returns zero, which would mean no timeout. */
+    /**
+     * Converts {@code left} to whole seconds, rounding up so that the context's deadline passes first. Never returns zero, which would mean
+     * no timeout.
+     */
     static int seconds(Duration left) {
         long rounded = left.getSeconds() + (left.getNano() > 0 ? 1 : 0);
         return Math.clamp(rounded, 1, Integer.MAX_VALUE);

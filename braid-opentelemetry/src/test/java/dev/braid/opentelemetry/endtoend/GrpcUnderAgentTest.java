@@ -19,7 +19,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The Java agent also propagates gRPC's context. That must not subject independent work to the RPC's cancellation. */
+/** Tests that cancelling an RPC does not cancel independent work, even though the Java agent also propagates gRPC's context. */
 @Tag("slow")
 class GrpcUnderAgentTest {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs {@link TracedProgram} with the SDK and with the Java agent, and tests the trace that it exports over OTLP. */
+/** Runs {@link TracedProgram} with the SDK and with the Java agent, and tests the trace that the program exports over OTLP. */
 @Tag("slow")
 class TracedProgramTest {
 

@@ -63,7 +63,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs handlers in an in-process server, without an OpenTelemetry SDK. They call a backend that replies only when a test tells it to. */
+/**
+ * Runs handlers in an in-process server, without an OpenTelemetry SDK. The handlers call a backend that replies only when a test tells it
+ * to.
+ */
 class IncomingGrpcTest {
 
     private static final FanOut CALLS = FanOut.unlimited();
@@ -89,7 +92,7 @@ class IncomingGrpcTest {
     private final Channel outgoing = ClientInterceptors.intercept(channel, OutgoingGrpc.of(OpenTelemetry.noop()));
     private final io.grpc.Context.CancellableContext caller = io.grpc.Context.current().withCancellation();
 
-    /** The last interceptor runs first, so {@code authenticate} adds the user inside Braid's interceptor. */
+    /** The interceptor that is added last runs first, so {@code authenticate} adds the user after Braid's interceptor has been entered. */
     private final Server server = InProcessServerBuilder.forName(address)
             .addService(ServerServiceDefinition.builder("test")
                     .addMethod(FRONT, ServerCalls.asyncUnaryCall((_, observer) -> {
@@ -125,7 +128,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void P9_the_deadline_reaches_tasks_and_their_calls_on_a_plain_channel() throws Exception {
+    void P9_the_RPC_deadline_propagates_to_tasks_and_their_calls_even_without_a_client_interceptor() throws Exception {
         Future<Duration> remaining = handle(() -> CALLS.call(() -> {
             ask(channel);
             return Context.current().remaining().orElseThrow();
@@ -243,7 +246,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void a_task_submitted_by_an_executor_task_reuses_its_gRPC_context() throws Exception {
+    void an_executor_task_shares_its_gRPC_context_with_a_task_that_it_submits() throws Exception {
         ExecutorService executor = CALLS.executor();
         Callable<Boolean> sharesContext = () -> executor.submit(io.grpc.Context::current).get().equals(io.grpc.Context.current());
 
@@ -272,7 +275,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void after_completion_the_Braid_context_still_cancels_the_gRPC_context_of_running_tasks() throws Exception {
+    void after_the_RPC_completes_cancelling_the_Braid_context_still_cancels_a_running_tasks_gRPC_context() throws Exception {
         CancellableContext parent = Context.current().withCancel();
         var rpcContext = io.grpc.Context.current().withCancellation();
         GrpcContextBridge bridge = rpcContext.call(() -> GrpcContextBridge.open(parent));
@@ -346,7 +349,7 @@ class IncomingGrpcTest {
     // Handlers that do not call Braid
 
     @Test
-    void a_plain_handler_keeps_its_deadline_and_completion_still_cancels_its_context() throws Exception {
+    void a_plain_handlers_context_keeps_the_RPC_deadline_and_is_cancelled_when_the_RPC_completes() throws Exception {
         io.grpc.Context context = handle(io.grpc.Context::current).get();
 
         reply(response.get());
@@ -367,7 +370,7 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void a_plain_handler_can_still_fork_its_context_to_outlive_the_RPC() throws Exception {
+    void a_plain_handler_can_use_a_forked_context_to_make_calls_after_the_RPC_is_cancelled() throws Exception {
         Future<String> audit = handle(() -> {
             cancelFromHandler();
             return io.grpc.Context.current().fork().call(() -> ask(outgoing));
@@ -415,7 +418,7 @@ class IncomingGrpcTest {
         return result;
     }
 
-    /** Intercepts a streaming handler that runs {@code callback} for each message, and whenever it can send. */
+    /** Intercepts a streaming handler that runs {@code callback} whenever a message arrives or the call becomes ready to send. */
     private static ServerCall.Listener<String> intercept(Runnable callback) {
         return IncomingGrpc.interceptor().interceptCall(null, new Metadata(), (_, _) -> new ServerCall.Listener<String>() {
             @Override

@@ -67,7 +67,7 @@ class OutgoingGrpcTest {
     @RegisterExtension
     static final OpenTelemetryExtension SDK = OpenTelemetryExtension.create();
 
-    /** Has no SDK, so it injects no headers. */
+    /** An interceptor that has no SDK and therefore injects no headers. */
     private static final OutgoingGrpc PLAIN = OutgoingGrpc.of(OpenTelemetry.noop());
 
     private static final Metadata.Key<String> TRACEPARENT =
@@ -185,7 +185,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void the_trace_replaces_an_existing_header() {
+    void the_current_trace_context_replaces_an_existing_trace_header() {
         Metadata stale = new Metadata();
         stale.put(TRACEPARENT, "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01");
         Span span = tracer.spanBuilder("call").startSpan();
@@ -209,7 +209,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void without_a_trace_there_is_no_header() {
+    void no_trace_header_is_sent_if_there_is_no_current_trace() {
         echo(channel(outgoing), "a");
         echo(channel(PLAIN), "a");
 
@@ -218,7 +218,7 @@ class OutgoingGrpcTest {
 
     // Deadlines
 
-    /** Returns a channel that passes each call's options to {@code show}. The interceptor under test is layered on top of it. */
+    /** Returns a channel that passes each call's options to {@code show}. The interceptor under test is layered on top of this channel. */
     private Channel recordingChannel(Consumer<CallOptions> show) {
         return ClientInterceptors.intercept(
                 target,
@@ -320,7 +320,7 @@ class OutgoingGrpcTest {
     }
 
     @Test
-    void a_call_that_is_cancelled_because_another_call_failed_has_the_status_CANCELLED() throws Exception {
+    void a_call_ends_with_status_CANCELLED_when_the_failure_of_another_call_cancels_it() throws Exception {
         CancellableContext context = Context.current().withCancel();
         CompletableFuture<Status> end = new CompletableFuture<>();
         context.run(() -> ClientCalls.asyncBidiStreamingCall(

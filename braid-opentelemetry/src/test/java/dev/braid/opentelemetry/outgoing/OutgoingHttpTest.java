@@ -59,7 +59,7 @@ class OutgoingHttpTest {
     @RegisterExtension
     static final OpenTelemetryExtension SDK = OpenTelemetryExtension.create();
 
-    /** Has no SDK, so it injects no headers. */
+    /** A helper that has no SDK and therefore injects no headers. */
     private static final OutgoingHttp PLAIN = OutgoingHttp.of(OpenTelemetry.noop());
 
     private static final URI ANY_URI = URI.create("http://localhost/");
@@ -199,7 +199,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void without_a_trace_there_is_no_header() {
+    void no_trace_header_is_added_if_there_is_no_current_trace() {
         assertThat(http.prepare(HttpRequest.newBuilder(ANY_URI)).build().headers().map()).isEmpty();
         assertThat(PLAIN.prepare(HttpRequest.newBuilder(ANY_URI)).build().headers().map()).isEmpty();
     }
@@ -207,7 +207,7 @@ class OutgoingHttpTest {
     // Deadlines
 
     @Test
-    void P9_the_timeout_of_a_request_is_the_remaining_time() throws Exception {
+    void P9_the_request_timeout_is_set_to_the_time_remaining_until_the_deadline() throws Exception {
         HttpRequest request = Context.current()
                 .withTimeout(ofHours(1))
                 .call(() -> FanOut.limit(1).map(List.of(ANY_URI), uri -> PLAIN.prepare(HttpRequest.newBuilder(uri)).build()))
@@ -217,7 +217,7 @@ class OutgoingHttpTest {
     }
 
     @Test
-    void P9_a_shorter_timeout_is_kept() throws Exception {
+    void P9_an_existing_request_timeout_is_kept_if_it_is_shorter_than_the_remaining_time() throws Exception {
         Context.current().withTimeout(ofHours(1)).run(() -> {
             HttpRequest.Builder soon = HttpRequest.newBuilder(ANY_URI).timeout(ofSeconds(3));
             HttpRequest.Builder late = HttpRequest.newBuilder(ANY_URI).timeout(ofHours(2));

@@ -97,7 +97,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void the_trace_state_is_encoded() {
+    void the_trace_state_is_URL_encoded_in_the_SQL_comment() {
         TraceState state = TraceState.builder().put("rojo", "it's */ 100%").put("congo", "t61rcWkgMzE").build();
         try (Scope _ = span(state).makeCurrent()) {
             assertThat(OutgoingJdbc.traced("SELECT 1"))
@@ -145,7 +145,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void P9_a_shorter_timeout_is_kept() throws Exception {
+    void P9_an_existing_query_timeout_is_kept_if_it_is_shorter_than_the_remaining_time() throws Exception {
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(3);
             assertThat(timeoutWithin(ofHours(1), statement)).isEqualTo(3);
@@ -166,7 +166,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void P3_in_a_cancelled_context_the_statement_is_not_called() throws Exception {
+    void P3_a_statement_is_not_executed_in_a_cancelled_context() throws Exception {
         CancellableContext cancelled = Context.current().withCancel();
         cancelled.cancel();
         try (Statement statement = connection.createStatement()) {
@@ -315,7 +315,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     @Test
-    void a_statement_may_be_closed_within_the_call() throws Exception {
+    void the_function_may_close_the_statement() throws Exception {
         Statement statement = connection.createStatement();
 
         Context.current().withTimeout(ofHours(1)).run(() -> OutgoingJdbc.call(statement, s -> {

@@ -44,7 +44,7 @@ final class VirtualThreads {
     /**
      * Creates an unstarted virtual thread.
      *
-     * @param scheduler receives the thread's continuation whenever the thread can run, and must run it on a platform thread
+     * @param scheduler receives the thread's continuation whenever the thread can run, and must run the continuation on a platform thread
      */
     static Thread unstarted(Executor scheduler, String name, Runnable work) {
         if (NEW == null) {
@@ -58,8 +58,8 @@ final class VirtualThreads {
     }
 
     /**
-     * Returns whether the JDK is about to resume a virtual thread because the monitor that it needs has been released. The thread's state
-     * does not reveal this, because it is still {@code BLOCKED}.
+     * Returns whether the JDK is about to resume a virtual thread that was blocked on a monitor, now that the monitor has been released.
+     * The thread's state is still {@code BLOCKED} at that point, so the state does not reveal this.
      */
     static boolean isUnblocking(Thread thread) {
         return ON_WAITING_LIST != null && (boolean) ON_WAITING_LIST.getVolatile(thread);

@@ -29,7 +29,7 @@ public final class VirtualTimeHost implements Host {
      */
     private static final long[] WORK_NANOS = {0, 0, 40_000, 200_000, 3_000_000};
 
-    /** One in this many seeds produces a quick host, on which tasks almost always appear to take no time. */
+    /** One seed in {@code QUICK_HOST_ONE_IN} produces a "quick" host, on which tasks almost always appear to take no time. */
     private static final int QUICK_HOST_ONE_IN = 4;
 
     private static final int SLOW_WORK_ONE_IN = 1_000;
@@ -43,7 +43,7 @@ public final class VirtualTimeHost implements Host {
             new TreeSet<>(VirtualTimeHost::compareByTime);
     private final List<Throwable> uncaught = new ArrayList<>();
     private Runnable idle = () -> {};
-    // Compare by subtraction, as with System.nanoTime(), because this value overflows after three waits of the maximum length.
+    // This value overflows after three waits of the maximum length, so compare times by subtraction, as with System.nanoTime().
     private long now;
     private Duration elapsed = Duration.ZERO;
     private long workNanos = 1;
@@ -83,8 +83,8 @@ public final class VirtualTimeHost implements Host {
     }
 
     /**
-     * Starts {@code caller} and runs it together with the threads that it starts. Returns when no thread is runnable, and either
-     * {@code caller} has terminated or no timer is left to resume it. The latter case is a deadlock.
+     * Runs the {@code caller} thread and all the threads that it starts. Returns when {@code caller} has terminated and no thread is
+     * runnable. Also returns on deadlock, when no thread is runnable and no timer is left to resume {@code caller}.
      *
      * @return false if threads were still running after {@code maxSteps} steps
      */
@@ -197,7 +197,7 @@ public final class VirtualTimeHost implements Host {
         return spent;
     }
 
-    /** Returns the time that has passed, in nanoseconds. Overflows after 292 years; {@link #elapsed} does not. */
+    /** Returns the time that has passed, in nanoseconds. Unlike {@link #elapsed}, this value overflows after 292 years. */
     public long time() {
         return now;
     }
@@ -252,8 +252,8 @@ public final class VirtualTimeHost implements Host {
     }
 
     /**
-     * Returns a simulated work time. The seed determines how long tasks appear to take, which controls how many tasks a thread claims at
-     * once and when it yields.
+     * Returns a simulated work time. The seed determines how long tasks appear to take. That duration controls how many tasks a thread
+     * claims at once and when the thread yields.
      */
     @Override
     public long workNanos() {

@@ -11,11 +11,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A host that creates no real threads for tasks. When the caller of a run would park to wait for its tasks, it instead runs the work of the
- * threads that the run has started.
+ * A host that creates no real threads for tasks. Instead of parking until a run's tasks finish, the calling thread does the work of the
+ * run's threads.
  *
- * <p>A task that waits for another task can therefore never finish. To detect this, a timer periodically checks the calling thread, and
- * interrupts it if it stays blocked while there are tasks that only it could run.
+ * <p>A task that waits for another task can therefore never finish. To detect this, a timer periodically checks the calling thread. If that
+ * thread stays blocked while there are tasks that no other thread can run, the timer interrupts it.
  */
 public final class CallerThreadHost extends ForwardingHost implements AutoCloseable {
 
@@ -90,7 +90,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         carriers.get().parkForTasks(delegate(), blocker);
     }
 
-    /** Returns 0, because no other thread produces results and so a reader must not wait for a batch of them. */
+    /** Returns 0, so that a reader does not wait for a batch of results. No other thread would produce that batch. */
     @Override
     public int carriers() {
         return 0;

@@ -25,7 +25,7 @@ public final class LeakTrackingHost extends ForwardingHost {
     /** The actions passed to {@link #execute} that have not finished. Their threads are not tracked. */
     private final Set<Object> callbacks = ConcurrentHashMap.newKeySet();
 
-    /** Whether {@link #nanoTime} has been called. Set by any thread that calls it. */
+    /** Whether {@link #nanoTime} has been called. Any thread may set this flag. */
     private volatile boolean clockRead;
 
     public LeakTrackingHost(Host delegate) {

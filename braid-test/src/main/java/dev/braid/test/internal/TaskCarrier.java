@@ -20,7 +20,10 @@ final class TaskCarrier {
     /** The number of simulated threads that are nested on the carrier thread's stack. Accessed only by {@link #thread}. */
     private int depth;
 
-    /** Whether the carrier thread is parked inside a task, waiting for other tasks while none is queued. Written by that thread. */
+    /**
+     * Whether the carrier thread is parked inside a task and is waiting for other tasks, although the queue is empty. Written by the
+     * carrier thread.
+     */
     private volatile boolean stuck;
 
     Thread thread() {
@@ -28,8 +31,8 @@ final class TaskCarrier {
     }
 
     /**
-     * Returns whether the carrier thread is probably deadlocked: it is blocked, but only it could start a queued task or resume an
-     * enclosing task.
+     * Returns whether the carrier thread is probably deadlocked. That is the case if the thread is blocked while a queued task needs to
+     * start or an enclosing task needs to resume, because no other thread can run those tasks.
      */
     boolean isDeadlocked() {
         if (thread.getState() != Thread.State.WAITING) {
@@ -63,8 +66,9 @@ final class TaskCarrier {
     }
 
     /**
-     * Runs all queued threads of the run that most recently started a thread, or returns false if the queue is empty. Runs nested in the
-     * current task take priority. Otherwise the enclosing run's next task would start before the current task has finished.
+     * Finds the run that most recently started a thread, and executes all of that run's queued threads. Returns false if the queue is
+     * empty. A run that is nested in the current task takes priority. Otherwise, the enclosing run's next task would start before the
+     * current task had finished.
      */
     private boolean runThreads() {
         CarriedThread next = next(candidate -> candidate.run.depth >= depth);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs test methods in virtual time. Register it with {@link InVirtualTime}. */
+/** Runs test methods in virtual time. Register this extension with {@link InVirtualTime}. */
 public final class BraidExtension implements InvocationInterceptor {
 
     /** Called by JUnit. */

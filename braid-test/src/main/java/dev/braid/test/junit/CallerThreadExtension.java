@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Runs the tasks of a test method on the test's own thread. Register it with {@link InCallerThread}. */
+/** Runs the tasks of a test method on the test's own thread. Register this extension with {@link InCallerThread}. */
 final class CallerThreadExtension implements InvocationInterceptor {
 
     @Override

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the tasks of a test method, or of every test method in a class, on the {@linkplain dev.braid.test.CallerThread calling thread}, so
- * that they see the test's mocks and transaction. Tasks started by {@code @BeforeEach} and {@code @AfterEach} methods or by dynamic tests
- * still run on their own threads.
+ * that the tasks see the test's mocks and transaction. Tasks started by {@code @BeforeEach} and {@code @AfterEach} methods or by dynamic
+ * tests still run on their own threads.
  */
 @Documented
 @Inherited
