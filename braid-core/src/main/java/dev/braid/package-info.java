@@ -13,8 +13,8 @@
  * <ul>
  * <li>A <em>task</em> is a function applied to one input element, or one fork in a scope. An <em>attempt</em> is one execution of that
  *     function, including its wait for permits and rate limits. Retries and hedges add attempts.
- * <li>The <em>caller</em> is the thread that calls a form or, on a cluster, its process. A <em>member</em> is a cluster node that runs
- *     tasks.
+ * <li>The <em>caller</em> is the thread that calls a form or, on a cluster, that thread's process. A <em>member</em> is a cluster node that
+ *     runs tasks.
  * <li>A <em>context</em> holds the deadline and cancellation state of the running code. A <em>shield</em> is a block that cancellation
  *     cannot interrupt.
  * <li>A <em>blocking</em> method returns only after all its tasks have finished. If the calling thread is interrupted, the method cancels
@@ -24,8 +24,8 @@
  *     {@linkplain dev.braid.Outcome outcomes} report task failures as values instead.
  * <li>When a run is <em>cancelled</em>, it starts no more tasks. Each running task has its {@link dev.braid.Context} cancelled, and is
  *     interrupted repeatedly until it finishes, except inside a {@linkplain dev.braid.Context#shielded() shield}.
- * <li>The concurrency limit gives each run a number of <em>slots</em>, and its {@linkplain dev.braid.FanOut#withWindow window} bounds how
- *     many results or elements it buffers. {@link dev.braid.Permits} and {@link dev.braid.Rate} are limits that runs can share.
+ * <li>The concurrency limit gives each run a number of <em>slots</em>. The run's {@linkplain dev.braid.FanOut#withWindow window} bounds how
+ *     many results or elements are buffered. {@link dev.braid.Permits} and {@link dev.braid.Rate} are limits that runs can share.
  * </ul>
  *
  * <h2 id="guarantees">Guarantees</h2>
@@ -35,39 +35,40 @@
  * <h3>P1: No task outlives the call</h3>
  *
  * <p>When a call returns or throws, none of its tasks is running. You must close a {@code stream} or read it to the end. A leaked stream is
- * cancelled and logged when it is garbage-collected. So is a {@code Pipeline.gatherer} whose stream fails upstream of it, or is abandoned.
+ * cancelled and logged when it is garbage-collected. So is a {@code Pipeline.gatherer} whose stream is abandoned or fails upstream of the
+ * gatherer.
  *
  * <h3>P2: The first failure is thrown</h3>
  *
- * <p>Fail-fast forms throw the first recorded failure, even an {@code Error}. It is recorded before anything is cancelled, so cancellation
- * cannot mask it. You get the task's own exception, except that streams and pipelines wrap a checked one in a
+ * <p>Fail-fast forms throw the first recorded failure, even an {@code Error}. The failure is recorded before anything is cancelled, so it
+ * cannot be masked by cancellation. You get the task's own exception, except that streams and pipelines wrap a checked exception in a
  * {@link dev.braid.FanOutException}. If the exception allows suppression, Braid attaches the following:
  * <ul>
  * <li>A note {@linkplain dev.braid.FanOut#withTaskNames identifies the task} and the call site.
- * <li>Later failures follow with their task names, including real failures of cancelled tasks and iterators. Errors come first and
- *     repetitions last.
+ * <li>Later failures follow with their task names, including real failures of cancelled tasks and iterators. Errors are listed first, and
+ *     repeated failures last.
  * </ul>
  *
- * <p>Braid stops at 16 suppressed exceptions, including notes. It adds no duplicate instances or cycles, even if several calls throw the
- * same exception. An {@code Error} that the call cannot report is logged. If a run tolerates failures, or succeeds despite them as
- * {@code race} can, only its first {@code Error} is logged.
+ * <p>Braid attaches at most 16 suppressed exceptions, including notes. It adds no duplicate instances or cycles, even if several calls
+ * throw the same exception. An {@code Error} that the call cannot report is logged. If a run tolerates failures, or succeeds despite them
+ * as {@code race} can, only the run's first {@code Error} is logged.
  *
- * <p>An exception that merely reports the cancellation is omitted. Braid recognizes it by its type, its cause, or an exact message such as
- * the JDK's "Closed by interrupt". Its own suppressed exceptions, such as a failed {@code close()}, are evaluated separately. The message
- * "Socket closed" can also mean a real failure. It is omitted only if it accompanies "Closed by interrupt", or if a virtual thread throws
- * it outside a shield while Braid's interrupt is pending.
+ * <p>An exception that merely reports the cancellation is omitted. Braid recognizes such an exception by its type, its cause, or an exact
+ * message such as the JDK's "Closed by interrupt". Any suppressed exceptions that it carries, such as a failed {@code close()}, are
+ * evaluated separately. The message "Socket closed" can also mean a real failure. An exception with that message is omitted only if it
+ * accompanies "Closed by interrupt", or if a virtual thread throws it outside a shield while Braid's interrupt is pending.
  *
- * <p>If a task that Braid did not interrupt throws {@code InterruptedException}, it has failed. The exception is wrapped to distinguish it
- * from the caller's interruption. If the caller is interrupted while a task fails, the call throws {@code InterruptedException} with the
- * failure suppressed.
+ * <p>If a task that Braid did not interrupt throws {@code InterruptedException}, the task has failed. The exception is wrapped to
+ * distinguish it from the caller's interruption. If the caller is interrupted while a task fails, the call throws
+ * {@code InterruptedException} with the failure suppressed.
  *
  * <h3>P3: No new work after cancellation</h3>
  *
  * <p>A cancelled run starts no more tasks, and takes nothing more from an iterator, stream or channel. A call in an already cancelled
  * context throws without running anything, even for an empty list. Elements that were already taken from such a source go to the
- * {@link dev.braid.FanOut#handlingUnstarted handlingUnstarted} action for their type. Without one, they reach the function in a cancelled
- * context, but those that still need permits or a token are lost. Elements that a stream has buffered for its own {@code flatMap} are lost
- * in either case.
+ * {@link dev.braid.FanOut#handlingUnstarted handlingUnstarted} action for their type. If there is no such action, the elements are passed
+ * to the function in a cancelled context, but elements that still need permits or a token are lost. Elements that a stream has buffered for
+ * its own {@code flatMap} are lost in either case.
  *
  * <h3>P4: Braid does not hang</h3>
  *
@@ -75,23 +76,24 @@
  * cancellation starts, not when the call returns, so a task that ignores cancellation delays the call. A task that throws a cancellation
  * exception without being cancelled has failed. This guarantee has three exceptions:
  * <ul>
- * <li>A call waits for a read of its input. Interrupts do not abort a read from {@code System.in} or from a process, so a quiet input
- *     delays the call despite any deadline. Kill the process and its descendants in an {@link dev.braid.Context#onCancel onCancel} action
- *     and again in a {@code finally} block, or let a daemon thread feed a channel.
- * <li>A call waits for the functions in its policy. One that needs a lock that the caller holds can deadlock the call, despite any
- *     deadline.
+ * <li>A call waits for a pending read of its input to return. Interrupts do not abort a read from {@code System.in} or from a process, so
+ *     an idle input delays the call despite any deadline. Kill the process and its descendants in an
+ *     {@link dev.braid.Context#onCancel onCancel} action and again in a {@code finally} block, or let a daemon thread feed a channel.
+ * <li>A call waits for the functions in its policy. If such a function needs a lock that the caller holds, the call can deadlock despite
+ *     any deadline.
  * <li>A call can hang if the JVM <a href="#out-of-memory">runs out of memory</a>.
  * </ul>
  *
  * <h3>P5: Cancellation persists</h3>
  *
- * <p>A task that swallows its interrupt is interrupted repeatedly until it finishes. The repeats start only after its
- * {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}. If it outlasts the {@linkplain dev.braid.FanOut#withGrace grace period}, its
- * stack trace is logged and reported to observers. Braid's interrupts never reach another task, and none is pending when the call returns.
+ * <p>A task that swallows its interrupt is interrupted repeatedly until it finishes. The repeated interrupts start only after the task's
+ * {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}. If the task outlasts the
+ * {@linkplain dev.braid.FanOut#withGrace grace period}, its stack trace is logged and reported to observers. Braid's interrupts never reach
+ * another task, and none is pending when the call returns.
  * <ul>
  * <li>Braid never interrupts a {@linkplain dev.braid.Context#shielded() shield}.
  * <li>With {@link dev.braid.FanOut#withoutInterrupts() withoutInterrupts()}, only the context is cancelled.
- * <li>Stages upstream of a parallel stage are interrupted only if the pipeline's policy allows it.
+ * <li>Stages upstream of a parallel stage are interrupted only if the pipeline's policy allows interrupts.
  * <li>During a call on a {@linkplain dev.braid.jdbc.CancellableJdbc wrapped JDBC connection}, Braid cancels the statement and defers the
  *     interrupt. This delay is bounded, even if the driver never returns.
  * </ul>
@@ -99,9 +101,9 @@
  * <h3>P6: Cancellation is not failure</h3>
  *
  * <p>A task that returns is always a {@code Success}. A task that throws is {@code Cancelled} if it had been cancelled, with or without an
- * interrupt, or if the deadline had passed. Otherwise it is a {@code Failure}. However, a task that throws after exceeding its own timeout
- * is a {@code Failure} with a {@link dev.braid.TaskTimeoutException}, unless it throws an {@code Error} before Braid cancels it. Traces and
- * metrics do not count cancellation as a failure either.
+ * interrupt, or if the deadline had passed. Otherwise the task is a {@code Failure}. However, a task that throws after exceeding its own
+ * timeout is a {@code Failure} with a {@link dev.braid.TaskTimeoutException}, unless it throws an {@code Error} before being cancelled.
+ * Traces and metrics do not count cancellation as a failure either.
  *
  * <p>The clock decides whether a deadline or timeout has passed, so the outcome is the same if a client's own timer fires before Braid's.
  * The task's exception remains available in {@code Cancelled.thrown()}, or as a suppressed exception of the {@code TaskTimeoutException}.
@@ -119,36 +121,36 @@
  * apply per call, so nested runs cannot deadlock on them. The bounds have three exceptions:
  * <ul>
  * <li>If an input stream contains {@code flatMap}, the JDK {@linkplain dev.braid.TaskForms##flat-map buffers each inner stream}, and
- *     cancellation cannot stop that.
+ *     cancellation cannot stop the buffering.
  * <li>Unless you set a window, {@code withLimitPer} may defer every element of a collection or map, at about 50 bytes each.
- *     {@code collect}, {@code stream} and pipelines always keep their window.
- * <li>{@code perCore()} and {@code forComputing()} claim short tasks in batches. If tasks then block or run long while an earlier one has
+ *     {@code collect}, {@code stream} and pipelines always stay within their window.
+ * <li>{@code perCore()} and {@code forComputing()} claim short tasks in batches. If tasks then block or run long while an earlier task has
  *     not started, the earlier task starts in excess of the limit to avoid a hang. Concurrency stays below 2n.
  * </ul>
  *
  * <h3>P9: Deadlines propagate</h3>
  *
  * <p>A run uses the earlier of its own deadline and the enclosing context's, and tasks can read the remaining time. A
- * {@link dev.braid.DeadlineExceededException} reports how far the run had come. A run that reaches the end of its input and finishes all of
- * its tasks in time has succeeded, however slowly its results are read. A {@linkplain dev.braid.Scope scope's} deadline also covers its
- * block.
+ * {@link dev.braid.DeadlineExceededException} reports how far the run had progressed. A run that reaches the end of its input and finishes
+ * all of its tasks in time has succeeded, however slowly its results are read. A {@linkplain dev.braid.Scope scope's} deadline also covers
+ * its block.
  *
  * <h3>P10: Unlimited means unlimited</h3>
  *
  * <p>Without a limit, any task can wait for any other, so the input is {@linkplain dev.braid.FanOut#unlimited() read without bound}. As
  * with all virtual threads, tasks that spin or block in native code are limited by the number of carrier threads.
- * {@link dev.braid.FanOut#forComputing() forComputing()} gives each a platform thread, up to a maximum.
+ * {@link dev.braid.FanOut#forComputing() forComputing()} gives each task a platform thread, up to a maximum.
  *
  * <h3>P11: Context propagates</h3>
  *
- * <p>The scoped values that a policy lists and the state of its {@linkplain dev.braid.Propagator propagators} are captured at the call or,
- * for a fork, when it is forked. They are set before each task and restored afterward. Each task starts with the caller's context class
- * loader and its thread's original name and priority.
+ * <p>The scoped values that a policy lists and the state of its {@linkplain dev.braid.Propagator propagators} are captured when the form is
+ * called or, in a scope, when the task is forked. The captured values are set before each task and restored afterward. Each task starts
+ * with the caller's context class loader, and with the worker thread's original name and priority.
  *
  * <p>A parallel stage inside a pipeline's {@code using}, {@code flatMap} or {@code groupBy} is created later, on another thread, and
- * captures that thread's values. To give it the caller's values, list them both in the stage's policy and in the pipeline's:
- * {@code pipeline.under(p -> p.withScopedValues(…))}. Do not pass the stage's whole policy to {@code under}, because its discard action
- * could then undo the results of other stages.
+ * captures that thread's values. To give the stage the caller's values, list them both in the stage's policy and in the pipeline's:
+ * {@code pipeline.under(p -> p.withScopedValues(…))}. Do not pass the stage's whole policy to {@code under}, because that policy's discard
+ * action could then undo the results of other stages.
  *
  * <p>Worker threads inherit no thread-locals. A thread-local that one task leaves behind may be visible to a later task of the same run or
  * executor, unless you use {@link dev.braid.FanOut#threadPerTask() threadPerTask()}.
@@ -166,8 +168,8 @@
  * {@code toList} or {@code collect}. If less than a quarter of the heap is free, such a pipeline fails even if a later {@code take} would
  * not have needed the element. Braid cannot free what your code holds, such as a {@code fold}'s state or an enclosing call's results.
  *
- * <p><b>Run services with {@code -XX:+ExitOnOutOfMemoryError}.</b> JDK 25 allocates memory after unmounting a virtual thread. If that
- * fails, the thread never runs again and the call hangs. No library can recover such a thread.
+ * <p><b>Run services with {@code -XX:+ExitOnOutOfMemoryError}.</b> JDK 25 allocates memory after unmounting a virtual thread. If the
+ * allocation fails, the thread never runs again and the call hangs. No library can recover such a thread.
  *
  * <h2 id="forms">Forms</h2>
  *
@@ -211,9 +213,9 @@
  * <h2 id="nesting-order">Nesting order of options</h2>
  *
  * <p>Options always nest in the same order, from the outside in: the deadline and failure tolerance, the concurrency limit and per-key
- * limit, retries, hedging, permits, rate limits, and the task timeout. Retries enclose the options after them because they repeat the whole
- * attempt. Permits come before tokens because attempts could otherwise take their tokens, queue for permits, and then start in a burst. The
- * task timeout is innermost because it should measure the service, not the queue.
+ * limit, retries, hedging, permits, rate limits, and the task timeout. Retries enclose the remaining options because a retry repeats the
+ * whole attempt. Permits come before tokens because attempts could otherwise take their tokens, queue for permits, and then start in a
+ * burst. The task timeout is innermost because it should measure the service, not the queue.
  * <ul>
  * <li>A task keeps its slot until it finishes, including during backoff and other waits, and even if it ignores cancellation. A task that
  *     {@link dev.braid.FanOut#withLimitPer withLimitPer} has deferred holds no slot.
@@ -227,13 +229,14 @@
  *
  * <p>In {@code stream}, {@code collect}, parallel stages, and runs over an iterator or stream, idle threads wait for the next task instead
  * of exiting. This is not a guarantee. Each run or stage keeps at most 1,024 idle threads, and the JVM at most 256 idle platform threads.
- * None are kept with {@link dev.braid.FanOut#threadPerTask() threadPerTask()}, or by a stage that only reads a {@code groupBy} group.
+ * No idle threads are kept with {@link dev.braid.FanOut#threadPerTask() threadPerTask()}, or by a stage that only reads a {@code groupBy}
+ * group.
  *
  * <h3 id="pipes">Reading from a pipe</h3>
  *
- * <p>A {@link java.io.PipedInputStream}, which SSH clients use, makes writes fail once the thread that last read from it has exited, and
- * <b>the input may then appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole
- * pipe. Read it on a single thread, with {@code Pipeline.lines(in).buffer(n)}, if it feeds {@code balance}, if the policy has
+ * <p>A {@link java.io.PipedInputStream}, which SSH clients use, makes writes fail once the thread that last read from the pipe has exited,
+ * and <b>the input may then appear to end early</b>. Threads exit when their run, stage or branch finishes, so let one stage read the whole
+ * pipe. Use {@code Pipeline.lines(in).buffer(n)} to read on a single thread if the pipe feeds {@code balance}, if the policy has
  * {@code threadPerTask()}, or if the run may exceed the above limits on idle threads.
  *
  * <h2 id="executors">Executors</h2>
@@ -247,10 +250,11 @@
  *
  * <h3>Cancellation and shutdown</h3>
  *
- * <p>Cancelling a future before its task starts frees its place in the queue. {@code shutdownNow()} cancels the running tasks, and also the
- * futures of {@code invokeAll} and {@code invokeAny}, so that their callers stop waiting. It returns only queued tasks. Apart from those of
- * {@code invokeAll} and {@code invokeAny}, the returned tasks complete their futures if you run them. A task that has left the queue counts
- * as running, even while it waits for permits or a rate limit: its future fails, or its command runs in a cancelled context.
+ * <p>Cancelling a future before its task starts frees the task's place in the queue. {@code shutdownNow()} cancels the running tasks, and
+ * also the futures of {@code invokeAll} and {@code invokeAny}, so that the callers of those methods stop waiting. {@code shutdownNow()}
+ * returns only queued tasks. Running a returned task completes its future, unless the task came from {@code invokeAll} or
+ * {@code invokeAny}. A task that has left the queue counts as running, even while it waits for permits or a rate limit: its future fails,
+ * or its command runs in a cancelled context.
  *
  * <p>When the {@linkplain dev.braid.FanOut#withBaseContext base context} is cancelled, queued tasks are treated as if their deadline had
  * passed: a submitted task fails without running, and a command passed to {@code execute} runs in a cancelled context. New submissions are
@@ -262,18 +266,18 @@
  * queue for the concurrency limit never skips tasks.
  *
  * <p>{@code execute} throws {@link dev.braid.QueueFullException} if a {@linkplain dev.braid.Permits#withMaxWaiting bounded permit queue}
- * would overflow, counting the tasks that were accepted but have not reached that queue yet. Tasks that first have to wait for the
- * concurrency limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly
- * concurrently, and a command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists
- * {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead. To queue a burst instead
- * of rejecting it, set a concurrency limit that is no greater than the number of permits plus the queue's bound.
+ * would overflow. This check counts the tasks that were accepted but have not reached that queue yet. Tasks that first have to wait for the
+ * concurrency limit, a per-key limit or another permit pool do not count. For this check, the submitting threads call the key function,
+ * possibly concurrently. They also call a command's cost functions. If a cost function throws, the command is rejected. A retry rule that
+ * lists {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead. To queue a burst
+ * instead of rejecting it, set a concurrency limit that is no greater than the number of permits plus the queue's bound.
  *
  * <h3>Failures before a command starts</h3>
  *
- * <p>A command that {@code execute} has accepted runs in a cancelled context if it finds the permit queue full after all, for example
- * because of other callers or a shrinking pool, or if a key function, a cost function or a propagator throws. The resulting exception is
- * the context's cause, and goes to the uncaught exception handler. The command then has no permits or tokens, and may lack the propagated
- * state, so check for cancellation before doing work that depends on them.
+ * <p>A command that {@code execute} has accepted runs in a cancelled context if the permit queue turns out to be full, for example because
+ * of other callers or a shrinking pool. The same happens if a key function, a cost function or a propagator throws. The resulting exception
+ * is the context's cause, and goes to the uncaught exception handler. The command then has no permits or tokens, and may lack the
+ * propagated state, so check for cancellation before doing work that depends on any of these.
  *
  * <h3>Blocked submissions</h3>
  *
@@ -282,8 +286,8 @@
  * status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
  *
  * <p>If submissions are blocked for the {@linkplain dev.braid.FanOut#withGrace grace period} while no task finishes, a warning is logged.
- * While the executor stays busy, another stall is logged only if it lasts twice as long as the last one that was logged. If tasks normally
- * outlast the grace period, increase it.
+ * While the executor stays busy, another stall is logged only if it lasts twice as long as the last logged stall. If tasks normally
+ * outlast the grace period, set a longer grace period.
  */
 @NullMarked
 package dev.braid;

@@ -15,7 +15,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a task's JDBC statement on the server when the task is cancelled, and keeps its connection usable. An interrupt does neither: on a
+ * Stops a task's JDBC statement on the server when the task is cancelled, and keeps the connection usable. An interrupt does neither: on a
  * virtual thread it closes the socket while the query keeps running, and on a platform thread it has no effect.
  *
  * <pre>{@code
@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Give the transaction manager and its users the same wrapped data source. Spring finds a transaction by its data source, so code with a
- * different one may run outside the transaction. With a {@code TransactionAwareDataSourceProxy}, wrap its target.
+ * different data source may run outside the transaction. With a {@code TransactionAwareDataSourceProxy}, wrap the proxy's target.
  *
  * <h2>Cancellation</h2>
  *
- * <p>While a task is in the driver, Braid defers its interrupt. Braid cancels the running statement instead, and the driver's
+ * <p>While a task is in the driver, Braid defers the task's interrupt. Braid cancels the running statement instead, and the driver's
  * {@link SQLException} reaches the task. If the statement does not stop, Braid aborts the connection. A cancel request stops whatever the
  * connection is running, so concurrent tasks must not share a connection.
  *
- * <p>A statement is cancelled only if Braid would have interrupted its thread: never in a {@linkplain Context#shielded() shield} or
- * {@linkplain dev.braid.FanOut#withoutInterrupts() without interrupts}. Outside tasks, use {@link Context#callInterruptibly} or
- * {@link #call}.
+ * <p>A statement is cancelled only if Braid would have interrupted its thread, which never happens in a
+ * {@linkplain Context#shielded() shield} or {@linkplain dev.braid.FanOut#withoutInterrupts() with interrupts disabled}. Outside tasks, use
+ * {@link Context#callInterruptibly} or {@link #call}.
  *
  * <p>Statements that start after the interrupt, as in a {@code finally} block, are cancelled or rejected once the
  * {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time} has elapsed. Use a shield for a write that must finish. In a loop, call
@@ -41,22 +41,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Transactions</h2>
  *
- * <p><b>A cancellation never proves that nothing was stored.</b> If it arrives during a transaction's last statement or later, either all
- * of the transaction is stored or none of it. The same holds for an auto-commit statement, except on a table that cannot roll back. In
+ * <p><b>A cancellation never proves that nothing was stored.</b> If cancellation occurs during a transaction's last statement or later, the
+ * transaction is stored completely or not at all. The same holds for an auto-commit statement, except on a table that cannot roll back. In
  * auto-commit mode, a batch, script or procedure keeps whatever it has committed.
  *
  * <p>Once a statement has been rejected or cancelled, the cancelled task cannot commit that transaction, unless the commit bypasses the
  * wrapper, as a JTA commit does. Braid cannot know about statements that a task never attempts, so <b>roll back if you leave a transaction
  * early</b>.
  *
- * <p>Statements in an already open transaction are rejected while the interrupt status is set. So to write in a {@code finally} block, roll
+ * <p>Statements in an already open transaction are rejected while the interrupt status is set. To write in a {@code finally} block, roll
  * back first or use another connection. Finish that cleanup transaction with {@code commit()}, because {@code setAutoCommit(true)} may roll
- * it back.
+ * back instead.
  *
  * <h2>Database-specific risks</h2>
  *
  * <ul>
- *   <li>PostgreSQL commits an auto-commit write that is cancelled while it waits for a synchronous standby, but <b>a failover may lose the
+ *   <li>If an auto-commit write is cancelled while waiting for a synchronous standby, PostgreSQL commits it, but <b>a failover may lose the
  *       write</b>.
  *   <li><b>Do not use the wrapper with MariaDB or MySQL behind a TCP load balancer.</b> A cancel request can reach another server and kill
  *       an unrelated query.
@@ -73,13 +73,14 @@ import org.jspecify.annotations.Nullable;
  * notes on {@linkplain dev.braid.jdbc##databases databases} and {@linkplain dev.braid.jdbc##connection-pools pools}. To reach the driver's
  * own classes, see {@link #unwrap(Connection)}.
  */
-@SuppressWarnings("exports") // java.sql is optional, and code that uses this class requires it anyway
+@SuppressWarnings("exports") // java.sql is optional, and code that uses this class already requires that module
 public final class CancellableJdbc {
 
     private CancellableJdbc() {}
 
     /**
-     * Returns a view of {@code source} whose statements are cancelled with their tasks. Wrap the pool, not the source behind it.
+     * Returns a view of {@code source} whose statements are cancelled with their tasks. Wrap the pool, not the pool's underlying data
+     * source.
      *
      * <p>Wrapping adds a small cost to every statement and row, even outside tasks. The cost is noticeable with an in-memory database or a
      * large result set.
@@ -88,14 +89,14 @@ public final class CancellableJdbc {
         return JdbcProxy.wrap(Objects.requireNonNull(source, "source"));
     }
 
-    /** Returns a view of {@code connection} whose statements are cancelled with their tasks. Only one task at a time may use it. */
+    /** Returns a view of {@code connection} whose statements are cancelled with their tasks. Only one task at a time may use the view. */
     public static Connection wrap(Connection connection) {
         return JdbcProxy.wrap(Objects.requireNonNull(connection, "connection"));
     }
 
     /**
-     * Returns the connection behind a wrapped one, for a method that needs the pool's own object, such as HikariCP's
-     * {@code evictConnection}. Returns any other connection as is.
+     * Returns the underlying connection, or {@code connection} itself if it is not wrapped. Some methods, such as HikariCP's
+     * {@code evictConnection}, need the pool's own connection object.
      *
      * <p>Wrapped objects are proxies that implement the public interfaces of the originals, so use {@link java.sql.Wrapper#unwrap} instead
      * of casting to a driver class. Calls on unwrapped objects, such as PostgreSQL's {@code COPY}, get an ordinary interrupt. So do LOB
@@ -116,11 +117,12 @@ public final class CancellableJdbc {
 
     /**
      * Returns whether the calling task or block has been cancelled, and a framework can roll back the open transaction of
-     * {@code connection} without losing a cleanup write. That is the case if the transaction has not written since the cancellation, and
-     * has not written in a shield. Every statement counts as a write, except for a query that reads tables and calls only common functions.
+     * {@code connection} without losing a cleanup write. That is the case if the transaction has made no writes since the cancellation and
+     * no writes in a shield. Every statement counts as a write, except for a query that reads tables and calls only common functions.
      *
-     * <p>Returns false if a write could have gone unnoticed: the connection is not wrapped, the transaction has used it in another thread
-     * or through {@link Connection#unwrap}, or the transaction has obtained a {@code Blob} or {@code Clob}.
+     * <p>Returns false if a write could have gone unnoticed. That can happen if the connection is not wrapped, if the transaction has used
+     * the connection on another thread or through {@link Connection#unwrap}, or if the transaction has obtained a {@code Blob} or
+     * {@code Clob}.
      */
     public static boolean hasAbandonedTransaction(Connection connection) {
         return JdbcProxy.hasAbandonedTransaction(Objects.requireNonNull(connection, "connection"));
@@ -128,14 +130,14 @@ public final class CancellableJdbc {
 
     /**
      * Calls {@code function}, and repeatedly cancels {@code statement} if the {@linkplain Context#current() current context} is cancelled
-     * during the call. Use this method in code that Braid does not interrupt, such as a request thread. It does not defer interrupts
-     * or protect the transaction, so roll back if it throws.
+     * during the call. Use this method in code that Braid does not interrupt, such as a request thread. This method does not defer
+     * interrupts or protect the transaction, so roll back if the call throws.
      *
      * <p>This method waits for a cancel request in flight, which could otherwise hit the next statement. If the requests fail or hang for
-     * one second, it aborts the connection.
+     * one second, Braid aborts the connection.
      *
      * <p>If a cancel request has stopped PostgreSQL's wait for a synchronous standby, the function sees a successful write, but this method
-     * throws the context's exception. It checks only the statement's last execution, so do not close the statement in the function.
+     * throws the context's exception. Braid checks only the statement's last execution, so do not close the statement in the function.
      *
      * @throws dev.braid.DeadlineExceededException if the deadline had passed before the call
      * @throws dev.braid.CancelledException if the context was cancelled for another reason before the call

@@ -6,18 +6,18 @@
  *
  * <h2 id="how-cancellation-works">How cancellation works</h2>
  *
- * <p>While a task is in the driver, Braid defers its interrupt until the call returns. The task holds its permits until then. What else
- * happens depends on the call:
+ * <p>While a task is in the driver, Braid defers the task's interrupt until the call returns. The task holds its permits until then. What
+ * else happens depends on the call:
  *
  * <ul>
  *   <li><b>Executing a statement or batch, or fetching rows.</b> Braid sends cancel requests until the call returns. The driver's
  *       {@link java.sql.SQLException} reaches the task, with the interrupt status set. If the statement has not stopped within the
  *       {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}, or one second if that is longer, Braid
  *       {@linkplain java.sql.Connection#abort aborts} the connection, logs a warning, and interrupts the task within another second.
- *   <li><b>Committing, rolling back, or making another connection call.</b> Braid lets the call finish. It interrupts the task only if the
+ *   <li><b>Committing, rolling back, or making another connection call.</b> Braid lets the call finish. The task is interrupted only if the
  *       call outlasts both the cleanup time and the {@linkplain dev.braid.FanOut#withGrace grace period}.
  *   <li><b>Waiting for a pooled connection.</b> Braid interrupts the wait, even behind a lazy proxy. If the pool is validating a
- *       connection, Braid first allows 250 ms for that to finish, and returns the connection to the pool.
+ *       connection, Braid first allows 250 ms for the validation to finish, and returns the connection to the pool.
  * </ul>
  *
  * <p>A statement that finishes anyway returns its result, except as described for PostgreSQL and MariaDB below.
@@ -25,8 +25,8 @@
  * <h2 id="cancel-requests">Cancel requests</h2>
  *
  * <p>A cancel request stops whatever the connection is running, so concurrent tasks must not share a connection. For the same reason, a
- * statement does not return while a request is in flight. If the request hangs, Braid aborts the connection within 9 seconds. If the abort
- * also fails, the task continues with the request still in flight.
+ * statement does not return while a cancel request is in flight. If the request hangs, Braid aborts the connection within 9 seconds. If the
+ * abort also fails, the task continues with the request still in flight.
  *
  * <p>Each request needs a new, short-lived connection, so keep the pool smaller than the server's connection limit. If no request gets
  * through, or the process crashes, the statement may keep running. Set a server-side timeout as a backstop: {@code statement_timeout} in
@@ -34,23 +34,24 @@
  *
  * <h2 id="cleanup-statements">Cleanup statements</h2>
  *
- * <p>Statements and connection requests that start after the interrupt, as in a {@code finally} block, get the cleanup time before they are
- * cancelled or rejected. Use a shield for a write that must finish.
+ * <p>Statements and connection requests that start after the interrupt, as in a {@code finally} block, may use up the cleanup time before
+ * they are cancelled or rejected. Use a shield for a write that must finish.
  *
- * <p>Braid cannot tell a {@code finally} block from a loop that has not noticed the interrupt, so it times each call site separately. A
- * call site's cleanup time starts when it is first used after the interrupt. Once Braid has stopped a statement, it rejects further
+ * <p>Braid cannot tell a {@code finally} block from a loop that has not noticed the interrupt, so each call site is timed separately. A
+ * call site's cleanup time starts when that site is first used after the interrupt. Once Braid has stopped a statement, it rejects further
  * statements from the same call site. This stops the loop, and still lets a {@code finally} block run the same SQL. However, a loop of
- * transactions can keep committing for the whole cleanup time, while a statement that was stopped once, such as an after-commit listener's
- * insert, is rejected every time. So call {@link dev.braid.Context#throwIfCancelled} before each transaction.
+ * transactions can keep committing for the whole cleanup time. Meanwhile, a statement that was stopped once, such as an after-commit
+ * listener's insert, is rejected in every iteration. To avoid this, call {@link dev.braid.Context#throwIfCancelled} before each
+ * transaction.
  *
  * <h2 id="transactions">Transactions</h2>
  *
  * <p>Two rules protect a transaction that is cancelled before its last statement:
  *
  * <ul>
- *   <li><b>An open transaction is not cleanup.</b> If a transaction was open when the interrupt arrived, its statements are rejected with
- *       SQLState HY008 while the interrupt status is set. To write in a {@code finally} block, roll back first or use another connection.
- *       If the pool disables auto-commit, borrowing a connection opens a transaction.
+ *   <li><b>An open transaction does not count as cleanup.</b> If a transaction was open when the interrupt arrived, the transaction's
+ *       statements are rejected with SQLState HY008 while the interrupt status is set. To write in a {@code finally} block, roll back first
+ *       or use another connection. If the pool disables auto-commit, borrowing a connection opens a transaction.
  *   <li><b>An incomplete transaction cannot commit.</b> Once one of its statements has been rejected or cancelled, the cancelled task's
  *       {@code commit()}, {@code setAutoCommit(true)} or SQL {@code COMMIT} rolls back and throws SQLState 40000. Calls that may commit
  *       implicitly, such as DDL, are rejected. Only a full rollback clears this state; a savepoint or a shield does not.
@@ -62,8 +63,8 @@
  * <h3>Committing after the interrupt</h3>
  *
  * <p>If a statement or savepoint call succeeded despite the interrupt, {@code commit()} succeeds unless the task has since cleared its
- * interrupt status. However, {@code setAutoCommit(true)} is refused, because {@code finally} blocks call it on incomplete work too. A
- * refused call rolls back, restores auto-commit and throws. So finish a cleanup transaction with {@code commit()}.
+ * interrupt status. However, {@code setAutoCommit(true)} is refused, because {@code finally} blocks call that method after incomplete work
+ * too. A refused call rolls back, restores auto-commit and throws. So finish a cleanup transaction with {@code commit()}.
  *
  * <p>There is one exception. If the task has committed or rolled back exactly once since it disabled auto-commit,
  * {@code setAutoCommit(true)} acts like {@code commit()} for the cleanup statements that followed.
@@ -71,48 +72,49 @@
  * <h3>Lending a connection to a task</h3>
  *
  * <p>If you lend a connection to a task and your own context is not cancelled, you decide whether to commit, but you must call
- * {@code commit()} explicitly. It throws SQLState 40000 only if the database has aborted the transaction, or if MariaDB may have stored
- * wrong values. SQLite aborts a transaction after a cancelled write. PostgreSQL does so after any cancelled statement, until you roll back
- * to a savepoint.
+ * {@code commit()} explicitly. That call throws SQLState 40000 only if the database has aborted the transaction, or if MariaDB may have
+ * stored wrong values. SQLite aborts a transaction after a cancelled write. PostgreSQL does so after any cancelled statement, and the
+ * transaction stays aborted until you roll back to a savepoint.
  *
  * <h2 id="connection-eviction">Connection eviction</h2>
  *
- * <p>A query or DML statement that is cancelled while it runs keeps its connection. Closing the connection rolls back a transaction that
+ * <p>Cancelling a running query or DML statement does not evict the connection. Closing the connection rolls back a transaction that
  * the task started and left open, and restores auto-commit. Closing also evicts the connection from its pool in these cases, where the
  * session's state is unknown:
  *
  * <ul>
- *   <li>A statement that started after the interrupt failed or was rejected. It may have been meant to release a lock. A rejected query
- *       keeps its connection if it only reads tables and calls common functions such as {@code count}.
+ *   <li>A statement that started after the interrupt failed or was rejected. The statement may have been meant to release a lock. A
+ *       rejected query causes no eviction if the query only reads tables and calls common functions such as {@code count}.
  *   <li>The cancelled statement was a procedure call, a script, DDL or a call to a session lock function such as
  *       {@code pg_advisory_unlock}. jOOQ sends some queries as scripts, for example {@code multiset} on MariaDB.
  *   <li>The cancellation skipped the release of a session lock, a MariaDB table lock or a temporary table, or left
  *       {@code foreign_key_checks} off.
- *   <li>{@code setAutoCommit(true)} was refused after the task may have taken such a lock or changed a setting. The exception may have
- *       skipped the rest of a {@code finally} block.
+ *   <li>{@code setAutoCommit(true)} was refused, and the task may already have taken such a lock or changed a setting. The exception may
+ *       have skipped the rest of a {@code finally} block.
  *   <li>The task selected a schema, ran a statement during or after the interrupt, and did not reset the schema afterward. That covers
  *       {@code setSchema}, {@code setCatalog}, {@code USE}, and PostgreSQL's {@code search_path}. To keep the connection, reset the schema
  *       in a {@code finally} block, outside any transaction. A connection that has only joined a transaction manager's transaction is
- *       exempt, because the eviction would fail the commit.
+ *       exempt, because the eviction would make the commit fail.
  *   <li>A write was cancelled in a transaction whose commit bypasses the wrapper.
  * </ul>
  *
  * <p>Other settings, such as a role, do not cause an eviction, so restore them in a {@code finally} block. Connections to an in-memory H2
- * or SQLite database are never evicted, because the data would be lost with them. They keep their session state if the statements that
- * would reset it are rejected.
+ * or SQLite database are never evicted, because the data would be lost with them. These connections keep their session state if the
+ * statements that would reset that state are rejected.
  *
  * <h2 id="leaked-connections">Leaked connections</h2>
  *
  * <p>Close connections with try-with-resources. In a {@code finally} block, a refused {@code setAutoCommit(true)} skips the {@code close()}
  * that follows it.
  *
- * <p>If a call fails because of a cancellation, and the task that borrowed the pooled connection finishes without closing it, Braid closes
- * the connection unless it is used within a second, and logs a warning. Outside tasks, it does so only after a refused
+ * <p>Suppose that a call fails because of a cancellation, and the task that borrowed the pooled connection finishes without closing it. If
+ * the connection then goes unused for a second, Braid closes it and logs a warning. Outside tasks, Braid does so only after a refused
  * {@code setAutoCommit(true)}, or if an interruptible block borrowed the connection and was cancelled during {@code SET}, {@code USE} or
  * {@code set_config}.
  *
- * <p>A session that borrows lazily, as MyBatis's does, looks like such a leak if a task is the first to use it. Open the session in the
- * task, or call its {@code getConnection()} before you lend it.
+ * <p>Some sessions, such as those of MyBatis, borrow their connection lazily. That connection appears to have leaked if the session is
+ * first used in a task. Open the session in the task, or call {@code getConnection()} on the session before lending the session to the
+ * task.
  *
  * <h2 id="databases">Databases</h2>
  *
@@ -121,8 +123,8 @@
  * <h3>PostgreSQL</h3>
  *
  * <ul>
- *   <li>If a cancel request stops an auto-commit write's wait for a synchronous standby, the statement throws SQLState 08007, although the
- *       server reports success. The write is committed and visible on the primary, but <b>a failover may lose it</b>.
+ *   <li>If a cancel request stops an auto-commit write that is waiting for a synchronous standby, the statement throws SQLState 08007,
+ *       although the server reports success. The write is committed and visible on the primary, but <b>a failover may lose the write</b>.
  *   <li>Do not set the driver's {@code cancelSignalTimeout} below the 9 seconds that Braid allows for a cancel request.
  * </ul>
  *
@@ -132,12 +134,12 @@
  *   <li><b>Do not use the wrapper behind a TCP load balancer.</b> The drivers send {@code KILL QUERY} on a new connection, which can reach
  *       another server and kill an unrelated query that has the same connection ID.
  *   <li><b>MariaDB 10.11 may answer a cancel request by evaluating subqueries as NULL</b>, and report success. So a query or {@code INSERT}
- *       with a subquery, or a procedure call, always fails once a request has been sent, and nobody can commit its writes. In auto-commit
- *       mode, such an {@code INSERT} is not cancelled at all: it is interrupted after the cleanup time, and may keep running. A procedure
- *       that commits such an {@code INSERT} itself can still store NULL, so declare the column {@code NOT NULL} or call the procedure in a
- *       shield.
+ *       with a subquery, or a procedure call, always fails once a cancel request has been sent, and the statement's writes cannot be
+ *       committed. In auto-commit mode, such an {@code INSERT} is not cancelled at all: it is interrupted after the cleanup time, and may
+ *       keep running. A procedure that commits such an {@code INSERT} internally can still store NULL, so declare the column
+ *       {@code NOT NULL} or call the procedure in a shield.
  *   <li>MariaDB's driver may send a batch as separate statements, and each cancel request stops only one. Fast statements may still run,
- *       and a batch with hundreds of slow ones causes the connection to be aborted. Run batches in a transaction.
+ *       and a batch with hundreds of slow statements causes the connection to be aborted. Run batches in a transaction.
  *   <li>MariaDB 10.11 can take 2 seconds to cancel one of several concurrent {@code SLEEP()} calls, which exceeds the default cleanup time.
  *   <li>MySQL Connector/J cannot cancel a streamed result. The connection is aborted after the cleanup time, and the query may keep
  *       running.
@@ -156,8 +158,8 @@
  * <p>The wrapper is tested with HikariCP 7, DBCP 2, Tomcat's pool, c3p0 and Agroal. HikariCP 5 evicts a connection after MariaDB cancels a
  * statement.
  *
- * <p>Braid can tell HikariCP, DBCP, Tomcat's pool and Agroal to evict a connection. With other pools, it closes the driver's connection and
- * relies on the pool to notice, as c3p0 does. On the module path, HikariCP is treated as one of those pools unless you open
+ * <p>Braid can tell HikariCP, DBCP, Tomcat's pool and Agroal to evict a connection. With other pools, Braid closes the driver's connection
+ * and relies on the pool to notice, as c3p0 does. On the module path, HikariCP is treated like those other pools unless you open
  * {@code com.zaxxer.hikari.pool} to Braid.
  */
 @NullMarked

@@ -16,7 +16,10 @@ public final class Diagnosis {
 
     private Diagnosis() {}
 
-    /** Returns a view of the active runs that uses only simple data types. Does not require JMX or the {@code java.management} module. */
+    /**
+     * Returns a view of the active runs. The view uses only simple data types, and does not require JMX or the {@code java.management}
+     * module.
+     */
     public static RunsMXBean runs() {
         return new RunsView();
     }
@@ -26,7 +29,7 @@ public final class Diagnosis {
      * the given cause. This method does not wait for the tasks to finish.
      *
      * @param run the run ID, as reported to observers and by {@link FanOut#running()} and {@link #runs()}
-     * @return true if this call cancelled the run; false if it had already finished or been cancelled
+     * @return true if this call cancelled the run; false if the run had already finished or been cancelled
      */
     public static boolean cancel(long run, Throwable cause) {
         return LiveRuns.cancel(run, Objects.requireNonNull(cause, "cause"));
@@ -34,8 +37,8 @@ public final class Diagnosis {
 
     /**
      * Registers a {@link RunsMXBean} with the platform MBean server as {@code dev.braid:type=Runs}, for JMX clients such as JConsole. Does
-     * nothing if that name is already registered, and does not block. To avoid a class loader leak, an application must unregister the bean
-     * by name when it is undeployed.
+     * nothing if that name is already registered, and does not block. To avoid a class loader leak, unregister the bean by name when the
+     * application is undeployed.
      */
     public static void register() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();

@@ -1,10 +1,10 @@
 /**
  * Exposes active runs to monitoring tools. {@code Observer} and its events are in {@code dev.braid} instead, because {@code FanOut} refers
- * to them and placing them here would create a package cycle.
+ * to them. Placing them here would create a package cycle.
  *
  * <h2>Flight Recorder events</h2>
  *
- * <p>Braid's JFR events need no observer and are enabled by default. A recording covers only runs that start while it is active.
+ * <p>Braid's JFR events need no observer and are enabled by default. A recording covers only runs that start during the recording.
  *
  * <table class="striped">
  * <caption>Events</caption>
@@ -30,12 +30,12 @@
  * warnings include:
  *
  * <ul>
- * <li>A cancelled task is still running after the grace period. The warning includes its name and stack trace.
+ * <li>A cancelled task is still running after the grace period. The warning includes the task's name and stack trace.
  * <li>An executor's window has blocked submissions for the grace period while no task finished.
  * <li>A static initializer has deadlocked with tasks.
  * <li>An observer threw or blocked (logged once per policy).
- * <li>An unfinished, unclosed stream was garbage-collected, and its tasks were cancelled. Repeats with the same name are summarized once a
- *     minute.
+ * <li>An unfinished, unclosed stream was garbage-collected, and its tasks were cancelled. Further leaks with the same run name are
+ *     summarized once a minute.
  * <li>A task threw an {@code Error} that the call did not propagate.
  * <li>An {@code onCancel} action, a retry listener or a handler for discarded results threw.
  * <li>A pipeline failed after its terminal signal, or its subscriber threw.
@@ -48,13 +48,13 @@
  * <h2>Deadlocks in static initializers</h2>
  *
  * <p>Braid logs one warning shortly after the {@linkplain dev.braid.FanOut#withGrace grace period} if a static initializer waits for a
- * Braid call whose tasks need its class, or for a socket while such tasks pin all carrier threads. Both platform and virtual callers are
- * covered. Nothing is logged:
+ * Braid call whose tasks need the class that is being initialized. The same applies if the initializer waits for a socket while such tasks
+ * pin all carrier threads. The caller may be a platform thread or a virtual thread. Nothing is logged:
  *
  * <ul>
  * <li>while the JVM uses more than 5% of a core or 75% of its maximum heap, or another static initializer is still running;
  * <li>if the initializer waits for something else, such as a {@code Future} from {@code executor()}, a channel or a lock;
- * <li>if it runs on a virtual thread that neither calls Braid nor runs one of its tasks.
+ * <li>if the initializer runs on a virtual thread that neither calls Braid nor runs a Braid task.
  * </ul>
  */
 @NullMarked

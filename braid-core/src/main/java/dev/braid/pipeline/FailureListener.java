@@ -7,7 +7,7 @@ public interface FailureListener {
     /**
      * Called for each dropped element. If this method throws, its exception replaces the original failure.
      *
-     * @param element the input of the stage that failed, whose type may differ from the pipeline's element type at {@code dropFailed}
+     * @param element the input of the stage that failed. The input's type may differ from the pipeline's element type at {@code dropFailed}
      * @param failure the exception that the stage's function threw
      */
     void accept(Object element, Throwable failure) throws Exception;

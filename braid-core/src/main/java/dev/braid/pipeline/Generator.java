@@ -24,13 +24,13 @@ public interface Generator<T> {
 
         /**
          * Emits an element, blocking while the generator's output buffer is full. Any thread may call this method, until the generator
-         * returns. Later elements are lost, so a generator that registers a callback must wait for its last call.
+         * returns. Later elements are lost, so a generator that registers a callback must wait for the callback's last invocation.
          *
-         * <p>Once the pipeline needs no more elements, this method drops them. It throws in the generator and its tasks, but not on other
-         * threads, which may be shared, so stop your own threads in the generator's {@code finally} block. To give that block time to run,
-         * each call on such a thread pauses for 2 ms, until the generator returns or 100 ms have passed. <b>If unsubscribing takes longer,
-         * a producer can drain its queue and lose every message.</b> To lose only the buffered ones, check for cancellation before taking
-         * each message:
+         * <p>Once the pipeline needs no more elements, this method drops any further elements. It then throws if called by the generator or
+         * the generator's tasks. It does not throw on other threads, which may be shared, so stop your own threads in the generator's
+         * {@code finally} block. To give that block time to run, each call on such a thread pauses for 2 ms, until the generator returns or
+         * 100 ms have passed. <b>If unsubscribing takes longer, a producer can drain its queue and lose every message.</b> To lose only the
+         * buffered messages, check for cancellation before taking each message:
          *
          * <pre>{@code
          * Context generator = Context.current(); // on the generator's thread

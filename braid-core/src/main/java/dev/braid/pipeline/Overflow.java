@@ -1,7 +1,7 @@
 package dev.braid.pipeline;
 
 /**
- * Specifies which element a full {@linkplain Stages#buffer(int, Overflow, dev.braid.TaskConsumer) buffer} drops when another one arrives.
+ * Specifies which element a full {@linkplain Stages#buffer(int, Overflow, dev.braid.TaskConsumer) buffer} drops when a new element arrives.
  */
 public enum Overflow {
 

@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the progress of a pipeline. Pass it to {@link Pipeline#watchedBy} before the run, then read it from any thread at any time. It
- * shows the most recently started run, even after it has finished. Reading does not stop the pipeline, so the counts are approximate while
- * it is running.
+ * Shows the progress of a pipeline. Pass the watch to {@link Pipeline#watchedBy} before the run, and then read the watch from any thread at
+ * any time. A watch shows the most recently started run, even after that run has finished. Reading does not pause the pipeline, so the
+ * counts are approximate during a run.
  */
 public final class Watch {
 
-    /** The most recently started run; written by the thread that starts it, null before the first run. */
+    /** The most recently started run, or null before the first run. Written by the thread that starts the run. */
     private volatile @Nullable PipelineRun run;
 
     /** Creates a watch, which is empty until a run starts. */

@@ -5,7 +5,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Removes likely secrets from an element's text. This is best-effort: it recognizes common formats, not the user's data. */
+/**
+ * Removes likely secrets from an element's text. Masking is best-effort: it recognizes common formats, but knows nothing about the user's
+ * data.
+ */
 final class Secrets {
 
     static final String MASK = "***";
@@ -13,15 +16,15 @@ final class Secrets {
     private static final String CAMEL_HUMP = "(?-i:(?<=[a-z])(?=[A-Z]))";
 
     /**
-     * Name suffixes that suggest a secret. The strongest words may be followed by others, as in "password_confirmation". Short words count
-     * only by themselves or at a camel-case boundary, so that "bypass" and "spin" do not match.
+     * Name suffixes that suggest a secret. The most telling words match even if other words follow, as in "password_confirmation". Short
+     * words match only as whole words or at a camel-case boundary, so "bypass" and "spin" do not match.
      */
     private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)s?(?:(?:[-_.]|" + CAMEL_HUMP + ")\\p{Alpha}++){0,3}"
             + "|pwd|token(?:[-_.]?value)?|credentials?|authorization|cookie|signature"
             + "|(?:api|access|private|secret|account|signing|encryption|license)[-_.]?key|session[-_.]?id"
             + "|(?:(?<![a-z])|" + CAMEL_HUMP + ")(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
 
-    /** A quoted value, or one that extends to whitespace or to the next name in a list. */
+    /** A quoted or unquoted value. An unquoted value ends at whitespace or at the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
             + "|\\\\\".*?(?:(?<!\\\\)\\\\\"|$)" // JSON inside a JSON string
             + "|(?<=cookie: ).++" // a Cookie header lists several values, so mask the rest of the line
@@ -36,7 +39,7 @@ final class Secrets {
                     + "(--[\\w.-]*?" + SECRET_WORD + "\\s++(?!-)|[\\w.-]*?" + SECRET_WORD + ASSIGNMENT + ")" + VALUE,
             Pattern.CASE_INSENSITIVE);
 
-    /** A UUID, or an unbroken run that is long enough to be a hash or a token. */
+    /** A UUID, or a sequence of letters and digits that is long enough to be a hash or a token. */
     private static final String IDENTIFIER = "(?<!\\p{Alnum})(?:\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{Alnum}{24,}+)";
 
     /** The digits of a payment card, unbroken or grouped as on the card. The fractional digits of a number never match. */
@@ -54,10 +57,11 @@ final class Secrets {
     }
 
     /**
-     * Masks values whose name suggests a secret, card numbers, and tokens, and shortens the result to {@code length} characters. Stops as
-     * soon as the result has that length, so the cost does not depend on the rest of the text.
+     * Masks card numbers, tokens, and values whose names suggest a secret. Truncates the result to {@code length} characters. Scanning
+     * stops as soon as the result reaches that length, so the cost does not depend on the rest of the text.
      *
-     * @param end where to cut off {@code text}. What follows is read only to recognize a secret that starts earlier
+     * @param end the index at which to truncate {@code text}. Later characters are read only to recognize a secret that starts before this
+     *     index
      */
     static String mask(String text, int end, int length) {
         var masked = new StringBuilder();

@@ -5,13 +5,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes the user information and the query from the URLs in a text.
+ * Removes the user information and the query from the URLs in a string.
  *
- * <p>People write passwords into URLs without escaping them, so a password may contain {@code /}, {@code ?}, {@code #} or {@code @}. But
- * paths contain {@code @} too. What tells them apart is the text before the first slash: in {@code app:pa/ss@db} it cannot be a host and a
- * port, and in {@code shop.example:8443/@ada} it clearly is. If it could be either, as in {@code app:12/34@db}, the ambiguous part is
- * replaced with a visible mask, so that the reader does not mistake the rest for the whole address. And if the {@code @} may be inside a
- * query or a secret value, what follows it is never shown as a host.
+ * <p>People put unescaped passwords in URLs, so a password may contain {@code /}, {@code ?}, {@code #} or {@code @}. A path may contain
+ * {@code @} too. The text before the first slash distinguishes the two cases. In {@code app:pa/ss@db}, that text cannot be a host and port,
+ * whereas {@code shop.example:8443/@ada} clearly starts with a host and port.
+ *
+ * <p>If both readings are possible, as in {@code app:12/34@db}, the ambiguous part is replaced with a visible mask, so that the reader does
+ * not mistake the rest for the whole address. If the {@code @} could be inside a query or a secret value, the text after the {@code @} is
+ * never shown as a host.
  */
 final class UrlSecrets {
 
@@ -24,7 +26,7 @@ final class UrlSecrets {
     private static final Pattern AUTHORITY = Pattern.compile("(?:[^/?#\\s]*@)?(?<host>[^/?#\\s]*+)");
     private static final Pattern UP_TO_AT = Pattern.compile("(?:(?!://)[^@\\s\"])*+@?");
 
-    /** Hosts that are separated by commas, with optional ports and JDBC options. */
+    /** Comma-separated hosts, with optional ports and JDBC options. */
     private static final Pattern VALID_HOSTS = Pattern.compile("(?:(?:\\[[\\w:.%]*+]|[^:,;\"]++)(?::\\d{1,5}+)?(?:,|[;\"].*+|$))*+");
 
     private static final Pattern OBVIOUS_HOST = Pattern.compile("(?:(?:localhost|\\[[\\w:.%]*+])(?::\\d++)?"
@@ -58,7 +60,7 @@ final class UrlSecrets {
         return mark < 0 ? shown : cut(shown, mark, QUERY_OF_PATH);
     }
 
-    /** Like {@link #strip}, for a text that is known to be a URI, with or without a scheme. */
+    /** Like {@link #strip}, but for a string that is known to be a URI, with or without a scheme. */
     static String stripFromUri(String uri, int length) {
         return cut(strip(uri, length), 0, QUERY);
     }

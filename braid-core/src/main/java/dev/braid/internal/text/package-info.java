@@ -4,7 +4,7 @@
  * <ul>
  * <li>{@link dev.braid.internal.text.SafeText} calls a user's {@code toString} or {@code getMessage}, which may throw.
  * <li>{@link dev.braid.internal.text.ElementText} describes a task's element. {@code Secrets}, {@code SecretFormats} and {@code UrlSecrets}
- *     mask the secrets in it.
+ *     mask the secrets in that description.
  * <li>{@link dev.braid.internal.text.ResultText} describes a rejected result, for exceptions and for {@code braid-view}.
  * <li>{@link dev.braid.internal.text.Durations} formats durations, and converts them without overflow.
  * </ul>

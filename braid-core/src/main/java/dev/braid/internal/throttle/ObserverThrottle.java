@@ -20,7 +20,10 @@ public final class ObserverThrottle {
         return Durations.nanos((worker == null ? Interruption.DEFAULTS : worker.run().plan().threads().interruption()).grace());
     }
 
-    /** Runs {@code wait}, during which the calling thread's run starts no new threads. Called when a task of that run has finished. */
+    /**
+     * Runs {@code wait}, and prevents the current run from starting new threads in the meantime. Called after a task finishes, on a thread
+     * of the task's run.
+     */
     public static void holdBackRun(Runnable wait) {
         TaskWorker worker = TaskWorker.current();
         if (worker == null) {

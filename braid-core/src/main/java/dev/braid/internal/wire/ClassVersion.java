@@ -8,11 +8,12 @@ import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the version of a class whose lambdas are sent, or of an anonymous or local class. The compiler generates numbered names for
- * these, so the same name may refer to different code in another version.
+ * Identifies the version of an anonymous class, a local class, or a class whose lambdas are sent. The compiler generates numbered names for
+ * lambdas and for anonymous and local classes, so the same name may refer to different code in another version.
  *
  * @param name the name of the class
- * @param hash a hash of the class file; 0 if any version will do, because only user-chosen names are sent, as in a method reference
+ * @param hash a hash of the class file, or 0 if any version is acceptable. The version does not matter if only user-chosen names are sent,
+ *     as in a method reference
  */
 public record ClassVersion(String name, long hash) {
 

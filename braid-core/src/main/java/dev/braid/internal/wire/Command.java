@@ -36,7 +36,8 @@ public sealed interface Command extends Message {
      * @param attempt how many members have started this task, including this member
      * @param reservation the reservation that holds the task's resources until the task finishes; 0 if the task needs none
      * @param observed the state that observers captured for the function, as a serialized {@link SentContext}; empty if there is none
-     * @param startBy the time on the member's clock after which it reports the task as {@link Event.Late}, or {@link #ANY_TIME}
+     * @param startBy the start deadline on the member's clock, or {@link #ANY_TIME}. A task that misses this deadline is reported as
+     *     {@link Event.Late}
      */
     record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy)
             implements Command {
@@ -76,11 +77,14 @@ public sealed interface Command extends Message {
      * Requests all of {@code needs} atomically. The member sends {@link Event.Granted} when it grants the reservation.
      *
      * @param reservation the reservation's ID, unique among this caller's reservations on this member; starts at 1
-     * @param isInUse whether another member has already granted these needs to a running task, so that they must be counted immediately
+     * @param isInUse whether another member has already granted these needs to a running task. If so, the needs must be counted immediately
      */
     record Reserve(long reservation, List<Need> needs, boolean isInUse) implements Command {}
 
-    /** Like {@link Reserve}, but does not block later reservations, so it is granted only if the resources happen to be free. */
+    /**
+     * Like {@link Reserve}, but does not block later reservations. A standby reservation is therefore granted only if the resources happen
+     * to be free.
+     */
     record Standby(long reservation, List<Need> needs) implements Command {}
 
     /** Releases a reservation, whether granted or waiting. */

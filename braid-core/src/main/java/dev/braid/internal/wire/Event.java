@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public sealed interface Event extends Message {
 
-    /** The first event of each session. It lists the member's tags, and its total amount of each resource. */
+    /** The first event of each session. It lists the member's tags and the total amount of each of the member's resources. */
     record Offer(Set<String> tags, Map<String, Long> resources) implements Event {}
 
     /**

@@ -15,8 +15,8 @@ import java.util.List;
 final class Frames {
 
     /**
-     * The protocol version. Peers with different versions reject each other, so incrementing it breaks rolling upgrades. Instead, append
-     * fields to a frame, because older readers ignore them. Send new kinds of messages only to peers whose frames have those fields.
+     * The protocol version. Peers with different versions reject each other, so incrementing the version breaks rolling upgrades. Instead,
+     * append fields to a frame, because older readers ignore them. Send new kinds of messages only to peers whose frames have those fields.
      */
     static final byte VERSION = 2;
 

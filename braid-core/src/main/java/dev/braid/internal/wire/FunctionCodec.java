@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes user functions, and lists the classes that declare their lambdas. {@link ObjectCodec} deserializes the functions. */
+/**
+ * Serializes user functions, and lists the classes that declare the lambdas in those functions. {@link ObjectCodec} deserializes the
+ * functions.
+ */
 public final class FunctionCodec {
 
     /**
      * A serialized function.
      *
-     * @param classes the classes that a member needs in order to deserialize it
+     * @param classes the classes that a member needs in order to deserialize the function
      */
     public record FunctionBytes(Payload bytes, List<ClassVersion> classes) {}
 

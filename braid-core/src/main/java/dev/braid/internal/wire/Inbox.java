@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives batches from an {@link Outbox}, which may arrive duplicated or out of order, and delivers each message once, in order. Not
+ * Receives batches from an {@link Outbox} and delivers each message once, in order. Batches may be duplicated or arrive out of order. Not
  * thread-safe.
  */
 public final class Inbox<M extends Message> {
@@ -79,8 +79,8 @@ public final class Inbox<M extends Message> {
     }
 
     /**
-     * Allocates the whole payload at once; returns null if it does not fit. Filling the heap part by part would make unrelated allocations
-     * fail instead.
+     * Allocates memory for the whole payload at once, or returns null if the payload does not fit in the heap. Allocating part by part
+     * would fill the heap and make unrelated allocations fail.
      */
     private static byte @Nullable [] allocate(int size) {
         try {

@@ -18,13 +18,13 @@ import javax.crypto.spec.SecretKeySpec;
  * CHALLENGE server nonce                        HMAC(the request's tag, message)
  * </pre>
  *
- * <p>The first byte is signed too, so a message cannot be reflected in the other direction. The request nonce makes each tag unique, so a
+ * <p>The first byte is signed too, so a message cannot be reflected back to its sender. The request nonce makes each tag unique, so a
  * reply is valid for only one request.
  *
- * <p>Each server picks a random nonce when it starts, and answers a request for any other nonce with a challenge. The caller then signs the
- * request again. Session tokens alone would not stop replays: the first request of a session has no token, so replaying it to another
- * member could replace a live session, whose tasks would then run again. A replay to the same server is just a duplicate message, which
- * sessions tolerate, so the server keeps no state per caller and needs no clock.
+ * <p>Each server picks a random nonce when it starts, and answers with a challenge if a request contains any other server nonce. The caller
+ * then signs the request again. Session tokens alone would not stop replays, because the first request of a session has no token. Replaying
+ * that request to another member could replace a live session and make the session's tasks run again. A replay to the same server is just a
+ * duplicate message, which sessions tolerate. The server therefore keeps no state per caller and needs no clock.
  */
 public final class MessageKey {
 
@@ -55,7 +55,7 @@ public final class MessageKey {
         this.description = description;
     }
 
-    /** Derives 32 bytes from a secret and a label. They reveal neither the secret nor the bytes derived for any other label. */
+    /** Derives 32 bytes from a secret and a label. The result reveals neither the secret nor the bytes derived for any other label. */
     public static byte[] derive(byte[] secret, String label) {
         return newMac(secret).doFinal(("dev.braid " + label).getBytes(StandardCharsets.UTF_8));
     }
@@ -86,8 +86,8 @@ public final class MessageKey {
     }
 
     /**
-     * Returns a nonce from {@code SecureRandom}. The host's generator is predictable, and nonces affect nothing that a seeded test needs to
-     * reproduce.
+     * Returns a nonce from {@code SecureRandom}, because the host's random generator is predictable. Nonces affect nothing that a seeded
+     * test needs to reproduce.
      */
     static UUID newNonce() {
         return UUID.randomUUID();

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects a method reference that would not survive deserialization.
  *
- * <p>The code that javac generates to deserialize a class's method references ignores their type arguments (JDK-8208752). All references to
- * one method therefore deserialize as the first such reference, which casts its arguments to its own types. To detect that for any
- * compiler, each reference is deserialized once at the sender, and the types are compared.
+ * <p>The code that javac generates to deserialize a class's method references ignores the references' type arguments (JDK-8208752). All
+ * references to one method therefore deserialize as the first such reference, which casts its arguments to its own types. To detect this
+ * problem with any compiler, the sender deserializes each reference once and compares the types.
  *
  * <p>The receiver cannot repair the reference soundly. {@code LambdaMetafactory} needs a full-privilege lookup, which Braid cannot get in
  * another module or class loader. A reflective stand-in would let a stream call methods by name, bypassing deserialization filters.
@@ -93,7 +93,9 @@ final class MethodReferenceCheck {
         }
     }
 
-    /** Serializes a method reference without its captured arguments, which may be large and whose serialization runs user code. */
+    /**
+     * Serializes a method reference without its captured arguments. The arguments may be large, and serializing them would run user code.
+     */
     private static final class ReferenceWriter extends ObjectOutputStream {
 
         private @Nullable SerializedLambda written;
@@ -120,7 +122,7 @@ final class MethodReferenceCheck {
         }
     }
 
-    /** Deserializes a method reference, and substitutes the original captured arguments. */
+    /** Deserializes a method reference, and restores the original captured arguments. */
     private static final class ReferenceReader extends ObjectInputStream {
 
         private final SerializedLambda sent;

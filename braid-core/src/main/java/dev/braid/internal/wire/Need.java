@@ -5,8 +5,8 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * A required amount of something that the tasks of all callers share: either a member's resource, or a cluster-wide limit that the member
- * enforces.
+ * The amount that a task needs of a member's resource, or of a cluster-wide limit that the member enforces. The tasks of all callers share
+ * these resources and limits.
  *
  * @param total the maximum amount that all reservations may hold together
  */

@@ -111,7 +111,7 @@ public final class ObjectCodec {
     public @Nullable Object read(Payload payload) throws IOException, ClassNotFoundException {
         return switch (payload.tag()) {
             case NULL -> null;
-            // Like ObjectInputStream, do not pass String.class to the filters.
+            // Do not pass String.class to the filters, because ObjectInputStream does not either.
             case STRING -> new String(filtered(payload, null).content(), StandardCharsets.UTF_8);
             case BYTES -> filtered(payload, byte[].class).content();
             case INTEGER -> (int) readNumber(filtered(payload, Integer.class));

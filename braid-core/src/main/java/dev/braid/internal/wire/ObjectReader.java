@@ -15,11 +15,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes one object with a given class loader, under both the JVM's filter and the engine's.
+ * Deserializes one object with a given class loader, applying both the JVM's filter and the engine's filter.
  *
- * <p>The JVM's filter is the one that the filter factory gives to a new stream, by default {@code jdk.serialFilter}. Setting a stream's
- * filter normally replaces that one, so this class sets a filter that consults both. A custom factory may discard that filter. In that
- * case the engine's filter still sees each class that is loaded, but its size limits have no effect.
+ * <p>The JVM's filter is whatever the filter factory assigns to a new stream, by default {@code jdk.serialFilter}. Setting a filter on a
+ * stream normally replaces the JVM's filter, so this class sets a combined filter that consults both. A custom factory may discard the
+ * combined filter. In that case the engine's filter still checks each loaded class, but cannot enforce size limits.
  */
 final class ObjectReader extends ObjectInputStream {
 
@@ -47,7 +47,8 @@ final class ObjectReader extends ObjectInputStream {
         this.engineFilter = engineFilter;
         this.substitute = substitute;
         enableResolveObject(true);
-        // If the engine has no filter, our filter only improves the error message, which does not justify invoking a custom factory.
+        // If the engine has no filter, the combined filter only improves the error message. That benefit does not justify invoking a custom
+        // factory.
         if (engineFilter != null || (jvmFilter != null && !hasCustomFactory)) {
             setObjectInputFilter(this::checkBoth);
         }
@@ -136,7 +137,7 @@ final class ObjectReader extends ObjectInputStream {
         throw new RejectedObjectException(name + " rejects " + describe(info) + REMEDY, thrown);
     }
 
-    /** Describes a rejected object. Includes both the class and the sizes, because a filter does not report which of them it rejected. */
+    /** Describes a rejected object. Includes both the class and the sizes, because a filter does not report the reason for a rejection. */
     private static String describe(FilterInfo info) {
         Class<?> type = info.serialClass();
         return (type == null ? "an object" : type.getTypeName()) + (info.arrayLength() < 0 ? "" : " of length " + info.arrayLength())

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes objects. Some common types, such as {@code Optional} and {@code Path}, are not {@link Serializable} even if their contents
- * are. They are replaced with serializable stand-ins that deserialize to equivalent objects.
+ * are. Instances of these types are replaced with serializable stand-ins that deserialize to equivalent objects.
  */
 class ObjectWriter extends ObjectOutputStream {
 
@@ -43,7 +43,10 @@ class ObjectWriter extends ObjectOutputStream {
         enableReplaceObject(true);
     }
 
-    /** Writes {@code root}, and throws a {@link RejectedObjectException} if a method reference in it could not be read correctly. */
+    /**
+     * Writes {@code root}. Throws a {@link RejectedObjectException} if {@code root} contains a method reference that would not deserialize
+     * correctly.
+     */
     final void writeChecked(Object root) throws IOException {
         writeObject(root);
         for (SerializedLambda lambda : lambdas) {
@@ -64,7 +67,10 @@ class ObjectWriter extends ObjectOutputStream {
         return lambdas;
     }
 
-    /** Returns the anonymous and local classes whose instances were written. Like lambdas, they have compiler-generated, numbered names. */
+    /**
+     * Returns the anonymous and local classes whose instances were written. Like lambdas, these classes have compiler-generated, numbered
+     * names.
+     */
     final List<Class<?>> numberedClasses() {
         return classes.stream().filter(type -> type.isAnonymousClass() || type.isLocalClass()).toList();
     }
@@ -98,7 +104,7 @@ class ObjectWriter extends ObjectOutputStream {
 
     /**
      * Returns whether the path survives conversion to a string. A directory listing can return a name that is invalid in the JVM's
-     * encoding, and its string form would refer to a different file.
+     * encoding. The string form of such a name would refer to a different file.
      */
     private static boolean hasExactText(Path path) {
         try {
@@ -111,7 +117,8 @@ class ObjectWriter extends ObjectOutputStream {
     /**
      * The serialized form of a path on the default file system.
      *
-     * @param uri the path with each byte escaped, as if it started at the root; null if the text is exact. Older versions ignore this field
+     * @param uri the path resolved against the root, with its bytes escaped; null if the {@code path} string is lossless. Older versions
+     *     ignore this field
      */
     private record SentPath(String path, @Nullable String uri) implements Serializable {
 

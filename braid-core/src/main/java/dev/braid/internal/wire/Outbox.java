@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Buffers the outgoing messages of a session. Each message gets a sequence number, starting at 0, when it is first sent, and is kept until
- * the peer's {@link Inbox} has received it. Not thread-safe.
+ * Buffers the outgoing messages of a session. Each message gets a sequence number when it is first sent. Numbering starts at 0. A message
+ * is kept until the peer's {@link Inbox} has received it. Not thread-safe.
  *
  * <p>A large payload is sent in parts, and the bytes in flight are limited to a window, so each request and response completes quickly even
  * on a slow link. As a result, both sides keep hearing from each other, cancellation is not delayed, little has to be resent after a loss,
@@ -39,13 +39,16 @@ public final class Outbox {
         allBytes += message.size();
     }
 
-    /** Adds a message that may overtake the messages passed to {@link #add}. It must not be {@linkplain #isLarge large}. */
+    /** Adds a message that may overtake the messages passed to {@link #add}. An express message must not be {@linkplain #isLarge large}. */
     public void addExpress(Message message) {
         express.add(message);
         allBytes += message.size();
     }
 
-    /** Removes and returns the messages passed to {@link #add} that match {@code isUnwanted} and have not been sent completely. */
+    /**
+     * Removes and returns the messages that match {@code isUnwanted} and have not been sent completely. Considers only messages that were
+     * passed to {@link #add}.
+     */
     public List<Message> withdraw(Predicate<Message> isUnwanted) {
         if (splitOffset > 0 && isUnwanted.test(queue.getFirst())) {
             addExpress(Part.NONE);

@@ -1,16 +1,16 @@
 package dev.braid.internal.wire;
 
 /**
- * A request from a caller to a member, which answers with a {@link Response}. Both may be lost, delayed or duplicated, so their commands
- * and events pass through an {@link Outbox} and an {@link Inbox}.
+ * A request from a caller to a member, which answers with a {@link Response}. Requests and responses may be lost, delayed or duplicated, so
+ * their commands and events pass through an {@link Outbox} and an {@link Inbox}.
  *
  * @param caller identifies the caller
- * @param session the session number. It increases when the caller has declared the member lost and moved its tasks elsewhere, and the
- *     member then cancels the old session's tasks
+ * @param session the session number. The caller increases this number after declaring the member lost and moving the member's tasks
+ *     elsewhere. The member then cancels the old session's tasks
  * @param token the token from this session's responses; 0 until the first response arrives. A token of 0 asks the member to open the
  *     session
  * @param contact when the caller started waiting for a response, on the member's clock. The lease is measured from this time
- * @param isAlone whether the caller has no other request in flight, in which case any events that it has not received were lost
+ * @param isAlone whether the caller has no other request in flight. If so, any events that the caller has not received were lost
  * @param expected the sequence number of the next event; the caller has received all earlier events
  * @param revision which compatible protocol additions the caller supports: 0 for none, or {@link #REVISION}
  */

@@ -23,8 +23,8 @@ public final class RequestSigner {
     private static final int MAX_MEMBERS = 16_384;
 
     /**
-     * How many times one request may be sent. Allows for a challenge, a second challenge if the member restarts right then, and the
-     * response.
+     * The maximum number of times that a request is sent. The first send may be challenged, and so may the second if the member has just
+     * restarted. The third then gets the response.
      */
     private static final int MAX_SENDS = 3;
 
@@ -86,8 +86,7 @@ public final class RequestSigner {
             if (MessageKey.hasKind(reply, MessageKey.OUT_OF_MEMORY)) {
                 throw new IllegalStateException("the member " + member + " is out of memory");
             }
-            // Anyone can forge a refusal, so a single refusal does not disqualify a member that has already proved that it knows the
-            // secret.
+            // Anyone can forge a refusal, so a single refusal does not disqualify a member that has already proved knowledge of the secret.
             if (sendsLeft > 1 && !serverNonce.equals(UNKNOWN)) {
                 return sendSigned(key, member, serverNonce, body, sendsLeft - 1);
             }

@@ -43,7 +43,7 @@ public final class RequestVerifier {
         this.handler = handler;
     }
 
-    /** Passes an acceptable request to the handler, and refuses any other. Fails only if the handler does. */
+    /** Passes acceptable requests to the handler, and refuses all others. Fails only if the handler fails. */
     public CompletionStage<byte[]> answer(byte[] request) {
         if (identity == null && !MessageKey.hasKind(request, MessageKey.REQUEST)) {
             return handler.apply(request);

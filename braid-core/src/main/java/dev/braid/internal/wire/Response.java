@@ -6,7 +6,7 @@ package dev.braid.internal.wire;
  * @param token a positive number that identifies the session. The session number is not enough, because a delayed request may open another
  *     session with the same number after a restart. Only {@link #NO_SESSION} and {@link #FAILED} have tokens that are not positive
  * @param time the current time on the member's clock
- * @param slots the member's maximum number of concurrent tasks per run; 0 if it is not accepting tasks
+ * @param slots the member's maximum number of concurrent tasks per run; 0 if the member is not accepting tasks
  * @param expected the sequence number of the next command; the member has executed all earlier commands
  * @param otherTasks the number of tasks from other callers on the member, or {@link #NOT_REPORTED}
  * @param revision which compatible protocol additions the member supports, from 0 for none to {@link #REVISION}
@@ -25,7 +25,9 @@ public record Response(long token, long time, int slots, long expected, Batch ev
     /** The member ran out of memory while responding. The caller treats the request as lost. */
     public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY, 0, REVISION);
 
-    /** Returns the response for a caller with an incompatible version of Braid. It contains only this member's protocol version. */
+    /**
+     * Returns the response for a caller with an incompatible version of Braid. The response contains only this member's protocol version.
+     */
     public static byte[] ofOtherVersion() {
         return new byte[] {Frames.VERSION};
     }

@@ -9,8 +9,8 @@ import java.util.List;
  * The settings that members need in order to execute a run's tasks.
  *
  * @param label the name of the run
- * @param holder describes which run (this run or an enclosing one) holds resources or shared permits while these tasks run; empty if
- *     there is none
+ * @param holder describes which run (this run or an enclosing one) holds resources or shared permits while these tasks run; empty if there
+ *     is no such run
  * @param classes the classes whose lambdas the function needs
  * @param taskTimeoutNanos the timeout for each attempt; 0 for none
  */

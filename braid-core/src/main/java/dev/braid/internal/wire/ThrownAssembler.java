@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds an exception from its {@link ThrownPart}s. A part that cannot be read is replaced by an instance of its nearest JDK superclass,
- * so that retry rules and typed causes still match, or else by an {@link dev.braid.EngineException}.
+ * so that retry rules and checks of a cause's type still match. If no superclass is suitable, the replacement is an
+ * {@link dev.braid.EngineException}.
  *
  * <p>Setting an unserializable field to null would keep the exact class, but would break every method and retry rule that reads the field.
  */
@@ -68,8 +69,8 @@ final class ThrownAssembler {
     }
 
     /**
-     * Returns whether the deserialized exception has kept its message and cause. An exception may cast its cause, or derive its message
-     * from it, and either can go wrong if the cause is a stand-in.
+     * Returns whether the deserialized exception has kept its message and cause. An exception may cast its cause or derive its message from
+     * the cause. Either operation can go wrong if the cause is a stand-in.
      */
     private static boolean isIntact(Throwable thrown, ThrownPart part) {
         return part.text().matchesMessage(thrown) && (thrown.getCause() == null) == (part.cause() == ThrownPart.NO_CAUSE);
@@ -117,8 +118,8 @@ final class ThrownAssembler {
     }
 
     /**
-     * Identifies the original exception that a stand-in replaces. It is attached as a suppressed exception, so that the stand-in can keep
-     * the original message.
+     * Identifies the original exception that a stand-in replaces. This note is attached as a suppressed exception, so that the stand-in can
+     * keep the original message.
      */
     private static final class ReplacementNote extends Throwable {
 

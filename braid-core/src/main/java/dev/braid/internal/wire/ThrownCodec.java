@@ -7,16 +7,17 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Serializes the exceptions that user code throws. Each is sent in up to three forms, and the caller uses the first that it can read:
+ * Serializes the exceptions that user code throws. Each exception is sent in up to three forms, and the caller uses the first readable
+ * form:
  *
  * <ol>
  *   <li>the exception as a whole, if it can be serialized;
  *   <li>a list of {@link ThrownPart}s, so that only the exceptions that cannot be written or read are replaced;
- *   <li>its {@link ThrownText}.
+ *   <li>the exception's {@link ThrownText}.
  * </ol>
  *
- * <p>The parts may accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. They are
- * appended to the frame: older callers ignore them, and older members send none.
+ * <p>The parts may accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. The parts
+ * are appended to the frame. Older callers ignore the parts, and older members send none.
  */
 public final class ThrownCodec {
 
@@ -52,7 +53,7 @@ public final class ThrownCodec {
 
     /**
      * Returns whether the exception chain may contain a class that the caller lacks. The caller always has the JDK's and Braid's classes,
-     * so a chain of only those needs no parts.
+     * so a chain that contains only those classes needs no parts.
      */
     private static boolean mayBeUnknownToCaller(Throwable thrown) {
         List<Throwable> chain = new ArrayList<>(List.of(thrown));

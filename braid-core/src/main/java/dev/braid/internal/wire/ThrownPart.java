@@ -15,19 +15,19 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * One exception, serialized without its cause and suppressed exceptions, which are separate parts. Exceptions in its other fields stay
- * inside it, because a stand-in would corrupt a field such as a {@code List<HttpException>}.
+ * One exception, serialized without its cause and suppressed exceptions, which are separate parts. Exceptions in any other field are
+ * serialized with this part, because a stand-in would corrupt a field such as a {@code List<HttpException>}.
  *
  * @param object empty if the exception cannot be serialized, in which case {@code problem} gives the reason
- * @param types the names of its class and superclasses, the most specific first
+ * @param types the names of the exception's class and superclasses, the most specific first
  * @param cause the index of its cause, or {@link #NO_CAUSE}
  * @param suppressed the indexes of its suppressed exceptions
  */
 record ThrownPart(Payload object, String problem, ThrownText text, List<String> types, int cause, List<Integer> suppressed) {
 
     /**
-     * The maximum total size of the parts. It limits the overhead for a large exception, and stops the traversal if {@code getCause} keeps
-     * creating new exceptions.
+     * The maximum total size of the parts. This limit bounds the overhead for a large exception, and stops the traversal if
+     * {@code getCause} keeps creating new exceptions.
      */
     static final int MAX_BYTES = 1 << 20;
 
@@ -39,14 +39,15 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         private static final long serialVersionUID = 1;
     }
 
-    /** Takes the place of the exception's stack trace, which its text already contains. */
+    /** A placeholder for the exception's stack trace, which is already sent in the {@link ThrownText}. */
     record Stack() implements Serializable {
 
         private static final long serialVersionUID = 1;
     }
 
     /**
-     * Writes {@code root} followed by its causes and suppressed exceptions, recursively. Returns an empty payload if they are too large.
+     * Writes {@code root} followed by its causes and suppressed exceptions, recursively. Returns an empty payload if the serialized parts
+     * are too large.
      */
     static Payload writeAll(Throwable root, ThrownText rootText) {
         List<Throwable> all = new ArrayList<>(List.of(root));

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an exception in a form that any caller can read, regardless of its classes and deserialization filters. */
+/** Describes an exception in a form that any caller can read, regardless of the caller's classes and deserialization filters. */
 record ThrownText(String type, @Nullable String message, List<StackTraceElement> stack) {
 
     private static final int MAX_FRAMES = 256;
@@ -40,7 +40,7 @@ record ThrownText(String type, @Nullable String message, List<StackTraceElement>
         return new ThrownText(Frames.readText(in), readNullable(in), Frames.readList(in, ThrownText::readFrame));
     }
 
-    /** Like {@link #write}, but omits the outermost frames that it shares with {@code root}. */
+    /** Like {@link #write}, but omits the outermost frames that this stack trace shares with {@code root}. */
     void writeRelativeTo(ThrownText root, DataOutput out) throws IOException {
         int mismatch = Arrays.mismatch(stack.reversed().toArray(), root.stack.reversed().toArray());
         int shared = mismatch < 0 ? stack.size() : mismatch;
@@ -61,7 +61,7 @@ record ThrownText(String type, @Nullable String message, List<StackTraceElement>
         return String.valueOf(message).equals(String.valueOf(thrown.getMessage()));
     }
 
-    /** Returns the original's type and message, and why it was replaced. */
+    /** Returns the original exception's type and message, and the reason for replacing that exception. */
     String explain(String problem) {
         return type + ": " + message + " (the exception itself could not be sent: " + problem + ")";
     }

@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out why an object cannot be serialized. The JDK's exception names only the class; this class also finds the field that holds the
- * object, or the lambda that has captured it.
+ * Finds out why an object cannot be serialized. The JDK's exception names only the offending object's class. This class also finds the
+ * field or lambda that holds that object.
  */
 final class UnserializablePart extends ObjectWriter {
 
@@ -27,7 +27,7 @@ final class UnserializablePart extends ObjectWriter {
         super(OutputStream.nullOutputStream(), substitute);
     }
 
-    /** Describes the part of {@code root} that cannot be serialized; returns the text of {@code thrown} if there is none. */
+    /** Describes the part of {@code root} that cannot be serialized. Returns the text of {@code thrown} if no such part is found. */
     static String describe(Object root, Throwable thrown) {
         return describe(root, thrown, UnaryOperator.identity());
     }
@@ -55,8 +55,8 @@ final class UnserializablePart extends ObjectWriter {
         String name = part.getClass().getName() + " is not serializable";
         for (Object holder : reached.reversed()) {
             if (holder instanceof Object[] array && contains(array, held)) {
-                // The array holds a collection's elements or a lambda's captured arguments. It has no name, so look for the object that
-                // holds it.
+                // The array holds a collection's elements or a lambda's captured arguments. An array has no name, so look for the object
+                // that holds the array.
                 held = array;
             } else if (holder instanceof SerializedLambda lambda && captures(lambda, held)) {
                 return name + "; the function in " + className(lambda.getCapturingClass()) + " captures it";

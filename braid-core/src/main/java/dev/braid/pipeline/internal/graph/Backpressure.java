@@ -13,9 +13,9 @@ public final class Backpressure {
     private Backpressure() {}
 
     /**
-     * Returns the time since backpressure last blocked the segments that feed {@code writers}, or 0 if they are still blocked. Returns
-     * {@code limit} if any of them has been unblocked for that long. The segments are found by walking upstream from {@code writers}, past
-     * every segment that is itself waiting for elements.
+     * Returns the time since backpressure last blocked the segments that feed {@code writers}, or 0 if those segments are still blocked.
+     * Returns {@code limit} if any of those segments has been unblocked for that long. The segments are found by walking upstream from
+     * {@code writers}, past every segment that is itself waiting for elements.
      */
     public static long nanosSince(List<Segment> writers, long limit) {
         long now = CurrentContext.host().nanoTime();

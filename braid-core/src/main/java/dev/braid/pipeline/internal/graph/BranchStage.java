@@ -34,7 +34,7 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
         return List.of(splitter);
     }
 
-    /** Returns an empty list: the splitter is opened once for all branches, by the stage that joins them. */
+    /** Returns an empty list: the splitter is opened once for all branches, by the stage that joins the branches. */
     @Override
     public List<Stage> openedStages() {
         return List.of();
@@ -42,7 +42,7 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
 
     /**
      * Checks that the pipeline {@code joined}, which the user built from {@code branches}, uses each branch exactly once. An unused branch
-     * is allowed if a user function may still read it during the run, and this method then returns false.
+     * is allowed if a user function may still read that branch during the run. In that case, this method returns false.
      */
     public static boolean requireUsed(Stage joined, List<? extends Stage> branches, String method) {
         IdentityHashMap<Stage, Integer> uses = new IdentityHashMap<>();

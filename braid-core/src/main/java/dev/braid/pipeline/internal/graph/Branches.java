@@ -1,6 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
-/** The branches of one {@link SplitterStage}, opened for one run: distributes the elements of the splitter's input to them. */
+/** The branches of a {@link SplitterStage}, opened for one run. Distributes the splitter's input elements to those branches. */
 public interface Branches extends StageCounters, UnreadBranches.Closer {
 
     /**
@@ -20,7 +20,7 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
 
     /**
      * Opens the splitter's input. Called after the branches have been opened, because only then is it known which branches handle failed
-     * elements. A branch that is opened later is assumed not to handle them.
+     * elements. A branch that is opened later is assumed not to handle failed elements.
      */
     void openInput(OpeningContext opening, Stage input);
 
@@ -30,9 +30,9 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
     /** Stops taking elements from the input. Called before the branches are closed. Does not block. */
     void stop();
 
-    /** Stops distributing elements, waits for any task that does so, and closes the input. Called once no branch is being read. */
+    /** Stops distributing elements, waits for the distributing task, if any, and closes the input. Called once no branch is being read. */
     void close(PipelineCloser closing);
 
-    /** Throws the input's failure, if any branch was read far enough to reach it. Called after {@link #close}. */
+    /** Throws the input's failure, if any branch was read far enough to reach that failure. Called after {@link #close}. */
     void throwPending() throws Exception;
 }

@@ -3,8 +3,8 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 
 /**
- * Describes {@code buffer(n)}. If an adjacent stage already has a buffer at this position, this stage only sets its capacity; otherwise it
- * adds a buffer.
+ * Describes {@code buffer(n)}. If an adjacent stage already has a buffer at this position, this stage only sets that buffer's capacity.
+ * Otherwise, this stage adds a buffer.
  */
 public record BufferStage(Stage input, int capacity) implements Stage {
 

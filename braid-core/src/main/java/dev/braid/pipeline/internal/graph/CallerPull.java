@@ -4,11 +4,11 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Interrupts;
 
 /**
- * Checks for an interrupt or cancellation in the segment that runs on the calling thread. It is inserted wherever elements enter that
- * segment, and in front of the sink.
+ * Checks for an interrupt or cancellation in the segment that runs on the calling thread. This check is inserted wherever elements enter
+ * that segment, and in front of the sink.
  *
- * <p>Stages check only when they wait, and they never have to wait if the consumer is slow. The consumer may not notice either, because an
- * interrupt does not abort socket I/O on a platform thread.
+ * <p>Other stages check only when they wait, and they never have to wait if the consumer is slow. The consumer may not notice the
+ * cancellation either, because an interrupt does not abort socket I/O on a platform thread.
  */
 final class CallerPull extends FusedPull {
 

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * Records the exceptions thrown while closing the user's resources in one run. Thread-safe.
  *
  * <p>A stage that reads ahead closes its input as soon as the input is exhausted. If closing fails, the exception is queued behind the
- * buffered elements, so a sink that stops early never sees it. That is acceptable for a failed element, but a failure to close may mean
- * that data was lost, so the run must still throw it.
+ * buffered elements, so a sink that stops early never sees the exception. That is acceptable for a failed element. However, a failure to
+ * close may mean that data was lost, so the run must still throw the exception.
  */
 public final class CloseFailures {
 
@@ -29,8 +29,8 @@ public final class CloseFailures {
     }
 
     /**
-     * Called when {@code thrown} has been converted to a failed element. Removes it, its cause and its suppressed exceptions from the
-     * recorded failures, so that they no longer fail the run.
+     * Called when {@code thrown} has been converted to a failed element. Removes {@code thrown}, its cause and its suppressed exceptions
+     * from the recorded failures, so that they no longer fail the run.
      */
     public void onHandled(Throwable thrown) {
         if (!unhandled.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * branch is full and another is empty, and the stage that should drain the full branch is waiting for the empty branch.
  *
  * <p>A thread that starts to wait only registers its wait, which is cheap. Shortly afterward, a timer checks all registered waits together.
- * A deadlock persists, so the delay cannot hide it. No check is scheduled unless there are new waits.
+ * A deadlock is permanent, so a delayed check still finds it. No check is scheduled unless there are new waits.
  */
 final class DeadlockDetector {
 
@@ -23,20 +23,20 @@ final class DeadlockDetector {
     private static final long CHECK_DELAY_NANOS = 50_000_000;
 
     /**
-     * The extra delay per waiting segment. This is about ten times the cost of checking a segment, which leaves the timer thread time for
-     * its other work.
+     * The extra delay per waiting segment. This is about ten times the cost of checking a segment, so the timer thread still has time for
+     * other work.
      */
     private static final long DELAY_PER_WAIT_NANOS = 10_000;
 
-    /** Whether the pipeline has branches. If not, waits are not registered. Written before any stage that reads this flag starts. */
+    /** Whether the pipeline has branches. If not, waits are not registered. Written before the start of any stage that reads this flag. */
     private volatile boolean enabled;
 
     /** The current waits. Each wait gets a new entry object, so that successive waits for the same condition can be told apart. */
     private final Map<Segment, ActiveWait> waiting = new ConcurrentHashMap<>();
 
     /**
-     * Whether a check is scheduled that will see all waits registered so far. Set by a thread that starts to wait, and cleared when the
-     * check starts.
+     * Whether a check is scheduled. That check will see all waits registered so far. Set by a thread that starts to wait, and cleared when
+     * the check starts.
      */
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
@@ -86,7 +86,7 @@ final class DeadlockDetector {
 
     // Threads keep running while the check reads their segments one by one, so a single pass may combine states from different moments. The
     // segments that appear stuck are therefore rechecked until two passes agree and each segment is still in its original wait. None of
-    // them can then have made progress since the first pass, so the final pass saw a consistent snapshot.
+    // those segments can then have made progress since the first pass, so the final pass saw a consistent snapshot.
     private void check() {
         // Clear the flag first. This check may miss a wait that starts from now on, so such a wait must schedule another check.
         isScheduled.set(false);
@@ -115,8 +115,8 @@ final class DeadlockDetector {
     }
 
     /**
-     * Fails one of the segments that are waiting at a gate, if any. Prefers a reader, because if a writer failed, its reader would mistake
-     * that for the end of its input and continue.
+     * Fails one of the segments that are waiting at a gate, if any. Prefers to fail a reader. If a writer failed, its reader would mistake
+     * the failure for the end of the input and continue.
      */
     private static void failOne(Map<Segment, ActiveWait> stuck) {
         stuck.entrySet().stream()

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defers a signal or an upstream exception until a stage has delivered the elements that preceded it. Stages that accumulate elements, such
+ * Defers a signal or an upstream exception until a stage has delivered the preceding elements. Stages that accumulate elements, such
  * as {@code batch}, pull their input through this class.
  */
 public final class DeferredSignal {
@@ -14,8 +14,8 @@ public final class DeferredSignal {
     private @Nullable Object deferred;
 
     /**
-     * Returns the next element, or null if there is none. If {@code pull} returns a signal or throws an exception, defers it and returns
-     * null.
+     * Returns the next element, or null if there is none. If {@code pull} returns a signal or throws an exception, defers that signal or
+     * exception and returns null.
      *
      * @param pull returns the next element, a signal, or null if nothing is available yet
      * @throws Exception if the calling code is cancelled

@@ -30,7 +30,10 @@ public final class GraphPrinter {
         return List.copyOf(nodes);
     }
 
-    /** Numbers a stage after its inputs. Returns its number, or its inputs' numbers if it has no label and so is not visible. */
+    /**
+     * Numbers a stage's inputs and then the stage, and returns the stage's number. A stage without a label is not visible, so the numbers
+     * of its inputs are returned instead.
+     */
     private List<Integer> number(Stage stage) {
         List<Integer> known = numbers.get(stage);
         if (known != null) {

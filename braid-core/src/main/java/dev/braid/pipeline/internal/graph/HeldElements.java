@@ -5,8 +5,8 @@ import dev.braid.internal.host.IntrusiveList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the tracked elements in a buffer shared between threads, so that they can be released when the buffer is closed. An element that
- * is released earlier removes itself from this collection. Untracked elements are ignored and cost only a type check.
+ * Records the tracked elements in a buffer shared between threads, so that the elements can be released when the buffer is closed. An
+ * element that is released earlier removes itself from this collection. Untracked elements are ignored and cost only a type check.
  */
 public final class HeldElements {
 
@@ -16,7 +16,7 @@ public final class HeldElements {
     @GuardedBy("this")
     private boolean closed;
 
-    /** Called before an element enters the buffer. Releases it at once if the buffer has been closed. */
+    /** Called before an element enters the buffer. Releases the element immediately if the buffer has been closed. */
     public void add(Object element) {
         TrackedElement tracked = Ownership.trackedIn(element);
         if (tracked != null && tracked.holder() != this && !tryAdd(tracked)) {

@@ -61,7 +61,7 @@ public final class Lane {
      */
     private @Nullable UnreadBranches laterReaders;
 
-    /** The block to write; its last slot links to the next block. Only the writer uses it. */
+    /** The block that is being written. Its last slot links to the next block. Only the writer uses this field. */
     private @Nullable Object[] tailBlock;
 
     private int tailIndex;
@@ -72,7 +72,7 @@ public final class Lane {
     /** The writer's cached copy of {@link #head}. */
     private long knownHead;
 
-    /** The block to read; only the reader uses it. */
+    /** The block that is being read. Only the reader uses this field. */
     private @Nullable Object[] headBlock;
 
     private int headIndex;
@@ -80,7 +80,7 @@ public final class Lane {
     /** The total number of elements removed. Written by the reader through {@link #HEAD}. */
     private volatile long head;
 
-    /** Set by the writer when it will add no more elements. */
+    /** Set by the writer to signal that no more elements will be added. */
     private volatile boolean ended;
 
     /** Whether the lane ended because of an upstream failure. Written before {@link #ended}. */
@@ -134,7 +134,7 @@ public final class Lane {
         return true;
     }
 
-    /** Adds an element unless the lane is full, and returns whether it was added. */
+    /** Adds an element unless the lane is full, and returns whether the element was added. */
     public boolean offer(Object element) {
         if (!hasRoom()) {
             return false;
@@ -223,7 +223,7 @@ public final class Lane {
         laterReaders = branches;
     }
 
-    /** Closes the lane if it has no reader, and returns whether it did. */
+    /** Closes the lane and returns true if the lane has no reader. Otherwise, returns false. */
     public boolean closeUnread() {
         if (readerSegment != null) {
             return false;
@@ -314,7 +314,7 @@ public final class Lane {
         writer.wake();
     }
 
-    /** Closes the lane and releases its elements. Called when the reader has stopped, or if there is none. */
+    /** Closes the lane and releases its elements. Called when the reader has stopped, or if the lane has no reader. */
     public void close(PipelineCloser closing) {
         close();
         held.close(closing);
@@ -322,7 +322,7 @@ public final class Lane {
 
     // Called by any thread
 
-    /** Returns how many elements the lane holds, approximately. */
+    /** Returns the approximate number of elements in the lane. */
     public int size() {
         return (int) Math.clamp(tail - head, 0, (long) capacity);
     }
