@@ -41,7 +41,8 @@ public sealed interface CallForms extends TaskForms permits FanOut {
      * finish, whether or not the block joined them. The first failure cancels the remaining tasks. If the block throws, the tasks are
      * cancelled and joined before the exception is rethrown.
      *
-     * @throws X the exception that the block threw, or the first failure of a fork, unless the block caught it from a join
+     * @throws X the exception that the block threw, or the first failure of a fork, unless a join threw that failure and the block caught
+     *     it
      */
     default <R extends @Nullable Object, X extends Exception> R scope(ScopeFunction<? extends R, X> block)
             throws X, InterruptedException {

@@ -3,8 +3,8 @@ package dev.braid;
 import dev.braid.internal.context.CancellableContextNode;
 
 /**
- * A {@link Context} that can be cancelled explicitly. Share it only with code that is allowed to cancel it. Other code can observe the
- * cancellation through {@link Context#current()}.
+ * A {@link Context} that can be cancelled explicitly. Share this context only with code that is allowed to cancel it. Other code can
+ * observe the cancellation through {@link Context#current()}.
  */
 public sealed interface CancellableContext extends Context permits CancellableContextNode {
 
@@ -16,8 +16,8 @@ public sealed interface CancellableContext extends Context permits CancellableCo
     /**
      * Cancels this context and its descendants. This method is idempotent, and only the first cause is recorded.
      *
-     * <p>When it returns, running tasks have been cancelled but may not have finished yet. The calls that started those tasks wait for
-     * them.
+     * <p>When this method returns, running tasks have been cancelled but may not have finished yet. Each call still waits for the tasks
+     * that it started.
      *
      * @return whether this call cancelled the context
      */

@@ -3,7 +3,8 @@ package dev.braid;
 import java.util.concurrent.CancellationException;
 
 /**
- * Thrown when a run or task is cancelled from outside, rather than failing itself. The cause, if any, is the reason for the cancellation.
+ * Thrown when a run or task is cancelled from outside, as opposed to failing on its own. The cause, if any, is the reason for the
+ * cancellation.
  */
 public final class CancelledException extends CancellationException {
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Like {@link Scope#join()}, the queue throws the first failure, and skips failures that the policy {@linkplain FanOut#tolerating
  * tolerates}. A failure, a cancellation, an interrupt or the deadline aborts the loop even if results are still queued. If the policy
- * allows {@linkplain FanOut#withPartialOnDeadline() partial results}, the deadline instead lets the loop exit normally after the last
- * result.
+ * allows {@linkplain FanOut#withPartialOnDeadline() partial results}, the deadline does not abort the loop. Instead, the loop exits
+ * normally after the last result.
  *
  * @param <R> the result type; results may be null
  * @param <X> the type of exception that the scope's tasks may throw
@@ -38,9 +38,10 @@ public sealed interface CompletionQueue<R extends @Nullable Object, X extends Ex
 
     /**
      * Waits until another result is available or all forks of this queue have finished. Returns whether a result is available. Only the
-     * scope's block may call this.
+     * scope's block may call this method.
      *
-     * @throws X the first failure of any fork, in this queue or not; the other forks have been cancelled and have finished by then
+     * @throws X the first failure of any fork, even a fork outside this queue; the other forks have been cancelled and have finished by
+     *     then
      * @throws CancelledException if the scope or an enclosing context was cancelled
      * @throws DeadlineExceededException if the deadline passed, unless the policy returns partial results
      * @throws InterruptedException if the caller was interrupted; the forks have been cancelled and have finished by then

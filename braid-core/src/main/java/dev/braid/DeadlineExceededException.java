@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a deadline passes before the work is done. The message reports how many tasks had finished, which tasks were still running
- * (for how long, and in which method), and how many had not started. For a pipeline, it reports how many elements had been read and
- * delivered, and what its stages were still running. This is a message from {@code map}:
+ * (for how long, and in which method), and how many had not started. For a pipeline, the message reports how many elements had been read
+ * and delivered, and what the stages were still running. Here is an example from {@code map}:
  *
  * <pre>{@code
  * crawl: deadline of 30 s passed with 412 of 500 tasks done; still running: crawl/17 (https://example.org/a, 12.4 s, in
@@ -35,7 +35,7 @@ public final class DeadlineExceededException extends RuntimeException {
     /** Identifies the deadline: all exceptions about the same deadline share this object. */
     private final transient Object deadline;
 
-    /** The lazily built message, or null if this exception has a plain string message, as a deserialized copy does. */
+    /** The lazily built message, or null if the message is a plain string, for example after deserialization. */
     private final transient @Nullable DeferredMessage deferred;
 
     static {
@@ -63,7 +63,7 @@ public final class DeadlineExceededException extends RuntimeException {
     }
 
     /**
-     * Creates an exception that reports no tasks, for example for a test stub. The exception is not associated with any Braid deadline, so
+     * Creates an exception that reports no tasks, for uses such as test stubs. The exception is not associated with any Braid deadline, so
      * a task that throws it counts as failed.
      */
     public DeadlineExceededException(String message) {
@@ -109,8 +109,9 @@ public final class DeadlineExceededException extends RuntimeException {
     }
 
     /**
-     * Returns the number of tasks that had not started at the deadline, or empty if the number is unknown because the input iterator or
-     * stream was not exhausted, or the run is a pipeline. In a scope, only forks created before the deadline are counted.
+     * Returns the number of tasks that had not started at the deadline, or empty if the number is unknown. The number is unknown if the
+     * input iterator or stream was not exhausted, or if the run is a pipeline. In a scope, only forks created before the deadline are
+     * counted.
      */
     public OptionalLong waiting() {
         return waiting < 0 ? OptionalLong.empty() : OptionalLong.of(waiting);

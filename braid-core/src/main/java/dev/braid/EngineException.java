@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a cluster cannot run a task or return its outcome. The message gives the reason: no member is reachable, no member has the
  * task's classes, the members that ran the task were repeatedly lost, or an object cannot be serialized.
  *
- * <p>This exception also replaces a task's exception, cause or suppressed exception that cannot be sent, unless a JDK superclass such as
- * {@code IOException} can replace it. It then carries the original's class name, message and stack trace.
+ * <p>If a task's exception, cause or suppressed exception cannot be sent, it is replaced with a JDK superclass such as {@code IOException}
+ * where possible. Otherwise, the replacement is an {@code EngineException} that carries the original's class name, message and stack trace.
  *
  * @see FanOut#on
  */

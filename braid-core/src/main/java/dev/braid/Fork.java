@@ -36,12 +36,12 @@ public sealed interface Fork<R extends @Nullable Object> permits ForkTask {
         }
     }
 
-    /** Returns the current state. Any thread may call this at any time. */
+    /** Returns the current state. Any thread may call this method at any time. */
     State state();
 
     /**
      * Returns the exception if the fork failed, or the cause of its cancellation if it was cancelled; empty otherwise. Any thread may call
-     * this at any time.
+     * this method at any time.
      */
     Optional<Throwable> cause();
 

@@ -16,13 +16,13 @@ import java.time.Duration;
  * <p>When an attempt wins, its context may be cancelled along with the loser's, so the result
  * {@linkplain TaskForms#firstSuccess must not depend on that context}.
  *
- * <p>If the first attempt fails within the delay, the task fails. After that, it fails only if both attempts fail. It then throws the
- * earlier failure, with the later one attached as a suppressed exception. A second attempt that is still waiting for permits or a token
- * therefore acts as a retry: other tasks keep starting in the meantime, and the deadline may pass before the failure is thrown.
+ * <p>If the first attempt fails within the delay, the task fails. After the delay, the task fails only if both attempts fail. The task then
+ * throws the earlier failure, with the later one attached as a suppressed exception. A second attempt that is still waiting for permits or
+ * a token therefore acts as a retry: other tasks keep starting in the meantime, and the deadline may pass before the failure is thrown.
  *
  * <p>Each attempt has its own permits, rate limit token, timeout and thread. The second attempt does not count toward the run's concurrency
- * limit. The delay and the latencies that {@link #afterP95} records are measured from the start of the first attempt's function, so an
- * attempt is never hedged while it is waiting for permits or a token.
+ * limit. The delay is measured from the start of the first attempt's function, as are the latencies that {@link #afterP95} records. An
+ * attempt is therefore never hedged while it is waiting for permits or a token.
  */
 public final class Hedge {
 
@@ -59,7 +59,7 @@ public final class Hedge {
         return new Hedge(HedgeDelay.p95(Durations.nanos(initial)));
     }
 
-    /** Returns the delay after which an attempt that started now would be hedged. */
+    /** Returns the current delay after which an attempt is hedged. */
     public Duration delay() {
         return Duration.ofNanos(delay.nanos());
     }

@@ -10,26 +10,26 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Receives events about runs and their tasks. Callbacks are invoked concurrently on the threads that run the tasks, so they must be
- * thread-safe and return quickly. A run without observers pays nothing for events.
+ * Receives events about runs and their tasks. Callbacks are invoked concurrently on the threads that run the tasks, so each callback must
+ * be thread-safe and return quickly. A run without observers pays nothing for events.
  *
- * <p>A faulty observer cannot break a run. Exceptions from an observer are never rethrown, and only the first is logged for each policy
- * that the observer was added to. If {@link #observe}, {@link OfRun#taskStarted} or {@link OfTask#attemptStarted} throws or returns null,
- * the observer receives no further events for that run, task or attempt. An observer that blocks for several seconds is interrupted and
- * permanently disabled for that policy, and a warning is logged.
+ * <p>A faulty observer cannot break a run. Exceptions from an observer are never rethrown. Each policy logs only the observer's first
+ * exception. If {@link #observe}, {@link OfRun#taskStarted} or {@link OfTask#attemptStarted} throws or returns null, the observer receives
+ * no further events for that run, task or attempt. An observer that blocks for several seconds is interrupted and permanently disabled for
+ * that policy, and a warning is logged.
  *
  * <p>To keep per-run or per-task state, such as a span, override only {@link #observe}. It returns an {@link OfRun} for each run, whose
  * {@code taskStarted} method in turn returns an {@link OfTask} for each task.
  *
  * <p>The values that a policy {@linkplain FanOut#withPropagator propagates} to tasks are available when {@link OfTask#enter} is called
- * before the task function. They are not available in other callbacks.
+ * before the task function. The values are not available in other callbacks.
  */
 public interface Observer {
 
     /**
-     * Returns the observer for a new run. Called before any other event of the run, on the thread that starts it: the caller, the first
-     * reader of a stream, or a pipeline thread if the run is a pipeline stage. The default implementation forwards the run's events to the
-     * other methods of this interface.
+     * Returns the observer for a new run. Called before any other event of the run, on the thread that starts the run: the caller, the
+     * first reader of a stream, or a pipeline thread if the run is a pipeline stage. The default implementation forwards the run's events
+     * to the other methods of this interface.
      */
     default OfRun observe(Run run) {
         return new FlatObserverAdapter(this, run);
@@ -39,15 +39,16 @@ public interface Observer {
      * Returns the observer for a new run, with access to the policy's failure classification. Braid calls this overload, and the default
      * implementation delegates to {@link #observe(Run)}.
      *
-     * @param errorTypes maps a failure to the first {@link #errorType} that any of the policy's observers returns for it; never throws
+     * @param errorTypes maps a failure to the first {@link #errorType} that any of the policy's observers returns for that failure; never
+     *     throws
      */
     default OfRun observe(Run run, Function<Throwable, Optional<String>> errorTypes) {
         return observe(run);
     }
 
     /**
-     * Returns the {@code error.type} that the policy's spans and metrics report for {@code failure} instead of its class name. Empty by
-     * default. May be called several times for one failure, and should return few distinct values.
+     * Returns the {@code error.type} that the policy's spans and metrics report for {@code failure} instead of the failure's class name.
+     * Empty by default. May be called several times for one failure, and should return only a small number of distinct values.
      */
     default Optional<String> errorType(Throwable failure) {
         return Optional.empty();
@@ -95,9 +96,9 @@ public interface Observer {
      * Called when a cancelled task is still running after the {@linkplain FanOut#withGrace grace period}. The run continues to wait for the
      * task.
      *
-     * <p>This method is called once per stuck task, or once per stuck attempt if tasks are retried. For a hedged task, it is called for
-     * both attempts and for the task that is waiting for them. It runs on a separate thread, and never after the task has been reported as
-     * finished.
+     * <p>This method is called once per stuck task, or once per stuck attempt if tasks are retried. For a hedged task, the method is called
+     * for both attempts and for the task that is waiting for them. The method runs on a separate thread, and never after the task has been
+     * reported as finished.
      *
      * @param late how long ago the task was cancelled
      * @param stack the task's stack trace, innermost frame first
@@ -107,8 +108,9 @@ public interface Observer {
     /**
      * Called when a run has finished and none of its tasks is still running. Normally runs on the caller's thread, before the call returns.
      *
-     * <p>Some runs have no waiting caller. A pipeline stage reports this event on a pipeline thread. A publisher's subscription reports it
-     * on its last remaining thread or on the thread that cancels it. A stream that was never closed reports it on a separate thread.
+     * <p>Some runs have no waiting caller. A pipeline stage reports this event on a pipeline thread. A publisher's subscription reports the
+     * event on its last remaining thread or on the cancelling thread. A stream that was never closed reports the event on a separate
+     * thread.
      */
     default void runEnded(Run run, Summary summary) {}
 
@@ -124,20 +126,22 @@ public interface Observer {
 
         /**
          * Called once if the run is a whole pipeline, which is observed through {@link dev.braid.pipeline.Pipeline#under}. Such a run has a
-         * single task, so its task counts do not reflect the number of elements. Runs after {@link Observer#observe} and on the same
-         * thread.
+         * single task, so its task counts do not reflect the number of elements. This method runs after {@link Observer#observe} and on the
+         * same thread.
          *
          * @param progress the pipeline's counts; may be retained and read from any thread until the run finishes
          */
         default void pipelineStarted(PipelineProgress progress) {}
 
         /**
-         * Called if the run is a whole pipeline, when an element fails in one of its stages but the stage continues, because a stage such
-         * as {@code dropFailed} follows or its policy tolerates the failure. Runs on the stage's thread, so calls may be concurrent.
+         * Called when an element fails in a pipeline stage but the stage continues. A stage continues if its policy tolerates the failure,
+         * or if a stage such as {@code dropFailed} follows. This method is called only if the run is a whole pipeline. The method runs on
+         * the stage's thread, so calls may be concurrent.
          *
-         * <p>An observer that is also part of a parallel stage's policy sees that stage's failures as tasks, and does not get them here.
+         * <p>An observer that is also part of a parallel stage's policy sees that stage's failures as failed tasks, and is not notified
+         * again through this method.
          *
-         * <p>A failed element counts in the stage where it failed, and is not a task of later stages.
+         * <p>A failed element counts in the stage where it failed, and does not become a task in later stages.
          *
          * @param stage the stage's name, as in {@link StageCounts}
          */
@@ -145,10 +149,10 @@ public interface Observer {
 
         /**
          * Like {@link #elementFailed}, but called when an element's {@linkplain OfTask#exhausted retries are exhausted} and its rejected
-         * result is passed downstream. The default implementation delegates to that method.
+         * result is passed downstream. The default implementation delegates to {@code elementFailed}.
          *
          * <p>The element is reported a second time if a later stage throws while processing that result. With
-         * {@link Retry#failWhenExhausted}, it fails only once.
+         * {@link Retry#failWhenExhausted}, the element fails only once.
          */
         default void elementExhausted(String stage, RetriesExhaustedException reason) {
             elementFailed(stage, reason);
@@ -156,7 +160,7 @@ public interface Observer {
 
         /**
          * Called when a task has been forked and is waiting for a thread and a slot. Runs on the forking thread, so calls may be
-         * concurrent. It is always called before the task starts and before the run finishes.
+         * concurrent. This method is always called before the task starts and before the run finishes.
          *
          * <p>Only forks produce this event. Tasks from a collection or map are known up front ({@link Run#tasks}), and all other tasks
          * become known when they start.
@@ -175,8 +179,8 @@ public interface Observer {
          * Returns the observer for a task that is starting, with access to its input element. The default implementation delegates to
          * {@link #taskStarted(Task)}, which is not called otherwise.
          *
-         * @param element the element passed to the task function. This is the entry if the input is a map, and the callable itself if it
-         *     takes no argument
+         * @param element the element passed to the task function. This is the entry if the input is a map, and the callable itself if the
+         *     task takes no argument
          */
         default OfTask taskStarted(Task task, Object element) {
             return taskStarted(task);
@@ -212,7 +216,7 @@ public interface Observer {
         /**
          * Sets up thread state for the task function, such as the current span. Called just before each invocation of the function, after
          * all {@linkplain Propagator propagators} have been applied. If the policy retries or hedges, {@link OfAttempt#enter} is called
-         * instead, and this method is called before a {@linkplain Retry#onRetry retry listener}.
+         * instead. In that case, this method is called before a {@linkplain Retry#onRetry retry listener}.
          *
          * @return an action that restores the previous state; it runs on the same thread after the function returns or throws
          */
@@ -252,13 +256,13 @@ public interface Observer {
         default void retried(Outcome<?> attempt, Duration backOff) {}
 
         /**
-         * Called just before {@link #ended} if the task returns a result that {@link Retry#onResult} rejected but could not retry. Its
-         * outcome is a success, although it has failed by the policy's own standard. With {@link Retry#failWhenExhausted}, the task fails
-         * instead and this method is not called.
+         * Called just before {@link #ended} if the task returns a result that {@link Retry#onResult} rejected, because no retry was
+         * possible. The task's outcome is a success, even though the policy considers the result unacceptable. With
+         * {@link Retry#failWhenExhausted}, the task fails instead and this method is not called.
          *
          * <p>This happens if the retry budget or the deadline prevents a retry, or if a policy with
          * {@linkplain Permits#adaptive adaptive permits} has no retries left. Other policies return the result of the last permitted
-         * attempt untested, so it is reported as an ordinary success.
+         * attempt without testing it, so the task is reported as an ordinary success.
          */
         default void exhausted(RetriesExhaustedException reason) {}
 
@@ -297,7 +301,8 @@ public interface Observer {
         /**
          * Called on the attempt's thread when the attempt has finished.
          *
-         * @param outcome the attempt's outcome; {@link Outcome.Cancelled} includes losing to the other attempt of a hedged task
+         * @param outcome the attempt's outcome; {@link Outcome.Cancelled} also covers a hedged attempt that was cancelled because the other
+         *     attempt won
          */
         default void ended(Outcome<?> outcome) {}
     }
@@ -323,7 +328,7 @@ public interface Observer {
         }
     }
 
-    /** The counts of a whole pipeline. They are approximate while it is running. */
+    /** Progress counters for a whole pipeline. The counts are approximate while the pipeline is running. */
     interface PipelineProgress {
 
         /** Returns the pipeline's ID, as in {@link StageWaits#pipeline}. */
@@ -335,7 +340,7 @@ public interface Observer {
         /** Returns how many elements the pipeline's last stage has emitted. */
         long delivered();
 
-        /** Returns the counts of the stages that have started tasks or in which elements have failed. */
+        /** Returns the counts for each stage in which a task has started or an element has failed. */
         List<StageCounts> stages();
     }
 
@@ -343,12 +348,13 @@ public interface Observer {
      * The counts of one pipeline stage. A sequential stage has no tasks, so it counts only failures. If a pipeline repeats a stage in many
      * branches or concatenated pipelines, name the stage so that its copies share one count.
      *
-     * @param name the name given with {@link dev.braid.pipeline.Stages#named named} or to the stage's policy; stages with the same name
-     *     are counted together. Other stages are named after their method, as in {@code map}, {@code map #2} or {@code flatMap/map}
+     * @param name the name given with {@link dev.braid.pipeline.Stages#named named} or the name of the stage's policy; stages with the same
+     *     name are counted together. Other stages are named after their method, as in {@code map}, {@code map #2} or {@code flatMap/map}
      * @param running the number of running tasks
      * @param succeeded the number of tasks that returned a result, except for those whose retries were exhausted
      * @param exhausted the number of tasks whose {@linkplain OfTask#exhausted retries were exhausted}
-     * @param failed the number of tasks that failed or, in a sequential stage, of elements that failed without stopping it
+     * @param failed the number of tasks that failed or, for a sequential stage, the number of elements that failed without stopping the
+     *     stage
      * @param cancelled the number of tasks that were cancelled while running
      */
     record StageCounts(String name, long running, long succeeded, long exhausted, long failed, long cancelled) {}
@@ -368,8 +374,8 @@ public interface Observer {
      *
      * @param index the task's zero-based position in the input. In a pipeline stage, an element that failed upstream takes a position but
      *     is not a task
-     * @param waited how long the task waited to start, measured from the start of the run or from when it was forked. This is zero for
-     *     elements of an iterator, stream or pipeline, because they are fetched only when a thread is available
+     * @param waited how long the task waited to start, measured from the start of the run or from when the task was forked. This is zero
+     *     for elements of an iterator, stream or pipeline, because they are fetched only when a thread is available
      */
     record Task(Run run, long index, Duration waited) {
 
@@ -402,8 +408,8 @@ public interface Observer {
      * @param elapsed the time from the start of the run until its last task finished
      * @param end the reason the run finished
      * @param cause the cancellation cause, if any: the first failure, a deadline, an interrupt, cancellation of the enclosing context, or
-     *     having enough results. If a collector's finisher or closing the input fails the call, the cause is the exception that was thrown
-     *     there
+     *     having enough results. If the call fails in a collector's finisher or while closing the input, the cause is the exception that
+     *     was thrown there
      */
     record Summary(
             long succeeded,

@@ -88,21 +88,22 @@ public final class Outcomes {
     /**
      * Returns the values of all tasks, or throws an exception if any task did not succeed.
      *
-     * @throws TasksFailedException if any task failed; it contains all failures
-     * @throws CancelledException if no task failed but at least one was cancelled; its cause comes from the first cancelled task
+     * @throws TasksFailedException if any task failed; the exception contains all failures
+     * @throws CancelledException if no task failed but at least one was cancelled; the exception's cause comes from the first cancelled
+     *     task
      */
     public static <R extends @Nullable Object> List<R> getOrThrow(Collection<? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(IntStream.iterate(0, index -> index + 1).iterator(), Objects.requireNonNull(outcomes, "outcomes"));
         return successes(outcomes);
     }
 
-    /** Like {@link #getOrThrow(Collection)}, for outcomes in a map. The values have the same keys. */
+    /** Like {@link #getOrThrow(Collection)}, for outcomes in a map. Each value keeps the key of its outcome. */
     public static <K, R extends @Nullable Object> Map<K, R> getOrThrow(Map<? extends K, ? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(Objects.requireNonNull(outcomes, "outcomes").keySet().iterator(), outcomes.values());
         return successes(outcomes);
     }
 
-    /** Throws if any task did not succeed. The message names tasks by their keys or, where a key must not be shown, by their index. */
+    /** Throws if any task did not succeed. The message identifies each task by its key, or by its index if the key must not be shown. */
     private static void requireSuccesses(Iterator<?> keys, Collection<? extends Outcome<?>> outcomes) {
         int index = 0;
         List<Throwable> failures = new ArrayList<>();

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
- * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
+ * A part may itself wait for another part, unless the policy's concurrency limit keeps the other part from running.
  *
  * <p>Part names must be unique. If one part starts another, the new part can keep running after the attempt that started it has finished.
- * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside it.
+ * So if a part starts parts of its own and may be retried or hedged, call {@code parts} again inside that part.
  *
  * <p><b>Failures.</b> If a required part fails, all other parts are cancelled. The exception is thrown by the next method that waits for a
- * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put it around the whole call. If an
- * optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see every
- * failure. If required parts throw different checked exceptions, the call declares their common supertype.
+ * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put the {@code try} around the whole
+ * call. If an optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see
+ * every failure. If required parts throw different checked exceptions, the call declares their common supertype.
  *
  * <p><b>Deadlines.</b> Parts that are still running at the deadline are cancelled. If all required parts have succeeded by then, the call
  * returns a response without the cancelled parts.
  *
- * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because they may have side
- * effects. A block that does not need them calls {@link #cancelOptional()} before it returns.
+ * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because parts may have side
+ * effects. A block that no longer needs its optional parts should call {@link #cancelOptional()} before it returns.
  *
  * <p><b>Permits.</b> If one part waits for another and none of the policy's {@link Permits} are free, the waiting part lends its permits to
  * the other, so the two cannot deadlock. Acquire the resource that the permits protect only after the wait, because a connection held
@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Parts permits PartsRun {
 
     /**
-     * Starts a required part. If it fails or misses the deadline, the whole call fails, even if another part starts it after the block
-     * has returned.
+     * Starts a required part. If it fails or misses the deadline, the whole call fails. This applies even to a part that another part
+     * starts after the block has returned.
      *
      * @param name identifies the part in messages
      * @throws X never; it is declared so that the compiler can infer what the whole call may throw
@@ -62,15 +62,16 @@ public sealed interface Parts permits PartsRun {
     <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call);
 
     /**
-     * Waits for all optional parts, including any that start in the meantime, and returns the names of those that have no result, in the
-     * order in which they started. Does not wait for required parts, which may start further optional ones. Only the block may call
+     * Waits for all optional parts, including any that start in the meantime. Returns the names of the optional parts that have no result,
+     * in the order in which they started. Does not wait for required parts, which may start further optional parts. Only the block may call
      * this method.
      */
     List<String> missing() throws InterruptedException;
 
     /**
      * Cancels the optional parts that are still running or have not started. They are then reported as missing, unless they return a result
-     * anyway. Required parts continue, and so do parts that start later. Does not wait; the call still joins all parts before it returns.
+     * anyway. Required parts continue, and so do parts that start later. This method does not wait, but the enclosing call still joins all
+     * parts before it returns.
      *
      * <pre>{@code
      * if (product.get().isSoldOut()) {
@@ -100,10 +101,10 @@ public sealed interface Parts permits PartsRun {
     /** A handle to an optional part. */
     sealed interface Optional<R extends @Nullable Object> permits PartFork {
 
-        /** Waits for the part and returns its result, or {@code substitute} if it failed or missed the deadline. */
+        /** Waits for the part and returns its result, or {@code substitute} if the part failed or missed the deadline. */
         R or(R substitute) throws InterruptedException;
 
-        /** Waits for the part and returns its outcome, which tells you why the part is missing. */
+        /** Waits for the part and returns its outcome. If the part is missing, the outcome tells you why. */
         Outcome<R> outcome() throws InterruptedException;
     }
 }

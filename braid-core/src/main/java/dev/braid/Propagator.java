@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * };
  * }</pre>
  *
- * <p>All three functions must be fast, non-blocking and thread-safe. If one throws an {@link Error}, it is rethrown unchanged rather than
+ * <p>All three functions must be fast, non-blocking and thread-safe. An {@link Error} from any of them is rethrown unchanged rather than
  * wrapped in a {@link FanOutException}. To propagate a {@link ScopedValue}, use {@link FanOut#withScopedValues} instead.
  */
 @FunctionalInterface
@@ -25,7 +25,7 @@ public interface Propagator {
 
     /**
      * Captures the calling thread's state. Braid calls this method once per run, on the caller's thread, before any work starts. This also
-     * applies to {@code stream}. In a {@link Scope}, it is called once per fork, on the forking thread.
+     * applies to {@code stream}. In a {@link Scope}, the method is called once per fork, on the forking thread.
      *
      * <p>If this method throws, the call fails with a {@link FanOutException} that wraps the exception.
      */
@@ -33,8 +33,8 @@ public interface Propagator {
 
     /**
      * Captures state for a task that may outlive the calling thread's current work, such as an {@linkplain FanOut#executor() executor}
-     * task, or that runs {@linkplain FanOut#on on a cluster}. Override this method to leave out state that is valid only during that work,
-     * such as request attributes. The default implementation calls {@link #capture()}.
+     * task. Also used for a task that runs {@linkplain FanOut#on on a cluster}. Override this method to leave out state that is valid only
+     * during the calling thread's work, such as request attributes. The default implementation calls {@link #capture()}.
      *
      * <p>On a cluster, the snapshot must be {@link java.io.Serializable}, or the call is rejected.
      */
@@ -51,8 +51,8 @@ public interface Propagator {
 
         /**
          * Applies the captured state to the current thread. Braid calls this method on the task's thread before each task, in the order in
-         * which the propagators were added to the policy. If it throws, the task does not run, and fails with a {@link FanOutException}
-         * that wraps the exception.
+         * which the propagators were added to the policy. If this method throws, the task does not run, and fails with a
+         * {@link FanOutException} that wraps the exception.
          *
          * @return an action that restores the thread's previous state
          */

@@ -4,8 +4,8 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Thrown when an attempt is rejected because the queue for a pool's permits is {@linkplain Permits#withMaxWaiting full} (load shedding).
- * The attempt's function has not been called. Retrying would add to the overload, so a {@link Retry} does so only if {@link Retry#on}
- * selects this exception.
+ * The attempt's function has not been called. Retrying would add to the overload, so a {@link Retry} retries the attempt only if
+ * {@link Retry#on} selects this exception.
  */
 public final class QueueFullException extends RejectedExecutionException {
 

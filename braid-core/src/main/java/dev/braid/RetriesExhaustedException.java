@@ -3,12 +3,12 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. It is thrown if the rule has
+ * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. This exception is thrown if the rule uses
  * {@link Retry#failWhenExhausted}. Otherwise the task returns that result, and only {@linkplain Observer.OfTask#exhausted observers}
  * receive this exception, provided that the result was tested.
  *
  * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows the status of an {@code HttpResponse}, but
- * no result that could contain a secret.
+ * never shows a result that could contain a secret.
  */
 public final class RetriesExhaustedException extends RuntimeException {
 
@@ -26,7 +26,7 @@ public final class RetriesExhaustedException extends RuntimeException {
 
     /**
      * Returns the rejected result of the last attempt, or null if this exception has been serialized. If the policy
-     * {@linkplain FanOut#handlingDiscarded handles discarded results}, the handler has already received it, so it may be closed.
+     * {@linkplain FanOut#handlingDiscarded handles discarded results}, the handler has already received the result and may have closed it.
      */
     public @Nullable Object lastResult() {
         return lastResult;

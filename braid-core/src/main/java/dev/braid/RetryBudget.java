@@ -6,13 +6,13 @@ import dev.braid.internal.attempt.RetryTokens;
  * Limits the total number of retries across calls, to prevent a retry storm against a service that is already failing. Create one budget
  * per service, typically as a constant, and pass it to every {@link Retry} for that service. This class is thread-safe.
  *
- * <p>The budget starts full. Each task deposits a fraction of a retry, and each retry withdraws a whole one. While the balance is below
- * one, failures are not retried. The total number of retries therefore never exceeds {@code maxRetries + fraction × tasks}. The idea comes
- * from
- * <a href="https://finagle.github.io/blog/2016/02/08/retry-budgets/">Finagle</a>, and gRPC's retry throttling (proposal A6) is similar.
+ * <p>The budget starts full. Each task deposits a fraction of a retry, and each retry withdraws a whole one. While the balance is below one
+ * retry, failures are not retried. The total number of retries therefore never exceeds {@code maxRetries + fraction × tasks}. The idea
+ * comes from <a href="https://finagle.github.io/blog/2016/02/08/retry-budgets/">Finagle</a>, and gRPC's retry throttling (proposal A6) is
+ * similar.
  *
  * <p>Nested retries multiply. If every call to a service fails, three levels of {@code Retry.times(3)} turn 100 requests into 6,400 calls.
- * If all levels share one {@code RetryBudget.of(0.1, 10)}, they make 139.
+ * If all levels share one {@code RetryBudget.of(0.1, 10)}, the total is 139 calls.
  */
 public final class RetryBudget {
 

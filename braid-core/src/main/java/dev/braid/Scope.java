@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * threads. A fork that races with the closing of the scope is cancelled, and forking in a closed scope throws an exception.
  *
  * <p><b>Failures.</b> The first failure that the policy does not {@linkplain FanOut#tolerating tolerate} cancels the other tasks, and
- * {@link #join()} rethrows it unchanged. If the block returns without having caught the failure from a join, the scope throws it. Either
- * way, the scope remains cancelled, and tasks that are forked later never start.
+ * {@link #join()} rethrows it unchanged. Unless the block catches the failure when a join throws it, the scope throws the failure after the
+ * block returns. Either way, the scope remains cancelled, and tasks that are forked later never start.
  *
  * <p><b>Cancellation.</b> The block and the tasks run in the scope's context, so they can see the first failure through
  * {@link Context#current()}. When a fork fails or the deadline passes, Braid's blocking calls in the block (channels, permits, runs and
@@ -36,14 +36,15 @@ import org.jspecify.annotations.Nullable;
  * policy {@linkplain FanOut#interruptingBlock() interrupts the block}.
  *
  * <p>The deadline covers the whole block. If the block returns late, the scope throws and {@linkplain FanOut#handlingDiscarded discards}
- * unread results, even if every fork has succeeded in time. So return the results from the block, and commit them after the scope.
+ * unread results, even if every fork has succeeded in time. So return the results from the block, and commit them after the scope has
+ * closed.
  *
  * <p><b>Memory.</b> Each queued fork takes about 90 bytes, so a loop that forks millions of short tasks can fill the heap. Instead, pass an
  * iterator to {@link FanOut#forEach(java.util.Iterator, TaskConsumer) forEach}, which pulls elements as threads become free. Finished forks
  * take no memory unless you keep references to them.
  *
- * <p>The rules for threads, termination and interrupts described in {@link FanOut} also apply to scopes. A scope reuses threads only
- * while it is busy: a thread exits as soon as it finds no fork to run. With {@link FanOut#threadPerTask() threadPerTask()} or hedging,
+ * <p>The rules for threads, termination and interrupts described in {@link FanOut} also apply to scopes. A scope reuses threads only while
+ * there is work to do: a thread exits as soon as it finds no fork to run. With {@link FanOut#threadPerTask() threadPerTask()} or hedging,
  * every fork gets a new thread.
  *
  * @param <X> the type of exception that tasks may throw in addition to {@link InterruptedException}. To allow checked exceptions, declare
@@ -72,7 +73,8 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
     <T> Fork<Void> forkRun(T task, TaskConsumer<? super T, ? extends X> consumer);
 
     /**
-     * Returns a new queue that delivers the results of its forks in completion order. The block can fork more tasks while it reads them.
+     * Returns a new queue that delivers the results of its forks in completion order. The block can fork more tasks while it reads the
+     * results.
      */
     <R extends @Nullable Object> CompletionQueue<R, X> completionQueue();
 
@@ -121,8 +123,8 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
      * does not throw because of this cancellation. This method is idempotent, does not block, and can be called from any thread. Only the
      * first cause is recorded.
      *
-     * <p>A fork that calls this method cancels itself too, so any exception that it throws afterward is dropped. Do not call it in a
-     * fork's {@code finally} block. Call it only after a success, because a failure cancels the other forks anyway.
+     * <p>A fork that calls this method cancels itself too, so any exception that it throws afterward is dropped. Do not call this method in
+     * a fork's {@code finally} block. Call it only after a success, because a failure cancels the other forks anyway.
      *
      * @return whether this call cancelled the scope
      */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the element type
  * @param <R> the result type; the result may be null
- * @param <X> the type of exception that the function may throw in addition to {@link InterruptedException}. If it throws several types, the
- *     compiler infers their common supertype, which is {@code Exception} for unrelated types
+ * @param <X> the type of exception that the function may throw in addition to {@link InterruptedException}. If the function throws several
+ *     types, the compiler infers their common supertype, which is {@code Exception} for unrelated types
  */
 @FunctionalInterface
 public interface TaskFunction<T, R extends @Nullable Object, X extends Exception> {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when an attempt exceeds its {@linkplain FanOut#withTaskTimeout task timeout}, or a pipeline's source exceeds its
- * {@linkplain dev.braid.pipeline.Pipeline#idleTimeout idle timeout}. Whatever the task threw is attached as a suppressed exception, such as
- * the timeout exception of a client that was given the remaining time.
+ * {@linkplain dev.braid.pipeline.Pipeline#idleTimeout idle timeout}. Whatever the task threw is attached as a suppressed exception. For
+ * example, a client whose timeout was set to the remaining time may throw its own timeout exception.
  */
 public final class TaskTimeoutException extends RuntimeException {
 
@@ -19,12 +19,12 @@ public final class TaskTimeoutException extends RuntimeException {
 
     private final Duration timeout;
 
-    /** The lazily built message, or null if this exception has a plain string message, as a deserialized copy does. */
+    /** The lazily built message, or null if the message is a plain string, for example after deserialization. */
     private final transient @Nullable DeferredMessage deferred;
 
     /**
-     * The exception that the overdue attempt threw before Braid cancelled it, if any. The attempt's thread sets this field before it throws
-     * this timeout exception.
+     * The exception that the overdue attempt threw before Braid cancelled the attempt, if any. The attempt's thread sets this field before
+     * it throws this timeout exception.
      */
     private @Nullable Throwable originalFailure;
 
@@ -52,7 +52,7 @@ public final class TaskTimeoutException extends RuntimeException {
         });
     }
 
-    /** Creates an exception with the given message and {@link #timeout}, for example for a test stub. */
+    /** Creates an exception with the given message and {@link #timeout}, for uses such as test stubs. */
     public TaskTimeoutException(String message, Duration timeout) {
         this(message, null, Objects.requireNonNull(timeout, "timeout"));
     }
