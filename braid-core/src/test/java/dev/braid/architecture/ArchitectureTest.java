@@ -57,7 +57,8 @@ class ArchitectureTest {
                 .matching("dev.braid.(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("dev.braid.internal.remote"), resideInAPackage(ENGINE)) // public API, like dev.braid
+                // The engine package is public API, like dev.braid.
+                .ignoreDependency(resideInAPackage("dev.braid.internal.remote"), resideInAPackage(ENGINE))
                 .check(CORE);
     }
 
@@ -72,7 +73,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @FieldSource("LAYERS")
-    void a_layer_uses_only_the_layers_before_it(String layer) {
+    void a_layer_uses_only_lower_layers(String layer) {
         Stream<String> before = LAYERS.stream().limit(LAYERS.indexOf(layer) + 1L).map(name -> "dev.braid.internal." + name);
         Stream<String> api = BELOW_THE_API.contains(layer)
                 ? Stream.empty()
@@ -146,8 +147,8 @@ class ArchitectureTest {
     }
 
     /**
-     * javac loads these classes when it compiles user code, and would warn if they used {@code GuardedBy}, which is not on the user's class
-     * path.
+     * javac loads these classes when it compiles user code. {@code GuardedBy} is not on the user's class path, so javac would warn if the
+     * classes used that annotation.
      */
     @Test
     void user_code_compiles_without_the_lock_annotations() {
@@ -155,7 +156,10 @@ class ArchitectureTest {
                 .noneMatch(member -> member.isAnnotatedWith("com.google.errorprone.annotations.concurrent.GuardedBy"));
     }
 
-    /** A method that returns its own type is assumed to return a modified copy, which the caller must use. Exceptions are listed here. */
+    /**
+     * A method that returns its own type is assumed to return a modified copy, which the caller must use. The assertion lists the exempt
+     * methods.
+     */
     @Test
     void every_option_and_stage_is_marked_with_CheckReturnValue() {
         assertThat(CORE.stream()
@@ -219,7 +223,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void pipelines_use_the_public_api_and_seven_layers() {
+    void pipelines_use_only_the_public_api_and_seven_internal_layers() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.pipeline..")
@@ -283,7 +287,7 @@ class ArchitectureTest {
                 .check(CORE);
     }
 
-    /** The module {@code jdk.jfr} may be missing, so {@code Flight} checks for it before it loads a class that needs it. */
+    /** The {@code jdk.jfr} module may be missing, so {@code Flight} checks for the module before loading any class that depends on it. */
     @Test
     void only_the_flight_layer_uses_the_flight_recorder() {
         noClasses()

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 /** Programs that were compiled against an earlier version of Braid still run against the current version. */
 class CompatibilityTest {
 
-    /** Contains {@code EarlierProgram.java}, with the class files and the output that it produced with the earlier version. */
+    /**
+     * Contains {@code EarlierProgram.java}, its class files and its output. The class files and the output were produced with the earlier
+     * version of Braid.
+     */
     private static final Path EARLIER = Path.of("src/test/resources/compatibility");
 
     @Test

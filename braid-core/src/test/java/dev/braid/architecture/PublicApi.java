@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks a module's public API against two lists in its test resources. The current list must match exactly, so that every change is
- * reviewed. The list of the same name in {@code compatibility} comes from an earlier version, and the API must still contain all its lines.
+ * reviewed. The list of the same name in {@code compatibility} comes from an earlier version, and the API must still contain every entry in
+ * that list.
  */
 public final class PublicApi {
 
@@ -38,7 +39,10 @@ public final class PublicApi {
         assertListed("public-api.txt", lines);
     }
 
-    /** Checks {@code lines} against both lists named {@code fileName}. {@code -Dbraid.api.update=true} first rewrites the current list. */
+    /**
+     * Checks {@code lines} against both lists named {@code fileName}. With {@code -Dbraid.api.update=true}, the current list is rewritten
+     * first.
+     */
     public static void assertListed(String fileName, List<String> lines) throws IOException {
         Path current = RESOURCES.resolve(fileName);
         Path frozen = RESOURCES.resolve("compatibility").resolve(fileName);

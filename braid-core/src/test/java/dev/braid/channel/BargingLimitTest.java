@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that barging cannot starve queued threads. The limit is tested directly, because in a test with real threads, no wait is long
- * enough to reveal starvation.
+ * Tests that barging cannot starve queued threads. The limit is tested directly, because real threads in a test never wait long enough to
+ * reveal starvation.
  */
 class BargingLimitTest {
 

@@ -91,7 +91,7 @@ class CancelledWaitTest {
         assertThat(second.thrown()).isInstanceOf(CancelledException.class);
     }
 
-    /** Registering for cancellation may park on a lock. Parking there must not consume the wakeup from a sender. */
+    /** The receiver may park on a lock while registering for cancellation. Parking there must not consume the wakeup from a sender. */
     @ParameterizedTest
     @EnumSource(ReceiveMethod.class)
     void an_element_sent_while_the_receiver_registers_for_cancellation_is_received(ReceiveMethod method) throws Exception {

@@ -15,7 +15,7 @@ class CapacitySpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#bounded")
-    void a_channel_accepts_as_many_elements_as_its_capacity_without_a_receiver(ChannelKind kind) {
+    void without_a_receiver_a_channel_accepts_elements_up_to_its_capacity(ChannelKind kind) {
         Channel<Integer> channel = kind.open();
 
         for (int round = 0; round < 3; round++) {
@@ -144,7 +144,7 @@ class CapacitySpecTest {
     }
 
     @Test
-    void a_buffer_of_a_million_elements_works() {
+    void a_buffer_of_about_a_million_elements_enforces_its_exact_capacity() {
         Channel<Integer> channel = Channel.buffered(1_000_003);
         for (int i = 0; i < 1_000_003; i++) {
             channel.trySend(i);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Invalid arguments are rejected immediately, with a message that includes their name and value. */
+/** Invalid arguments are rejected immediately, with a message that includes the argument's name and value. */
 @NullUnmarked
 class ChannelBadInputTest {
 

@@ -117,7 +117,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void an_interrupt_after_a_send_does_not_undo_it_and_leaves_the_thread_interrupted(
+    void a_send_stays_completed_after_a_late_interrupt_and_the_thread_stays_interrupted(
             ChannelKind kind, ThreadKind thread, SendMethod method) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.full();
@@ -137,7 +137,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void an_interrupt_after_a_receive_does_not_undo_it_and_leaves_the_thread_interrupted(
+    void a_receive_stays_completed_after_a_late_interrupt_and_the_thread_stays_interrupted(
             ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.open();

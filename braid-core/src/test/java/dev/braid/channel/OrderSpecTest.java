@@ -89,7 +89,7 @@ class OrderSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void each_element_goes_to_one_receiver_and_each_receiver_sees_them_in_order(ChannelKind kind, ThreadKind thread)
+    void each_element_goes_to_one_receiver_and_each_receiver_gets_its_elements_in_order(ChannelKind kind, ThreadKind thread)
             throws InterruptedException {
         Channel<Integer> channel = kind.open();
         List<TestThread<List<Integer>>> receivers = new ArrayList<>();

@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Sends a range of elements with randomly chosen methods, retrying each element until it is sent. Also counts any elements that its selects
- * receive.
+ * Sends a range of elements with randomly chosen methods, retrying each element until it is sent. Also counts any elements that this
+ * sender's selects receive.
  */
 final class RandomSender {
 

@@ -29,7 +29,7 @@ class ReceiveUntilDrainedTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThread")
-    void a_loop_over_a_channel_ends_when_it_is_drained(ChannelKind kind, ThreadKind thread) {
+    void a_for_loop_exits_when_the_channel_is_drained(ChannelKind kind, ThreadKind thread) {
         Channel<Integer> channel = kind.open();
         TestThread<List<Integer>> receiver = TestThread.call(thread, () -> {
             List<Integer> received = new ArrayList<>();

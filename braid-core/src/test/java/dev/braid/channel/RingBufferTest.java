@@ -34,7 +34,7 @@ class RingBufferTest {
     }
 
     @Test
-    void hasElements_and_hasRoom_are_true_only_if_the_full_count_is_available() {
+    void hasElements_and_hasRoom_are_true_only_if_the_requested_count_is_available() {
         pass(10);
         for (int sent = 0; sent <= 16; sent++) {
             for (int count = 1; count <= 16; count++) {

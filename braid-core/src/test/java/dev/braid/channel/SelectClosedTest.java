@@ -160,7 +160,7 @@ class SelectClosedTest {
     }
 
     @Test
-    void a_loop_over_selects_ends_when_both_channels_are_drained() throws InterruptedException {
+    void a_select_loop_exits_when_both_channels_are_drained() throws InterruptedException {
         Channel<Integer> one = Channel.buffered(16);
         Channel<Integer> two = Channel.buffered(16);
         for (int i = 0; i < 10; i++) {

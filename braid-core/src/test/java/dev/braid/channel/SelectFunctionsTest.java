@@ -140,7 +140,7 @@ class SelectFunctionsTest {
     }
 
     @Test
-    void functions_may_be_interrupted() throws InterruptedException {
+    void a_case_function_may_throw_InterruptedException() throws InterruptedException {
         alarms.send(1);
         String waited = select(receive(alarms, SelectFunctionsTest::wait));
         assertThat(waited).isEqualTo("waited 1");

@@ -95,7 +95,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_interrupted_after_choosing_a_case_returns_its_result_and_stays_interrupted(ThreadKind thread) {
+    void a_select_interrupted_after_choosing_a_case_returns_normally_and_keeps_the_interrupt_status(ThreadKind thread) {
         for (int round = 0; round < 50; round++) {
             Channel<String> one = Channel.rendezvous();
             Channel<String> two = Channel.rendezvous();
@@ -120,7 +120,7 @@ class SelectInterruptTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_select_is_completed_by_exactly_one_racing_interrupt_or_send_or_receive(ThreadKind thread) {
+    void when_an_interrupt_a_send_and_a_receive_race_to_complete_a_select_exactly_one_wins(ThreadKind thread) {
         for (int round = 0; round < 200; round++) {
             Channel<String> in = Channel.rendezvous();
             Channel<String> out = Channel.rendezvous();

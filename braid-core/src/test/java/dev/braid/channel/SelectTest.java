@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests each kind of case, alone and in combination, both when it is ready immediately and when the select has to wait. */
+/** Tests each kind of case, alone and in combination, both when the case is ready immediately and when the select has to wait. */
 class SelectTest {
 
     private static final Duration LONG = Duration.ofHours(1);

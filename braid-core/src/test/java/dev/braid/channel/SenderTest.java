@@ -57,7 +57,7 @@ class SenderTest {
 
     @ParameterizedTest
     @EnumSource(ThreadKind.class)
-    void a_waiting_send_continues_if_its_sender_is_closed_while_others_are_open(ThreadKind thread) throws InterruptedException {
+    void closing_a_sender_does_not_abort_its_waiting_send_while_other_senders_are_open(ThreadKind thread) throws InterruptedException {
         Channel<String> channel = Channel.rendezvous();
         Sender<String> one = channel.sender();
         Sender<String> two = channel.sender();
@@ -99,7 +99,7 @@ class SenderTest {
     }
 
     @Test
-    void a_closed_sender_sends_nothing_though_the_channel_is_open() {
+    void a_closed_sender_sends_nothing_even_though_the_channel_is_open() {
         Channel<String> channel = Channel.unlimited();
         Sender<String> closed = channel.sender();
         Sender<String> open = channel.sender();
@@ -156,7 +156,7 @@ class SenderTest {
     }
 
     @Test
-    void a_channel_without_counted_senders_stays_open() {
+    void a_channel_stays_open_if_no_sender_is_ever_created() {
         Channel<String> channel = Channel.unlimited();
 
         assertThat(channel.trySend("one")).isTrue();
@@ -166,7 +166,7 @@ class SenderTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThread")
-    void closing_the_last_sender_wakes_waiting_senders(ChannelKind kind, ThreadKind thread) {
+    void closing_the_last_sender_wakes_threads_that_are_waiting_to_send(ChannelKind kind, ThreadKind thread) {
         Channel<String> channel = kind.full();
         Sender<String> own = channel.sender();
         TestThread<Boolean> waiting = TestThread.run(thread, () -> own.send("waits")).awaitParked();

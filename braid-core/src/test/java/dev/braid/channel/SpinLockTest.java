@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Threads that wait for a spin lock must not starve its holder, which may need a carrier to release it. */
+/**
+ * Threads that wait for a spin lock must not starve the lock's holder. The holder may need a carrier thread in order to release the lock.
+ */
 class SpinLockTest {
 
     @Test

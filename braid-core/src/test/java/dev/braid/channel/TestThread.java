@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one call concurrently with the test thread, and records its result or exception. */
+/** Runs one call concurrently with the test thread, and records the call's result or exception. */
 final class TestThread<R> {
 
     /** A thread that has not parked or finished within this time is considered hung. */

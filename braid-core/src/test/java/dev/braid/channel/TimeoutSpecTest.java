@@ -149,7 +149,7 @@ class TimeoutSpecTest {
 
     @ParameterizedTest
     @EnumSource(ChannelKind.class)
-    void a_null_timeout_is_rejected_without_effect(ChannelKind kind) {
+    void a_null_timeout_is_rejected_and_leaves_the_channel_unchanged(ChannelKind kind) {
         Channel<String> channel = kind.open();
 
         assertThatThrownBy(() -> channel.trySend("one", nothing())).isInstanceOf(NullPointerException.class);

@@ -17,7 +17,7 @@ class ViewTest {
     private final IOException cause = new IOException("disk on fire");
 
     @Test
-    void a_view_cannot_be_cast_back() {
+    void a_view_cannot_be_cast_back_to_a_channel() {
         Channel<String> channel = Channel.buffered(1);
 
         assertThat((Object) channel.readOnly()).isNotInstanceOfAny(Channel.class, Sender.class, AutoCloseable.class);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Interrupting the caller cancels the run, whether the caller is a platform thread or a virtual thread. By contrast,
- * {@code Gatherers.mapConcurrent} waits uninterruptibly: its caller gets the full list, seconds later, with its interrupt status set.
+ * {@code Gatherers.mapConcurrent} waits uninterruptibly: its caller gets the full list seconds later, with the interrupt status set.
  */
 class CallerInterruptedTest {
 

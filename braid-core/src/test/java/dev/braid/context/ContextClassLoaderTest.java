@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** User code sees the right context class loader, regardless of which thread runs it. */
+/** User code sees the right context class loader, regardless of which thread runs the code. */
 class ContextClassLoaderTest {
 
     private final ClassLoader application = new URLClassLoader(new URL[0]);
@@ -37,14 +37,14 @@ class ContextClassLoaderTest {
     }
 
     @Test
-    void an_onCancel_action_triggered_by_a_deadline_uses_the_class_loader_it_was_registered_with() throws InterruptedException {
+    void an_onCancel_action_triggered_by_a_deadline_uses_the_class_loader_of_the_registering_thread() throws InterruptedException {
         ContextClassLoader.run(application, () -> Context.current().withTimeout(Duration.ofMillis(1)).onCancel(action));
 
         assertThat(loaders.take()).isSameAs(application);
     }
 
     @Test
-    void an_onCancel_action_triggered_by_cancel_uses_the_class_loader_it_was_registered_with() {
+    void an_onCancel_action_triggered_by_cancel_uses_the_class_loader_of_the_registering_thread() {
         CancellableContext context = Context.current().withCancel();
         ContextClassLoader.run(application, () -> context.onCancel(action));
         var other = new URLClassLoader(new URL[0]);

@@ -96,7 +96,8 @@ class ContextInTasksTest {
     void onCancel_actions_are_not_interrupted_and_may_run_tasks() throws InterruptedException {
         List<String> received = Collections.synchronizedList(new ArrayList<>());
 
-        // The task that completes the quorum cancels the whole run, including itself, so its own thread runs the action.
+        // The task that completes the quorum cancels the whole run. That cancels this task too, so the action runs on the task's own
+        // thread.
         FanOut.limit(1).quorum(1, List.of(1, 2), task -> {
             Context.current().onCancel(cause -> {
                 received.add("interrupted: " + Thread.currentThread().isInterrupted());
@@ -242,7 +243,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void the_default_cause_is_a_CancelledException_and_run_rethrows_InterruptedException() {
+    void cancel_defaults_to_a_CancelledException_and_the_run_method_rethrows_InterruptedException() {
         CancellableContext context = Context.current().withCancel();
         assertThat(context.cancel()).isTrue();
         assertThat(context.cause()).containsInstanceOf(CancelledException.class);
@@ -256,7 +257,7 @@ class ContextInTasksTest {
 
     /**
      * The context of a task that holds permits must end when the task finishes. Otherwise, the task's actions would stay registered, and
-     * cancelling an enclosing context would call them long after the run.
+     * cancelling an enclosing context would call those actions long after the run.
      */
     @Test
     void an_onCancel_action_of_a_task_with_permits_is_not_called_after_its_run_has_finished() throws Exception {

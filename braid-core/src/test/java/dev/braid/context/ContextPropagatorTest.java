@@ -110,7 +110,7 @@ class ContextPropagatorTest {
     }
 
     @Test
-    void P11_shields_and_detached_contexts_set_the_detached_state_wherever_they_are_entered() throws Exception {
+    void P11_entering_a_shield_or_detached_context_applies_the_detached_state_inside_or_outside_a_request() throws Exception {
         for (Context context : inRequest(() -> List.of(Context.shielded(), Context.shielded(ofHours(1)), Context.detached()))) {
             assertThat(context.call(() -> state()) + ", then " + state()).isEqualTo("detached request, then nothing");
             assertThat(inRequest(() -> context.call(() -> state()) + ", then " + state())).isEqualTo("detached request, then request");
@@ -130,7 +130,7 @@ class ContextPropagatorTest {
     }
 
     @Test
-    void a_child_context_keeps_changes_that_were_made_inside_the_shield() throws Exception {
+    void entering_a_child_of_a_shield_keeps_the_state_changes_made_inside_the_shield() throws Exception {
         String seen = inRequest(() -> Context.shielded().call(() -> {
             STATE.set("changed");
             return Context.current().withCancel().call(ContextPropagatorTest::state);

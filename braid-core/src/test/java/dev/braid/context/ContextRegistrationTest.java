@@ -77,7 +77,7 @@ class ContextRegistrationTest {
     }
 
     @Test
-    void an_action_triggered_by_a_deadline_can_be_removed_while_it_waits_for_a_thread() throws InterruptedException {
+    void an_action_triggered_by_a_deadline_can_be_removed_while_waiting_for_a_thread() throws InterruptedException {
         Queue<Runnable> waiting = new ArrayDeque<>();
         ManualHost host = new ManualHost() {
             @Override

@@ -138,7 +138,7 @@ class ContextTest {
     }
 
     @Test
-    void cancelling_a_context_cancels_the_runs_and_nested_runs_in_it() throws InterruptedException {
+    void cancelling_a_context_cancels_its_runs_including_nested_runs() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var reason = new IOException("enough");
         var inside = new CountDownLatch(1);

@@ -24,8 +24,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests detached contexts for work that outlives its caller, shields with a deadline, and timeouts for clients that are unaware of
- * contexts.
+ * Tests detached contexts, which let work outlive its caller. Also tests shields with a deadline, and timeouts for clients that are unaware
+ * of contexts.
  */
 class DetachedContextTest {
 
@@ -116,7 +116,7 @@ class DetachedContextTest {
     }
 
     @Test
-    void a_detached_context_remembers_the_context_it_was_created_in() {
+    void a_detached_context_remembers_the_context_in_which_it_was_created() {
         ContextNode here = CurrentContext.node();
 
         assertThat(here.detach().enclosingContext()).isSameAs(here);
@@ -125,7 +125,7 @@ class DetachedContextTest {
     // Shields with a deadline
 
     @Test
-    void P5_cleanup_in_a_shield_is_cancelled_by_its_deadline_and_not_interrupted_afterwards() {
+    void P5_the_deadline_of_a_shield_cancels_the_cleanup_without_leaving_the_thread_interrupted() {
         var started = new CountDownLatch(1);
         List<String> received = Collections.synchronizedList(new ArrayList<>());
         var failure = new IOException("disk on fire");
@@ -160,7 +160,7 @@ class DetachedContextTest {
     }
 
     @Test
-    void the_deadline_of_a_shield_applies_to_a_sleep_directly_inside_it() throws InterruptedException {
+    void a_sleep_directly_inside_a_shield_honors_the_deadline_of_the_shield() throws InterruptedException {
         Throwable thrown = host.call(() -> {
             Context brief = Context.shielded(ofSeconds(1));
             return catchThrowable(() -> brief.run(() -> {
@@ -196,7 +196,7 @@ class DetachedContextTest {
         });
     }
 
-    /** Returns the timeout, in milliseconds, of a socket under {@code context}. */
+    /** Sets a socket's timeout from the time remaining in {@code context}, and returns that timeout in milliseconds. */
     private static int timeoutOfSocket(Context context) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout((int) context.remainingAtMost(ofSeconds(2)).toMillis());

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A context can be cancelled directly, by its deadline or through its parent. The first cause wins, whether it is delivered to a listener
- * or only read afterwards.
+ * A context can be cancelled by a direct call, by its deadline or by its parent. The first cause wins, whether it is delivered to a
+ * listener or only read afterwards.
  */
 @ParameterizedClass
 @EnumSource

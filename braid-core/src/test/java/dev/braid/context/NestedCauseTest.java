@@ -75,7 +75,7 @@ class NestedCauseTest {
     }
 
     /**
-     * Task 1 fails with the DeadlineExceededException of its own nested run. The run nested in task 0 has no deadline, so it must not
+     * Task 1 fails with the DeadlineExceededException of its own nested run. The run nested in task 0 has no deadline, so that run must not
      * report that a deadline has passed.
      */
     @Test

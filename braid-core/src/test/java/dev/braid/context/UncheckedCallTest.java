@@ -46,7 +46,7 @@ class UncheckedCallTest {
     }
 
     @Test
-    void an_interrupt_cancels_the_tasks_and_stays_set_so_later_cleanup_needs_a_shield() {
+    void an_interrupt_cancels_the_tasks_and_remains_pending_so_later_cleanup_needs_a_shield() {
         inManySchedules(simulation -> {
             Thread caller = Thread.currentThread();
             simulation.runConcurrently(() -> {
@@ -74,7 +74,7 @@ class UncheckedCallTest {
     }
 
     @Test
-    void an_attempt_that_times_out_in_the_call_is_retried() {
+    void an_attempt_that_times_out_inside_runUnchecked_is_retried() {
         inManySchedules(simulation -> {
             var attempts = new AtomicInteger();
 

@@ -122,7 +122,7 @@ class AttemptTimeoutTest {
 
     /** The timeout has already interrupted the task when the run is cancelled. */
     @Test
-    void P5_interrupts_continue_after_a_timed_out_attempt_if_the_run_is_also_cancelled() throws InterruptedException {
+    void P5_the_collector_is_interrupted_if_the_run_is_cancelled_after_an_attempt_has_timed_out() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
 
         assertThatThrownBy(() -> context.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
@@ -147,7 +147,7 @@ class AttemptTimeoutTest {
         assertThat(host.pendingTimers()).isZero();
     }
 
-    /** The collector runs after the attempt, so its duration does not count toward the timeout. */
+    /** The collector runs after the attempt, so the collector's duration does not count toward the timeout. */
     @Test
     void P5_a_timeout_stops_interrupting_once_its_attempt_has_finished() throws InterruptedException {
         host.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
@@ -207,7 +207,9 @@ class AttemptTimeoutTest {
         assertThat(host.pendingTimers()).isZero();
     }
 
-    /** The timer cancels the first attempt's context. By the time it is ready to interrupt the thread, the second attempt is running. */
+    /**
+     * The timer cancels the first attempt's context. By the time the timer is ready to interrupt the thread, the second attempt is running.
+     */
     @Test
     void P5_a_late_timeout_does_not_reach_the_next_attempt() throws Exception {
         var first = new CompletableFuture<ContextNode>();
@@ -220,7 +222,7 @@ class AttemptTimeoutTest {
                 ContextNode context = first.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     timerFired.countDown();
-                    awaitOrFail(second); // pauses the timer after it cancels the context, before it interrupts the thread
+                    awaitOrFail(second); // pauses the timer between cancelling the context and interrupting the thread
                 }
                 return super.nanoTime();
             }
@@ -245,9 +247,9 @@ class AttemptTimeoutTest {
         assertThat(outcomes).containsExactly(new Outcome.Success<>("undisturbed", 2));
     }
 
-    /** The timer has cancelled the context of the attempt, but not yet interrupted its thread. */
+    /** The timer has cancelled the attempt's context, but has not yet interrupted the attempt's thread. */
     @Test
-    void P6_an_exception_thrown_between_the_timeout_and_its_interrupt_is_a_timeout() throws Exception {
+    void P6_an_exception_thrown_after_the_timeout_but_before_the_interrupt_counts_as_a_timeout() throws Exception {
         var attempt = new CompletableFuture<ContextNode>();
         var timerFired = new CountDownLatch(1);
         var ended = new CountDownLatch(1);
@@ -276,9 +278,9 @@ class AttemptTimeoutTest {
         assertThat(Outcomes.failures(outcomes).getFirst()).isInstanceOf(TaskTimeoutException.class).hasSuppressedException(failure);
     }
 
-    /** Tests that use a virtual clock advance it to the next timer, which must be the backoff timer rather than a leftover timeout. */
+    /** Virtual-time tests advance the clock to the next timer. That timer must be the backoff timer rather than a leftover timeout. */
     @Test
-    void between_two_attempts_only_the_backoff_has_a_timer() throws Exception {
+    void only_the_backoff_timer_is_pending_between_two_attempts() throws Exception {
         FanOut policy = FanOut.limit(1).withTaskTimeout(ofSeconds(5)).withRetry(Retry.times(1).backoff(ofSeconds(60)));
         var waiting = new CompletableFuture<Long>();
         Thread.ofVirtual().start(() -> {

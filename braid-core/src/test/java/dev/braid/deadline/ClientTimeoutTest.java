@@ -145,7 +145,7 @@ class ClientTimeoutTest {
     }
 
     @Test
-    void retry_rules_ignore_what_an_attempt_throws_after_braid_has_cancelled_it() throws InterruptedException {
+    void retry_rules_ignore_an_exception_thrown_after_braid_has_cancelled_the_attempt() throws InterruptedException {
         TaskCallable<String, IOException> aborted = () -> {
             host.advance(TIMEOUT);
             throw new IOException("socket closed");

@@ -42,7 +42,7 @@ class DeadlineTest {
     }
 
     @Test
-    void P9_the_exception_lists_done_running_and_waiting_tasks() throws Exception {
+    void P9_the_exception_reports_finished_running_and_waiting_tasks() throws Exception {
         var blocked = new CountDownLatch(2);
         Thread clock = whenStarted(blocked, () -> host.advance(ofSeconds(30)));
         FanOut policy = FanOut.limit(2).withName("crawl").withTimeout(ofSeconds(30));
@@ -279,9 +279,9 @@ class DeadlineTest {
         });
     }
 
-    /** The task throws after the deadline has passed, but before the timer has cancelled it. */
+    /** The task throws after the deadline has passed, but before the timer has cancelled the task. */
     @Test
-    void P6_an_exception_thrown_between_the_deadline_and_its_interrupt_is_a_cancellation() throws Exception {
+    void P6_an_exception_thrown_after_the_deadline_but_before_the_interrupt_counts_as_a_cancellation() throws Exception {
         var task = new CompletableFuture<ContextNode>();
         var passed = new CountDownLatch(1);
         var outcomeOfTask = new CompletableFuture<Outcome<?>>();
@@ -291,7 +291,7 @@ class DeadlineTest {
                 ContextNode context = task.getNow(null);
                 if (context != null && context.ownCause() != null && !Thread.currentThread().isVirtual()) {
                     passed.countDown();
-                    outcomeOfTask.join(); // pauses the timer after it cancels the context, before it cancels the tasks
+                    outcomeOfTask.join(); // pauses the timer between cancelling the context and cancelling the tasks
                 }
                 return super.nanoTime();
             }
@@ -322,8 +322,8 @@ class DeadlineTest {
     }
 
     /**
-     * The task checks the run's deadline and then its own, which is capped at the same instant. The deadline passes between the two checks.
-     * It must still count as the run's deadline, or the task would report a ten-second timeout after one second.
+     * The task checks the run's deadline and then its own deadline, which is capped at the run's. Both deadlines pass between the two
+     * checks. The expiry must still be attributed to the run's deadline, or the task would report a ten-second timeout after one second.
      */
     @Test
     void P9_a_deadline_that_passes_between_two_clock_reads_is_not_mistaken_for_a_task_timeout() {

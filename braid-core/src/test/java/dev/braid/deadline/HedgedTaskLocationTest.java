@@ -62,7 +62,7 @@ class HedgedTaskLocationTest {
     }
 
     @Test
-    void P5_the_warning_about_a_stuck_hedged_task_refers_to_its_attempts() {
+    void P5_the_warning_about_a_stuck_hedged_task_says_that_the_task_is_waiting_for_its_attempts() {
         Simulation.withSchedule(0, simulation -> assertThatThrownBy(() -> TIMED.run(() -> simulation.sleepUninterruptibly(60)))
                 .hasMessageContaining("deadline of 5 s"));
 

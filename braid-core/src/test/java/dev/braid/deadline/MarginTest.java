@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** A margin makes a run time out before the enclosing deadline, which leaves its caller time to respond. */
+/** A margin makes a run time out before the enclosing deadline, so that the caller has time to respond. */
 class MarginTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("page").withMargin(ofMillis(50));
@@ -59,7 +59,7 @@ class MarginTest {
     }
 
     @Test
-    void P9_the_exception_mentions_the_timeout_of_the_run_if_it_expires_first() {
+    void P9_the_exception_mentions_the_timeout_of_the_run_if_that_timeout_expires_first() {
         FanOut calls = CALLS.withMargin(ofMillis(350)).withTimeout(ofMillis(100));
 
         assertThatThrownBy(() -> host.run(() -> Context.current().withTimeout(ofMillis(400)).run(() -> calls.map(List.of("a"), task -> {
@@ -86,7 +86,7 @@ class MarginTest {
     }
 
     @Test
-    void P9_an_executor_applies_the_margin_to_its_base_context_once() {
+    void P9_an_executor_subtracts_the_margin_from_the_base_context_deadline_only_once() {
         Simulation.inFewSchedules(_ -> {
             Context base = Context.current().withTimeout(ofSeconds(60));
             FanOut policy = FanOut.limit(4).withBaseContext(() -> base).withMargin(ofSeconds(2)).withRetry(Retry.times(1));

@@ -27,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that timeouts stay informative while skipping work that would be too expensive when many expire at once. */
+/**
+ * Braid skips work that would be too expensive when many timeouts expire at once. These tests check that the timeout reports remain
+ * informative.
+ */
 class MassTimeoutTest {
 
     private static final FanOut DEADLINE = FanOut.unlimited().withTimeout(ofSeconds(1));
@@ -62,7 +65,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void a_deadline_computes_names_only_for_the_tasks_that_its_message_shows() {
+    void only_the_task_names_shown_in_the_deadline_message_are_computed() {
         var named = new AtomicInteger();
 
         Throwable thrown = timeOut(DEADLINE.withTaskNames(_ -> named.incrementAndGet()), Collections.nCopies(50, ""), never::acquire);
@@ -107,7 +110,7 @@ class MassTimeoutTest {
     }
 
     @Test
-    void P5_the_warning_about_a_busy_task_is_postponed_until_its_stack_may_be_captured() {
+    void P5_the_warning_about_a_busy_task_is_postponed_until_the_budget_allows_a_stack_capture() {
         List<Integer> reports = new ArrayList<>();
 
         Throwable thrown = catchThrowable(() -> host.run(() -> DEADLINE.run(() -> {

@@ -109,7 +109,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void P1_P6_P9_finished_tasks_are_returned_in_order_and_the_others_are_cancelled() throws Exception {
+    void P1_P6_P9_outcomes_are_returned_in_order_and_unfinished_tasks_are_cancelled() throws Exception {
         List<Outcome<Integer>> outcomes = atDeadline(function -> PARTIAL.outcomes(TASKS, function));
 
         assertThat(outcomes).hasSize(6);
@@ -143,7 +143,7 @@ class PartialOnDeadlineTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3_000})
-    void the_outcomes_of_a_blocked_iterator_cover_the_elements_it_had_returned(int given) throws Exception {
+    void if_the_iterator_blocks_there_is_one_outcome_for_each_element_already_read(int given) throws Exception {
         var inside = new CountDownLatch(1);
         Iterator<Integer> tasks = IntStream.iterate(0, i -> i + 1)
                 .peek(i -> {
@@ -235,7 +235,7 @@ class PartialOnDeadlineTest {
                         Polling.pause();
                     }
                     while (caller.isInterrupted()) {
-                        Thread.onSpinWait(); // until the caller has noticed the interrupt
+                        Thread.onSpinWait(); // spins until the caller has noticed the interrupt
                     }
                     return task;
                 })));
@@ -316,7 +316,7 @@ class PartialOnDeadlineTest {
     }
 
     @Test
-    void a_fork_cancelled_because_a_sibling_missed_its_own_deadline_has_no_result() {
+    void a_fork_has_no_result_if_it_is_cancelled_because_a_sibling_missed_a_nested_deadline() {
         var waiting = new CountDownLatch(1);
         var cancelled = new AtomicReference<Fork<Integer>>();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class StubbedTimeoutsTest {
 
     @Test
-    void a_stubbed_deadline_fails_its_task_and_reports_no_progress() throws Exception {
+    void a_stubbed_deadline_exception_fails_its_task_and_reports_no_progress() throws Exception {
         var exceeded = new DeadlineExceededException("stock: too slow");
 
         List<Outcome<Object>> outcomes = FanOut.limit(1).withTimeout(ofHours(1)).outcomes(List.of(1), _ -> {

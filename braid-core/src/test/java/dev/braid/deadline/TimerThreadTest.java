@@ -206,7 +206,7 @@ class TimerThreadTest {
         assertThat(threads.take()).isEqualTo("braid-callback");
     }
 
-    /** The JDK closes an interruptible channel, and the stream that it wraps, in the interrupting thread. */
+    /** The JDK closes an interruptible channel, and the stream that it wraps, on the interrupting thread. */
     @Test
     void P9_other_deadlines_still_fire_while_an_interrupt_is_stuck_closing_a_stream() {
         var otherCall = new CompletableFuture<Throwable>();

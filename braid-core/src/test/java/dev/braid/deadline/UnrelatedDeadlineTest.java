@@ -14,7 +14,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A task may throw a {@code DeadlineExceededException} from an unrelated context. Its run must not mistake that for its own deadline. */
+/**
+ * A task may throw a {@code DeadlineExceededException} from an unrelated context. The run must not conclude that its own deadline has
+ * passed.
+ */
 class UnrelatedDeadlineTest {
 
     private static final FanOut ANY = FanOut.unlimited();

@@ -71,7 +71,7 @@ class ClusterSecretTest {
     }
 
     @Test
-    void the_exception_for_an_unreadable_file_includes_its_path() {
+    void the_exception_for_an_unreadable_file_includes_the_path() {
         assertThatIOException().isThrownBy(() -> ClusterSecret.read(directory.resolve("key"))).withMessageContaining("key: no such file");
         assertThatIOException().isThrownBy(() -> ClusterSecret.read(directory)).withMessageContaining(directory.toString());
     }
@@ -141,13 +141,13 @@ class ClusterSecretTest {
     }
 
     @Test
-    void a_request_is_not_valid_as_a_response_or_for_another_purpose() {
+    void a_signed_request_cannot_be_reused_as_a_response_or_for_another_purpose() {
         assertRejected(SECRET.signing("echo", (_, request) -> completedFuture(request)).apply("a", BODY));
         assertRejected(SECRET.signing("other", (_, request) -> echo.apply(request)).apply("a", BODY));
     }
 
     @Test
-    void a_member_that_always_challenges_does_not_cause_an_endless_loop() {
+    void a_member_that_always_replies_with_a_challenge_does_not_cause_an_endless_loop() {
         var caller = SECRET.signing("echo", (_, request) -> SECRET.verifying("echo", echo).apply(request));
 
         assertThatThrownBy(caller.apply("a", BODY).toCompletableFuture()::join).hasMessageContaining("restarted repeatedly");
@@ -157,7 +157,10 @@ class ClusterSecretTest {
         assertThatThrownBy(response.toCompletableFuture()::join).hasCauseInstanceOf(EngineException.class);
     }
 
-    /** Alters each byte of a message, truncates it at each position, and extends it. */
+    /**
+     * Returns functions that each damage a message in one way: by altering a byte, truncating the message or appending a byte. Together
+     * they cover every position.
+     */
     private static List<UnaryOperator<byte[]>> damages() {
         List<UnaryOperator<byte[]>> damages = new ArrayList<>();
         damages.add(message -> Arrays.copyOf(message, message.length + 1));

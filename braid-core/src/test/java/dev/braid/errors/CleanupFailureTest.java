@@ -30,12 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An exception from a cancelled task is reported to the caller, unless it merely signals the cancellation. */
+/** An exception from a cancelled task is reported to the caller, unless the exception merely signals the cancellation. */
 class CleanupFailureTest {
 
     private static final FanOut FOR_A_SECOND = FanOut.unlimited().withTimeout(ofSeconds(1));
 
-    /** Runs {@code cancelled} copies of {@code task}, plus one task that fails once they have started. Returns the call's exception. */
+    /**
+     * Runs {@code cancelled} copies of {@code task}, plus one task that fails once the copies have started. Returns the call's exception.
+     */
     private static Throwable failWhileOthersRun(int cancelled, TaskConsumer<Integer, Exception> task) {
         var started = new CountDownLatch(cancelled);
         return catchThrowable(() -> FanOut.unlimited().forEach(IntStream.rangeClosed(0, cancelled).boxed().toList(), i -> {
@@ -69,7 +71,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_to_close_is_reported_with_its_task() {
+    void P2_a_failure_to_close_a_resource_is_reported_and_identifies_the_task() {
         Throwable thrown = failWhileOthersRun(1, _ -> failToClose());
 
         assertThat(reported(thrown)).containsExactly("disk full");
@@ -77,7 +79,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_to_close_in_a_nested_call_reaches_the_outermost_caller() {
+    void P2_a_failure_to_close_a_resource_in_a_nested_call_reaches_the_outermost_caller() {
         Simulation.inManySchedules(_ -> {
             FanOut nested = FanOut.unlimited();
 
@@ -88,7 +90,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_to_close_is_reported_to_the_reader_of_a_pipeline() {
+    void P2_a_failure_to_close_a_resource_is_reported_to_the_reader_of_a_pipeline() {
         Simulation.inManySchedules(_ -> {
             var pipeline = Pipeline.range(0, 1).peek(_ -> failToClose()).under(FanOut.unlimited().withTimeout(ofSeconds(1)));
 
@@ -189,7 +191,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_tolerated_failures_do_not_crowd_out_a_failure_to_close() {
+    void P2_tolerated_failures_do_not_crowd_out_a_cleanup_failure() {
         Simulation.inFewSchedules(_ -> {
             List<Integer> tasks = IntStream.range(0, 20).boxed().toList();
             TaskFunction<Integer, Integer, Exception> connect = i -> {
@@ -205,7 +207,7 @@ class CleanupFailureTest {
     }
 
     @Test
-    void P2_a_failure_to_close_in_a_nested_call_is_reported_even_if_the_task_replaces_the_exception() {
+    void P2_a_cleanup_failure_in_a_nested_call_is_reported_even_if_the_task_replaces_the_exception() {
         Simulation.inManySchedules(_ -> {
             Throwable thrown = catchThrowable(() -> FOR_A_SECOND.run(() -> {
                 try {

@@ -57,12 +57,12 @@ class ClosedSocketNoiseTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void P2_a_closed_socket_is_not_reported_even_if_its_exception_replaces_the_interrupt(FanOut policy) {
+    void P2_a_closed_socket_error_is_not_reported_even_if_it_hides_the_exception_from_the_interrupt(FanOut policy) {
         assertThat(failuresOfCancelled(policy, _ -> readAndResetTimeout())).isEmpty();
     }
 
     @Test
-    void P2_a_closed_socket_is_not_reported_even_if_the_client_clears_the_interrupt() {
+    void P2_a_closed_socket_error_is_not_reported_even_if_the_client_clears_the_interrupt() {
         assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
             try (Closeable _ = Thread::interrupted) {
                 readAndDrain(in);
@@ -71,7 +71,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_the_closed_socket_of_an_interrupted_iterator_is_not_reported() {
+    void P2_a_closed_socket_error_from_an_interrupted_iterator_is_not_reported() {
         Stream<Integer> input = Stream.iterate(0, _ -> {
             started.countDown();
             return readAndResetTimeout();
@@ -105,7 +105,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_a_socket_that_the_task_closed_too_early_is_reported() {
+    void P2_a_closed_socket_error_is_reported_if_the_task_closed_the_socket_too_early() {
         assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
             try (Closeable _ = in::readAllBytes; in) {
                 new CountDownLatch(1).await();
@@ -114,7 +114,7 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
-    void P2_a_closed_socket_is_reported_if_Braid_did_not_interrupt_the_task() {
+    void P2_a_closed_socket_error_is_reported_if_Braid_did_not_interrupt_the_task() {
         assertThat(failuresOfCancelled(FanOut.unlimited().withoutInterrupts(), in -> {
             try (Closeable _ = in::readAllBytes; in) {
                 Context.sleep(ofHours(1));
@@ -133,7 +133,7 @@ class ClosedSocketNoiseTest {
         })).singleElement().isInstanceOf(SocketException.class);
     }
 
-    /** Behaves like Apache HttpClient, which reads the rest of a response body when it is closed. */
+    /** Behaves like Apache HttpClient, which reads the rest of a response body when the response is closed. */
     private static void readAndDrain(InputStream in) throws IOException {
         try (Closeable _ = in::readAllBytes) {
             in.readAllBytes();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exceptions describe the element that failed, but they mask any secrets in it and never reveal it to another call. */
+/** Exceptions describe the element that failed, with any secrets masked. The element is never revealed to another call. */
 class ElementRedactionTest {
 
     private static final FanOut POLICY = FanOut.limit(1);
@@ -137,7 +137,7 @@ class ElementRedactionTest {
     }
 
     @Test
-    void P2_elements_of_other_calls_are_hidden_even_if_this_call_adds_no_note() {
+    void P2_elements_of_an_earlier_call_are_hidden_even_if_the_later_call_adds_no_note_to_the_exception() {
         assertThat(trace(() -> failShared("ada"))).contains("(ada)");
 
         assertThat(trace(() -> POLICY.scopeRun((Scope<IOException> _) -> {
@@ -202,7 +202,7 @@ class ElementRedactionTest {
     }
 
     @Test
-    void P2_a_failure_keeps_its_element_text_when_it_cancels_a_nested_call() {
+    void P2_a_failure_that_cancels_a_nested_call_keeps_its_element_text() {
         var nested = new CountDownLatch(1);
 
         String trace = trace(() -> FanOut.limit(2).withoutInterrupts().forEach(List.of("waits", "fails"), task -> {
@@ -220,7 +220,7 @@ class ElementRedactionTest {
     }
 
     @Test
-    void P2_a_call_inside_an_executor_task_keeps_its_element_text() {
+    void P2_a_failure_from_a_call_inside_an_executor_task_keeps_its_element_text() {
         try (ExecutorService executor = POLICY.withTimeout(Duration.ofDays(1)).executor()) {
             Future<?> future = executor.submit(() -> {
                 failShared("tea");
@@ -232,7 +232,7 @@ class ElementRedactionTest {
     }
 
     @Test
-    void P2_a_stream_that_another_call_reads_keeps_its_element_text() {
+    void P2_a_stream_failure_keeps_its_element_text_when_another_call_reads_the_stream() {
         Supplier<Stream<Object>> failing = () -> POLICY.stream(List.of("tea"), _ -> {
             throw new IllegalStateException("503");
         });
@@ -253,7 +253,7 @@ class ElementRedactionTest {
     }
 
     @Test
-    void P2_nested_calls_keep_their_element_text() {
+    void P2_failures_from_nested_calls_keep_their_element_text() {
         assertThat(trace(() -> POLICY.forEach(List.of("order 7"), _ -> POLICY.run(() -> failShared("tea"))))).contains("(order 7)", "(tea)");
     }
 

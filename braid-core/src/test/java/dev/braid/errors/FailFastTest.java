@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** After a task fails, a call starts no more tasks, cancels the running tasks, and waits for them (P1, P3, P5). */
 class FailFastTest {
 
-    // A typical hand-written fan-out in Go starts every goroutine before it checks for errors. It ran 19,619 tasks in this scenario.
+    // A typical hand-written fan-out in Go starts every goroutine before it checks for errors. Such a fan-out ran 19,619 tasks in this
+    // scenario.
     @Test
     void P3_map_starts_no_more_tasks_than_the_limit_if_the_first_task_fails() {
         var ran = new AtomicInteger();

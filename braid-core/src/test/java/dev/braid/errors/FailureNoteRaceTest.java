@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Several tasks may throw the same exception instance, and each adds a note to it as a suppressed exception. Checking the limit on
- * suppressed exceptions and adding the note must therefore be atomic.
+ * Several tasks may throw the same exception instance, and each task adds a note to that instance as a suppressed exception. Checking the
+ * limit on suppressed exceptions and adding the note must therefore be atomic.
  */
 class FailureNoteRaceTest {
 
@@ -56,7 +56,7 @@ class FailureNoteRaceTest {
     }
 
     @Test
-    void P2_a_note_is_omitted_if_the_limit_is_reached_while_its_text_is_computed() {
+    void P2_a_note_is_omitted_if_the_limit_is_reached_while_the_note_text_is_being_computed() {
         FailureNote.addTo(withRoomForOne(shared), CALL, () -> {
             shared.addSuppressed(new IOException("of another task"));
             return text("run: task 1");
@@ -66,7 +66,7 @@ class FailureNoteRaceTest {
     }
 
     @Test
-    void P2_a_note_is_omitted_if_a_duplicate_is_added_while_its_text_is_computed() {
+    void P2_a_note_is_omitted_if_a_duplicate_is_added_while_the_note_text_is_being_computed() {
         FailureNote.addTo(shared, CALL, () -> {
             FailureNote.addTo(shared, CALL, () -> text("run: task 1"));
             return text("run: task 1");
@@ -76,7 +76,7 @@ class FailureNoteRaceTest {
     }
 
     @Test
-    void the_text_of_a_note_is_computed_without_the_lock_because_it_calls_user_code() {
+    void the_user_code_that_computes_the_text_of_a_note_runs_outside_the_lock() {
         FailureNote.addTo(shared, CALL, () -> text("locked: " + Thread.holdsLock(shared)));
 
         assertThat(shared.getSuppressed()).singleElement().extracting(Throwable::getMessage).isEqualTo("locked: false");

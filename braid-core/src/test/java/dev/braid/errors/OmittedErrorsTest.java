@@ -22,7 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A call that omits failed tasks from its result logs the first {@code Error}, so that a missing class, say, does not go unnoticed. */
+/**
+ * If a call omits failed tasks from its result, it logs the first {@code Error}, so that a problem such as a missing class does not go
+ * unnoticed.
+ */
 class OmittedErrorsTest {
 
     private static final FanOut ROWS = FanOut.limit(1).withName("rows");
@@ -88,7 +91,7 @@ class OmittedErrorsTest {
     }
 
     @Test
-    void errors_that_reach_the_caller_and_tolerated_exceptions_are_not_logged() throws Exception {
+    void neither_tolerated_exceptions_nor_errors_that_reach_the_caller_are_logged() throws Exception {
         TOLERANT.map(List.of(1, 30), OmittedErrorsTest::store);
         TOLERANT.outcomes(TASKS, OmittedErrorsTest::store);
         Pipeline.from(TASKS).parallel(TOLERANT, OmittedErrorsTest::store).dropFailed(_ -> {}).count();

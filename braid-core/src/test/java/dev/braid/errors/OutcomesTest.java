@@ -112,7 +112,7 @@ class OutcomesTest {
     }
 
     @Test
-    void P7_successes_and_failures_in_a_map_keep_their_keys_in_order() {
+    void P7_the_success_and_failure_maps_preserve_the_keys_and_order_of_the_input() {
         assertThat(Outcomes.successes(byCity())).containsExactly(Map.entry("Rome", "sunny"), Map.entry("Oslo", "rainy"));
         assertThat(Outcomes.failures(byCity())).containsExactly(Map.entry("Atlantis", fire));
     }
@@ -184,7 +184,7 @@ class OutcomesTest {
     }
 
     @Test
-    void the_exception_keeps_its_failures_when_it_is_serialized() throws Exception {
+    void the_exception_keeps_its_failures_after_serialization() throws Exception {
         TasksFailedException thrown = catchThrowableOfType(TasksFailedException.class, () -> Outcomes.getOrThrow(mixed));
         var bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(thrown);
@@ -195,7 +195,7 @@ class OutcomesTest {
     }
 
     @Test
-    void each_outcome_is_counted_once_for_any_mixture() {
+    void each_success_and_failure_is_extracted_exactly_once_from_a_random_mix_of_outcomes() {
         for (int seed = 0; seed < 200; seed++) {
             var random = new Random(seed);
             List<Outcome<Integer>> outcomes = new ArrayList<>();

@@ -67,7 +67,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P2_tasks_of_a_map_an_iterator_a_stream_and_a_scope_are_named() {
+    void P2_a_failure_names_its_task_whether_the_task_comes_from_a_map_iterator_stream_or_scope() {
         Map<String, Order> byName = new LinkedHashMap<>();
         byName.put("first", ORDERS.get(0));
 
@@ -136,7 +136,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void an_element_of_a_custom_type_is_identified_only_by_index_unless_the_policy_names_it() {
+    void an_element_of_a_custom_type_is_identified_only_by_index_unless_there_is_a_naming_function() {
         assertThat(notesOf(catchThrowable(() -> FETCH.map(ORDERS, order -> order.id().equals("A-2") ? fail(order) : order))))
                 .containsExactly("fetch: task 1 failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(ORDERS.subList(1, 2), TaskNamesTest::fail))))
@@ -164,7 +164,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P9_a_timeout_identifies_the_task_and_carries_its_stack_trace() {
+    void P9_a_timeout_exception_identifies_the_task_and_carries_the_stack_trace_of_that_task() {
         var host = new ManualHost();
 
         assertThatThrownBy(() -> host.call(() -> FETCH.withTaskTimeout(ofMillis(500)).map(List.of("tea"), task -> waitUntil(host, task))))
@@ -183,7 +183,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void P9_a_deadline_reports_the_running_tasks_and_the_user_method_that_each_is_in() {
+    void P9_the_deadline_exception_lists_each_running_task_with_its_current_user_method() {
         var host = new ManualHost();
         FanOut fetch = FETCH.withTimeout(ofMillis(500));
         List<TaskCallable<?, InterruptedException>> calls = List.of(
@@ -204,7 +204,7 @@ class TaskNamesTest {
         FanOut fetch = FETCH.withTimeout(ofSeconds(1)).withGrace(ofSeconds(1)).withoutInterrupts();
 
         assertThatThrownBy(() -> host.run(() -> fetch.forEach(List.of("tea"), _ -> {
-                    host.advance(ofSeconds(5)); // passes both the deadline and the grace period while this task is running
+                    host.advance(ofSeconds(5)); // advances the clock past the deadline and the grace period while this task is running
                 })))
                 .isInstanceOf(DeadlineExceededException.class);
         assertThat(logged.messages()).anySatisfy(message -> assertThat(message).contains("task fetch/0 (tea) was cancelled"));
@@ -233,7 +233,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void the_message_of_a_wrapper_includes_the_type_of_the_wrapped_exception() {
+    void the_message_of_a_FanOutException_includes_the_type_of_the_wrapped_exception() {
         assertThatThrownBy(() -> FETCH.stream(List.of("a").stream(), TaskNamesTest::fail).toList())
                 .isInstanceOf(FanOutException.class)
                 .hasMessage("java.io.IOException: HTTP 500");

@@ -196,7 +196,7 @@ class ThrowingFunctionsTest {
     }
 
     @Test
-    void a_block_that_throws_releases_its_permits() {
+    void permits_are_released_when_the_block_throws() {
         for (Throwable broken : thrown().toList()) {
             assertThatThrownBy(() -> permits.call(() -> raise(broken))).isSameAs(broken);
             assertThat(permits.available()).isEqualTo(1);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A full window blocks submissions to an executor, which can deadlock a library that submits while it holds a lock. Braid must log a
+ * A full window blocks submissions to an executor. This can deadlock a library that submits while it holds a lock. Braid must log a
  * warning when that happens.
  */
 class BlockedSubmissionTest {
@@ -85,7 +85,7 @@ class BlockedSubmissionTest {
     }
 
     @Test
-    void the_grace_period_counts_from_the_last_finished_task() {
+    void the_grace_period_restarts_when_a_task_finishes() {
         assertWarnsAt(List.of(13L), CACHE.withGrace(ofSeconds(10)), executor -> {
             submit(executor, 3, 60);
             FanOut.unlimited().forEach(nCopies(3, 0), none -> submit(executor, none));
@@ -109,7 +109,7 @@ class BlockedSubmissionTest {
     }
 
     @Test
-    void slow_tasks_are_logged_again_only_after_the_executor_was_idle() {
+    void the_warning_about_slow_tasks_is_repeated_only_after_the_executor_has_been_idle() {
         assertWarnsAt(List.of(5L, 135L), CACHE, executor -> {
             submit(executor, 10, 10, 10, 10, 10);
             Simulation.sleep(100);

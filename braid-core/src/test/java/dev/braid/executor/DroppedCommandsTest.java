@@ -40,7 +40,10 @@ class DroppedCommandsTest {
 
     private static final int BURST = 20;
 
-    /** Executes one-second commands and counts their outcomes. It is not thread-safe, because simulations run one thread at a time. */
+    /**
+     * Executes one-second commands and counts their outcomes. This class need not be thread-safe, because simulations run one thread at a
+     * time.
+     */
     private static final class Client {
 
         private int rejected;
@@ -193,7 +196,8 @@ class DroppedCommandsTest {
 
             try (ExecutorService executor = FanOut.unlimited().withPermits(pool).withLimitPer(slow, 2).executor()) {
                 simulation.runConcurrently(() -> executor.execute(new Query(client, 10)));
-                for (int second : List.of(7, 14)) { // submits while the other thread is in the key function, then the cost function
+                // Submits once while the other thread is in the key function, and once while that thread is in the cost function.
+                for (int second : List.of(7, 14)) {
                     sleep(7);
                     client.execute(executor, 1);
                     assertThat(simulation.seconds()).isEqualTo(second);
@@ -283,7 +287,7 @@ class DroppedCommandsTest {
     }
 
     @Test
-    void tasks_that_never_ran_free_their_places_in_the_queue() {
+    void tasks_give_up_their_places_in_the_queue_even_if_they_never_run() {
         inManySchedules(_ -> {
             Permits pool = Permits.of(2).withMaxWaiting(3);
             var earlier = new Client();

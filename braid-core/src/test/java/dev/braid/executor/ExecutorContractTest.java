@@ -421,7 +421,10 @@ class ExecutorContractTest {
         void invoke(ExecutorService executor, List<Blocker> tasks) throws Exception;
     }
 
-    /** Invokes more tasks than some of the executors run at once, and calls {@code shutdownNow} while the caller is waiting for them. */
+    /**
+     * Invokes enough tasks to exceed the concurrency limit of some executors, and calls {@code shutdownNow} while the caller is waiting for
+     * the tasks.
+     */
     private void shutDownDuring(Invocation invocation) throws Exception {
         List<Blocker> tasks = Stream.generate(Blocker::new).limit(5).toList();
         Thread caller = Thread.currentThread();
@@ -493,7 +496,7 @@ class ExecutorContractTest {
     // Memory visibility
 
     @Test
-    void P12_a_task_sees_what_its_submitter_wrote_and_get_sees_what_the_task_wrote() throws Exception {
+    void P12_submitter_writes_are_visible_to_the_task_and_task_writes_are_visible_after_get() throws Exception {
         try (ExecutorService executor = kind.create()) {
             for (int i = 0; i < 1_000; i++) {
                 int[] plain = {i, 0};

@@ -185,7 +185,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P4_a_command_whose_key_function_throws_still_runs_in_a_cancelled_context() throws Exception {
+    void P4_a_command_runs_in_a_cancelled_context_if_the_key_function_throws() throws Exception {
         try (ExecutorService executor = FanOut.limit(1).withLimitPer((String host) -> host, 1).executor()) {
             CompletableFuture<Optional<Throwable>> cause = CompletableFuture.supplyAsync(() -> Context.current().cause(), executor);
 
@@ -508,7 +508,7 @@ class ExecutorTest {
     }
 
     @Test
-    void shutdownNow_also_returns_tasks_that_wait_for_their_key() throws Exception {
+    void shutdownNow_also_returns_tasks_deferred_by_a_per_key_limit() throws Exception {
         ExecutorService executor = FanOut.limit(4).withLimitPer(_ -> "host", 1).withWindow(4).executor();
         Future<String> running = submitBlocked(executor);
         var ran = new AtomicInteger();
@@ -596,7 +596,7 @@ class ExecutorTest {
     }
 
     @Test
-    void P8_tasks_that_wait_for_their_key_count_toward_the_window() throws Exception {
+    void P8_tasks_deferred_by_a_per_key_limit_count_toward_the_window() throws Exception {
         try (ExecutorService executor = FanOut.limit(4).withLimitPer(_ -> "host", 1).withWindow(2).executor()) {
             var _ = submitBlocked(executor);
             executor.execute(() -> {});
@@ -610,7 +610,7 @@ class ExecutorTest {
     }
 
     @Test
-    void cancelling_a_task_that_waits_for_its_key_frees_space_in_the_window() throws Exception {
+    void cancelling_a_task_deferred_by_a_per_key_limit_frees_space_in_the_window() throws Exception {
         var ran = new AtomicInteger();
         try (ExecutorService executor = FanOut.limit(4).withLimitPer(_ -> "host", 1).withWindow(1).executor()) {
             var _ = submitBlocked(executor);
@@ -729,7 +729,7 @@ class ExecutorTest {
         });
         released.countDown();
         future.get();
-        await(() -> runs("idle").isEmpty()); // even though the executor was never closed
+        await(() -> runs("idle").isEmpty()); // the run is no longer listed, even though the executor was never closed
     }
 
     @Test

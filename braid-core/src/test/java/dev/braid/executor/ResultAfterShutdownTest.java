@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** If a task responds to {@code shutdownNow()} by returning a checkpoint, it counts as a success under every policy. */
+/** If a task responds to {@code shutdownNow()} by returning a checkpoint, the task counts as a success under every policy. */
 class ResultAfterShutdownTest {
 
     static Stream<FanOut> policies() {

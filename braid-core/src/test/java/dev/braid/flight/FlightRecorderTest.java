@@ -105,7 +105,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void a_task_event_counts_its_attempts() throws Exception {
+    void a_task_event_includes_the_number_of_attempts() throws Exception {
         var attempts = new AtomicInteger();
 
         FlightRecording recorded = FlightRecording.during(ALL, () -> CRAWL.withRetry(Retry.times(2)).map(List.of(1), task -> {
@@ -307,7 +307,7 @@ class FlightRecorderTest {
     // Effects of a recording on a run
 
     @Test
-    void while_recording_an_observers_thread_state_is_still_restored_before_ended_is_called() throws Exception {
+    void thread_state_set_by_an_observer_is_restored_before_the_ended_callback_even_during_a_recording() throws Exception {
         ThreadLocal<String> found = ThreadLocal.withInitial(() -> "nothing");
         List<String> atEnd = new ArrayList<>();
         FanOut policy = CRAWL.withObserver(Observers.ofTasks(task -> new Observer.OfTask() {

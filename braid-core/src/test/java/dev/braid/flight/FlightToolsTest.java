@@ -90,7 +90,7 @@ class FlightToolsTest {
     }
 
     @Test
-    void by_default_runs_and_slow_tasks_are_recorded() throws Exception {
+    void runs_and_slow_tasks_are_recorded_by_default() throws Exception {
         assertThat(Jdk.run("jfr", "summary", record("")))
                 .containsPattern("dev\\.braid\\.Run +2 ")
                 .containsPattern("dev\\.braid\\.Task +[1-6] ")

@@ -24,7 +24,7 @@ final class Jdk {
         return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())).toString();
     }
 
-    /** Copies the program to a directory without other test classes, so that it does not use the tests' logging. */
+    /** Copies the program to a directory without other test classes, so that the program does not use the tests' logging. */
     static String program(Path folder) throws IOException {
         Path from = Path.of(location(Program.class), "dev", "braid", "flight");
         Path to = Files.createDirectories(folder.resolve("program").resolve("dev").resolve("braid").resolve("flight"));

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A program that produces runs to record in a separate JVM. If given an argument, it waits for a line of input before and after its runs.
+ * A program that runs in a separate JVM and produces runs for Flight Recorder to record. If given an argument, the program waits for a line
+ * of input before and after those runs.
  */
 final class Program {
 

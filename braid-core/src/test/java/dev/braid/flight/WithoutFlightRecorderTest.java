@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that Braid works without Flight Recorder, and does not load it unless it is used. */
+/** Tests that Braid works without Flight Recorder, and does not load the recorder unless recording is in use. */
 @Tag("slow")
 class WithoutFlightRecorderTest {
 

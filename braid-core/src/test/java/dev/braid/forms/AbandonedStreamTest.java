@@ -39,7 +39,7 @@ class AbandonedStreamTest {
     }
 
     @Test
-    void P1_the_tasks_of_a_leaked_stream_are_cancelled_when_it_is_garbage_collected() throws InterruptedException {
+    void P1_garbage_collecting_a_leaked_stream_cancels_its_tasks() throws InterruptedException {
         var cancelled = new CountDownLatch(1);
         var started = new CountDownLatch(1);
         readOneAndForget(started, cancelled);

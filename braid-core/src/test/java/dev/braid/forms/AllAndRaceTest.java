@@ -44,7 +44,8 @@ class AllAndRaceTest {
     }
 
     @Test
-    void all_combines_two_to_five_results() throws IOException, GeneralSecurityException, TimeoutException, InterruptedException {
+    void the_all_method_combines_two_to_five_results()
+            throws IOException, GeneralSecurityException, TimeoutException, InterruptedException {
         String two = CALLS.all(() -> user(1), () -> order(2), (user, order) -> user + order);
         String three = CALLS.all(() -> user(1), () -> order(2), () -> 'c', (user, order, c) -> user + order + c);
         String four = CALLS.all(() -> 'a', () -> 'b', () -> user(3), () -> order(4), (a, b, user, order) -> {
@@ -130,7 +131,7 @@ class AllAndRaceTest {
     }
 
     @Test
-    void P9_the_task_timeout_applies_to_calls_passed_to_all() {
+    void P9_the_task_timeout_applies_to_calls_passed_to_the_all_method() {
         Simulation.inManySchedules(_ -> {
             assertThatThrownBy(() -> CALLS.withTaskTimeout(Duration.ofMillis(1))
                             .all(() -> 1, () -> untilCancelled().length(), Integer::sum))
@@ -140,7 +141,7 @@ class AllAndRaceTest {
     }
 
     @Test
-    void P9_the_task_timeout_applies_to_calls_passed_to_race() {
+    void P9_the_task_timeout_applies_to_calls_passed_to_the_race_method() {
         FanOut brief = CALLS.withTaskTimeout(Duration.ofMillis(1));
         TaskCallable<String, RuntimeException> endless = AllAndRaceTest::untilCancelled;
 
@@ -207,7 +208,10 @@ class AllAndRaceTest {
                 .hasMessage("tasks[0] is null; a task must not be null");
     }
 
-    /** The calls passed to {@code all} have no element to compute a key from. Ignoring the limit would silently change the policy. */
+    /**
+     * The calls passed to {@code all} have no element from which to compute a key. Ignoring the per-key limit would silently change the
+     * policy.
+     */
     @Test
     void calls_without_an_element_fail_with_a_clear_message_under_a_per_key_limit() {
         FanOut policy = FanOut.unlimited().withLimitPer(String::length, 1);

@@ -237,7 +237,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_context_accepts_the_earliest_and_the_latest_deadline() throws InterruptedException {
+    void a_context_accepts_the_earliest_and_the_latest_possible_deadline() throws InterruptedException {
         Context never = Context.current().withDeadline(Instant.MAX);
         assertThat(never.isCancelled()).isFalse();
         assertThat(never.remaining().orElseThrow()).isGreaterThan(Duration.ofDays(365 * 100));
@@ -255,7 +255,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, Integer.MAX_VALUE})
-    void a_null_task_from_an_iterator_or_stream_fails_every_form_with_its_index(int limit) {
+    void every_form_rejects_a_null_task_from_an_iterator_or_stream_and_reports_the_index(int limit) {
         List<Integer> tasks = Arrays.asList(1, 2, 3, null);
         FanOut policy = FanOut.limit(limit);
 

@@ -29,7 +29,7 @@ class CollectorTimeTest {
 
     private static final int TASKS = 12;
 
-    /** Returns a collector that adds up the results and passes each one to {@code with}. */
+    /** Returns a collector that adds up the results and passes each result to the {@code with} callback. */
     private static Collector<Integer, int[], Integer> summing(Consumer<Integer> with) {
         return Collector.of(
                 () -> new int[1],
@@ -122,9 +122,11 @@ class CollectorTimeTest {
         });
     }
 
-    /** A timer fires and schedules the next timer before the scheduling thread has stored its reference to the first. */
+    /**
+     * The first timer fires and schedules the next timer before the original scheduling thread has stored a reference to the first timer.
+     */
     @Test
-    void P5_no_timer_outlives_the_run_even_if_a_timer_fires_while_it_is_being_scheduled() throws InterruptedException {
+    void P5_no_timer_outlives_the_run_even_if_a_timer_fires_while_being_scheduled() throws InterruptedException {
         var host = new ManualHost() {
             private final AtomicReference<@Nullable Thread> clock = new AtomicReference<>();
 

@@ -161,7 +161,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_does_not_undo_a_result_that_equals_a_kept_source_element() {
+    void distinct_does_not_discard_a_result_that_equals_a_kept_source_element() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -173,7 +173,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void an_ID_that_distinct_kept_is_undone_once_if_the_pipeline_fails() {
+    void an_ID_kept_by_distinct_is_discarded_once_if_the_pipeline_fails() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -188,7 +188,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinctWithin_keeps_an_ID_from_being_discarded_only_while_it_remembers_the_key() {
+    void distinctWithin_protects_an_ID_from_being_discarded_only_while_the_key_is_remembered() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -208,7 +208,7 @@ class EqualIdsTest {
     /** With a task timeout, each task gets its own nested run. That run, not the executor, discards a cancelled task's result. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void invokeAny_does_not_undo_the_returned_ID_when_a_loser_finishes_later(boolean withTimeout) throws Exception {
+    void invokeAny_does_not_discard_the_returned_ID_when_a_loser_finishes_later(boolean withTimeout) throws Exception {
         List<Object> undone = new CopyOnWriteArrayList<>();
         FanOut policy = withTimeout ? undoing(undone).withTaskTimeout(Duration.ofDays(1)) : undoing(undone);
 
@@ -219,7 +219,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void invokeAny_discards_a_pooled_object_that_a_loser_borrows_after_the_winner() throws Exception {
+    void invokeAny_discards_a_pooled_object_if_a_loser_borrows_it_after_the_winner_has_finished() throws Exception {
         List<Object> released = new CopyOnWriteArrayList<>();
         var pooled = new Connection("db");
 
@@ -248,7 +248,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void the_loser_of_a_race_is_discarded_if_its_ID_differs() {
+    void the_ID_from_the_loser_of_a_race_is_discarded_if_it_differs_from_the_winning_ID() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
             long[] last = {7000};
@@ -270,9 +270,11 @@ class EqualIdsTest {
         return FanOut.limit(4).handlingDiscarded(Object.class, undone::add);
     }
 
-    /** The duplicate is discarded when its group stops, while the first ID still waits in the buffer before {@code distinct}. */
+    /**
+     * The duplicate ID is dropped when its group stops. At that point, the first ID is still in the buffer upstream of {@code distinct}.
+     */
     @Test
-    void an_ID_is_not_undone_while_an_equal_ID_is_buffered_upstream_of_distinct() {
+    void an_ID_is_not_discarded_while_an_equal_ID_is_buffered_upstream_of_distinct() {
         inManySchedules(_ -> {
             List<Object> undone = new ArrayList<>();
 
@@ -290,7 +292,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void distinct_by_key_keeps_a_long_string_from_being_discarded_without_holding_a_reference_to_it() throws InterruptedException {
+    void distinct_by_key_neither_retains_long_strings_nor_discards_their_duplicates() throws InterruptedException {
         List<Object> undone = new ArrayList<>();
         List<WeakReference<String>> documents = new ArrayList<>();
 
@@ -309,7 +311,7 @@ class EqualIdsTest {
     }
 
     @Test
-    void equal_IDs_from_different_tables_are_both_undone_even_with_distinct_downstream() {
+    void equal_IDs_from_different_tables_are_both_discarded_even_with_a_distinct_stage_downstream() {
         inManySchedules(_ -> {
             List<Object> orders = new ArrayList<>();
             List<Object> invoices = new ArrayList<>();

@@ -110,7 +110,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void all_discards_the_results_of_the_other_calls_when_one_fails() {
+    void when_one_call_fails_the_all_method_discards_the_results_of_the_other_calls() {
         assertThatThrownBy(() -> oneByOne.all(() -> new Item(1), () -> itemBeforeFailure(-1), (a, b) -> a)).isInstanceOf(IOException.class);
 
         assertThat(discardedTasks()).containsExactly(1);
@@ -195,7 +195,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void results_passed_to_a_collector_are_not_discarded_even_if_it_throws() {
+    void results_passed_to_a_collector_are_not_discarded_even_if_the_collector_throws() {
         Collector<Item, List<Item>, List<Item>> failing = Collector.of(
                 ArrayList::new,
                 (list, item) -> {
@@ -284,7 +284,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_result_is_discarded_if_the_retry_predicate_or_a_propagator_then_throws() throws Exception {
+    void a_result_is_discarded_if_the_retry_predicate_or_a_propagator_throws_after_the_function_returns() throws Exception {
         Propagator failing = () -> () -> () -> {
             throw new IllegalStateException("cannot restore");
         };
@@ -306,7 +306,7 @@ class HandlingDiscardedTest {
     // Scopes
 
     @Test
-    void a_scope_that_throws_discards_results_that_were_never_retrieved() {
+    void a_failed_scope_discards_results_that_were_never_retrieved() {
         var asked = new AtomicReference<Item>();
         var forks = new ArrayList<Fork<Item>>();
 
@@ -328,7 +328,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_scope_that_returns_discards_nothing() throws Exception {
+    void a_successful_scope_discards_nothing() throws Exception {
         Fork<Item> fork = policy.scope(scope -> scope.fork(1, Item::new));
 
         assertThat(fork.get().task).isEqualTo(1);
@@ -336,7 +336,7 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_scope_that_throws_discards_the_result_of_its_block() {
+    void a_failed_scope_discards_the_result_of_its_block() {
         assertThatThrownBy(() -> policy.scope((Scope<IOException> scope) -> {
                     Fork<Item> fork = scope.fork(1, Item::new);
                     scope.join();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Braid works in jshell with only its own jar on the class path. jshell declares a variable for each result, which fails if the result's
- * type carries an annotation that is missing from the class path.
+ * Braid works in jshell with only the Braid jar on the class path. jshell declares a variable for each result. That declaration fails if
+ * the result's type carries an annotation that is missing from the class path.
  */
 @Tag("slow")
 class JshellTest {
@@ -27,7 +27,7 @@ class JshellTest {
             "System.out.println(\"done\")");
 
     @Test
-    void the_results_of_all_forms_can_be_shown() throws Exception {
+    void jshell_can_display_the_result_of_every_form() throws Exception {
         Path classes = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process jshell = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jshell").toString(),

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Braid holds no more unfinished elements than the concurrency limit, or than the window if results are delivered in order. By contrast,
- * {@code invokeAll} needs a list of all tasks, and a loop over Go's errgroup runs far ahead of its results, so both run out of memory on a
- * long source.
+ * The concurrency limit bounds the number of unfinished elements that Braid holds. If results are delivered in order, the window is the
+ * bound instead. By contrast, {@code invokeAll} needs a list of all tasks, and a loop that uses Go's errgroup reads input far ahead of the
+ * results. Both run out of memory on a long source.
  */
 @Tag("slow")
 class LongSourceTest {
