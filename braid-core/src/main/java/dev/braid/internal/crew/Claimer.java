@@ -8,12 +8,13 @@ import java.lang.invoke.VarHandle;
 /**
  * Decides how many tasks a thread of a crew claims at once, and lets threads steal from each other's batches.
  *
- * <p>Tasks that are claimed in a batch and have not started are <em>reserved</em>. Other threads may steal them, so that no task waits
- * behind one that blocks. The two subclasses differ in whether reserved tasks count toward the concurrency limit.
+ * <p>A task is <em>reserved</em> if it has been claimed in a batch but has not started. Other threads may steal reserved tasks, so that a
+ * blocked task does not delay the rest of its batch. The two subclasses differ in whether reserved tasks count toward the concurrency
+ * limit.
  *
  * <p>Batches exist because threads that claim trivial tasks one by one spend most of their time exchanging cache lines. A thread claims up
- * to 1,024 short tasks, and a thief takes half of a batch. The price is that tasks do not start in strict order. Runs over an iterator and
- * observed runs claim one task at a time.
+ * to 1,024 short tasks, and a stealing thread takes half of a batch. The price is that tasks do not start in strict order. If a run reads
+ * from an iterator or has observers, its threads claim one task at a time.
  */
 abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
 
@@ -29,7 +30,7 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
 
     final Crew crew;
 
-    /** A lower bound for the number of reserved tasks, 0 if there are none. Changed atomically by threads that claim or steal. */
+    /** A lower bound on the number of reserved tasks, or 0 if there are none. Updated atomically by threads that claim or steal tasks. */
     private volatile int reserved;
 
     Claimer(Crew crew) {
@@ -70,7 +71,7 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
     }
 
     /**
-     * Steals reserved tasks from another worker, if there are any. A worker may have reserved a batch that it has not yet claimed and
+     * Steals tasks from another worker, if any tasks are reserved. A worker may have reserved a batch that it has not yet claimed and
      * published. This method then waits for that worker, because claiming a new task in the meantime could exceed the concurrency limit.
      */
     final boolean steal(Worker thief) {

@@ -2,12 +2,13 @@ package dev.braid.internal.crew;
 
 /**
  * Measures whether the other threads of a crew complete short tasks faster without the calling thread. Without this backoff, trivial tasks
- * under a limit of 4 take about 1.8 times as long on two cores. It gains nothing under a limit of 64 or more, where batches are large.
+ * under a limit of 4 take about 1.8 times as long on two cores. The backoff gains nothing under a limit of 64 or more, where batches are
+ * large.
  *
  * <p>Threads that claim from the same source and store neighboring results pass cache lines back and forth; one thread alone can be
- * several times as fast as two. Timing a single task does not reveal this. So from time to time a thread counts how many tasks are
- * claimed while all threads work, and how many while it pauses. If the pause costs no throughput, the next pause is longer. Otherwise, the
- * next trial is delayed with exponential backoff.
+ * several times as fast as two. Timing a single task does not reveal this. So a thread occasionally runs a trial: it measures the crew's
+ * throughput with all threads working, and then pauses and measures again. If the pause costs no throughput, the next pause is longer.
+ * Otherwise, the next trial is delayed with exponential backoff.
  *
  * <p>Shared by the threads of the crew and written without a lock: a race gives one wrong count, which the next count corrects.
  */

@@ -10,14 +10,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks of one source on virtual threads that it starts only as they are needed, and joins them.
+ * Runs the tasks of one source on virtual threads. The crew starts these threads on demand, and joins them.
  *
  * <p><b>Threads on demand.</b> Before a thread runs a task that it has claimed, it ensures that another thread, a <em>spare</em>,
- * is started and waiting for a carrier, as long as tasks remain and the limit allows one more thread. The spare does the same when it
- * arrives; the caller starts the first two threads. If the task is short, the same thread claims the next one; if it blocks, the spare
- * takes over. Starting spares one at a time leaves carriers idle, so their number doubles while new threads keep arriving and none returns
- * for a second task. The number drops back to one as soon as a thread claims a second task. So a million trivial tasks need a handful of
- * threads, and 100,000 sleeping tasks get 100,000 threads.
+ * is started and waiting for a carrier. This applies as long as tasks remain and the limit allows one more thread. The spare does the same
+ * when it arrives, that is, when it gets a carrier. The caller starts the first two threads. If the task is short, the same thread claims
+ * the next task. If the task blocks, the spare takes over. Starting spares one at a time leaves carriers idle, so the number of spares
+ * doubles while new threads keep arriving and none returns for a second task. The number drops back to one as soon as a thread claims a
+ * second task. So a million trivial tasks need a handful of threads, and 100,000 sleeping tasks get 100,000 threads.
  *
  * <p><b>Batches.</b> A thread whose tasks are short claims several at once; the {@link Claimer} decides how many.
  *
@@ -25,20 +25,21 @@ import org.jspecify.annotations.Nullable;
  * whether the crew is closed. The crew closes permanently when nothing can be claimed anymore and no thread is active. A spare that gets
  * its carrier later finds the crew closed and exits; nothing waits for it.
  *
- * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>, such as a thread that has finished using a source, or a reader
- * that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} checks for tasks again after leaving the crew, so no
- * wakeup is lost.
+ * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}.</b> Examples are a thread that has finished using a source and a
+ * reader that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} checks for tasks again after leaving the crew,
+ * so no wakeup is lost.
  *
  * <p><b>Idle threads.</b> Normally, a thread exits when it leaves the crew. But threads leave whenever a window is full or an iterator is
- * in use, and a {@link java.io.PipedInputStream} fails its writer once its last reader has exited. Such runs therefore
+ * in use, and a {@link java.io.PipedInputStream} makes writes fail once the thread that last read from it has exited. Such runs therefore
  * {@linkplain #keepThreads keep} their threads: a departing thread parks in {@link IdleThreads} until a new spare wakes it and exits in its
- * place. Meanwhile it has no {@link Worker} and is not counted in the state, so cancellation, the join and reports ignore it. A thread
- * registers as idle <em>before</em> it leaves. The crew cannot have closed by then, so the thread that closes it finds and wakes every idle
- * thread. Nor can a new thread take the free slot first, so the number of retained threads stays within the limit.
+ * place. An idle thread has no {@link Worker} and is not counted in the state, so it is invisible to cancellation, joining and reports. A
+ * thread registers as idle <em>before</em> it leaves. The crew cannot have closed by then, so the thread that closes the crew finds and
+ * wakes every idle thread. Nor can a new thread take the free slot first, so the number of retained threads stays within the limit.
  *
- * <p>Neither a timeout nor keeping only the thread that claimed last would suffice: behind a {@link java.io.BufferedReader}, any thread may
- * be the pipe's last reader. Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken thread
- * on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and never release its carrier.
+ * <p>An idle timeout would not suffice, nor would keeping only the thread that made the last claim: behind a
+ * {@link java.io.BufferedReader}, any thread may be the pipe's last reader. Waking an idle thread without starting a spare slows down short
+ * tasks, because the JDK queues a woken thread on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and
+ * never release its carrier.
  */
 public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
@@ -77,12 +78,12 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** The number of threads allowed beyond the concurrency limit, to replace threads blocked outside a task. Updated atomically. */
     private volatile int lentSlots;
 
-    /** The number of threads in {@link #holdBackThreads}; no thread is started unless it is 0. Updated atomically. */
+    /** The number of threads in {@link #holdBackThreads}. No thread is started unless this count is 0. Updated atomically. */
     private volatile int holdingBack;
 
     /**
-     * How many threads in a row claimed their first task without any thread returning for a second one. Racy: it only decides how many
-     * spares to start.
+     * How many threads in a row have claimed their first task without any thread returning for a second task. Races are harmless, because
+     * this count only determines how many spares to start.
      */
     private int newWorkerStreak;
 
@@ -98,10 +99,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private final Claimer claimer;
     private final PausedWorkers pausedWorkers;
 
-    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the crew starts. */
+    /** Limits claims to the buffer space available for results; null if claims are unbounded. Written before the crew starts. */
     private @Nullable ClaimBound room;
 
-    /** Null if threads exit when they leave; written before the crew starts. */
+    /** Null if threads exit when they leave the crew; written before the crew starts. */
     private @Nullable IdleThreads idleThreads;
 
     /** Creates a crew that has not started. Its threads get the class loader of the calling thread. */
@@ -115,13 +116,14 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         this.enforcer = new CancellationEnforcer(this, settings, roster.joiners);
     }
 
-    /** Tells the crew which bound limits the claims on its source. */
+    /** Sets the bound that limits how many tasks may be claimed from the crew's source. */
     public void boundBy(ClaimBound room) {
         this.room = room;
     }
 
     /**
-     * Makes departing threads park until they are needed again or the crew closes, if the settings allow it. Called before the crew starts.
+     * If the settings allow idle threads, makes departing threads park until they are needed again or the crew closes. Called before the
+     * crew starts.
      */
     public void keepThreads() {
         if (!settings.threadPerTask() && settings.host().allowsIdleThreads()) {
@@ -153,7 +155,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** Waits until no task runs and none will start. */
+    /** Waits until no task is running and no more tasks will start. */
     public void join() throws InterruptedException {
         if (!isClosed()) {
             if (cancelled) {
@@ -229,7 +231,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** Cancels the task of one worker, if it still has the given epoch. */
+    /** Cancels the worker's task, if the worker is still in the given epoch. */
     public void cancel(Worker worker, long epoch) {
         settings.host().mayYield();
         if (worker.cancel(epoch, settings.interrupts(), settings.host().nanoTime())) {
@@ -256,8 +258,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /**
      * Called when a scope's owner is about to wait for its forks. If no fork has started yet, the owner starts the spare thread, as
-     * {@link #start} does, which saves the first worker from doing so. This applies only to small scopes, because larger scopes are faster
-     * without it.
+     * {@link #start} does, so that the first worker does not have to. This applies only to small scopes, because it would slow down larger
+     * scopes.
      */
     public void beforeJoiningForks() {
         if (roster.newest() == null && source.available() <= SMALL_SCOPE_FORKS) {
@@ -391,7 +393,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             // Assume long tasks, so that the window shrinks. A thread that runs only one task never measures task durations.
             onTasksTimed(TimeSlice.NANOS);
         }
-        settings.host().mayYield(); // in tests another thread may run here, between claim and start
+        settings.host().mayYield(); // lets tests switch threads between claiming the task and starting it
     }
 
     /** Called when a thread has claimed another task. */
@@ -399,7 +401,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         if (newWorkerStreak != 0) {
             newWorkerStreak = 0; // written only on change, because all threads read the neighboring fields
         }
-        settings.host().mayYield(); // in tests another thread may run here, between claim and start
+        settings.host().mayYield(); // lets tests switch threads between claiming the task and starting it
     }
 
     /** Called when a thread has measured the duration of its most recent tasks. */
@@ -417,7 +419,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return claimer.reserved() == 0 && source.exhausted();
     }
 
-    /** Returns whether a claim would fail now. If so, the thread must not pause, because others may be waiting for it to leave. */
+    /**
+     * Returns whether a claim would fail now. If so, the calling thread must not pause, because other threads may be waiting for it to
+     * leave the crew.
+     */
     boolean hasNoTaskNow() {
         return cancelled || (claimer.reserved() == 0 && source.available() == 0);
     }
@@ -472,7 +477,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return settings.limit() + lentSlots;
     }
 
-    /** Assigns up to {@code wanted} tasks to the worker; returns false if there is none for it now. */
+    /** Assigns up to {@code wanted} tasks to the worker. Returns false if the worker cannot claim a task now. */
     boolean claim(Worker worker, int wanted) {
         // Reserved and deferred tasks already have their place in the window.
         if (room != null && claimer.reserved() == 0 && !(source instanceof KeyedSource && source.available() > 0)) {
@@ -552,7 +557,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** Closes the crew if its source became exhausted without a claim and no thread is left to notice. Does not block. */
+    /**
+     * Closes the crew if its source is exhausted and no thread is active. This is needed when the source becomes exhausted outside a claim,
+     * because no thread may be left to notice. Does not block.
+     */
     public void closeIfDone() {
         while (true) {
             long now = state;

@@ -5,7 +5,7 @@ import dev.braid.internal.host.Host;
 /** The operations of a crew that are available to code outside its tasks, such as a fan-in. */
 public interface CrewControl {
 
-    /** Starts threads for the tasks that can be claimed, as far as the limit allows. Does not block. */
+    /** Starts threads for the tasks that can be claimed, up to the concurrency limit. Does not block. */
     void ensureWorkers();
 
     /** Returns whether there is a task that a thread could start now. */
@@ -14,7 +14,7 @@ public interface CrewControl {
     /** Returns how many threads may be active. */
     int limit();
 
-    /** Returns whether as many threads are active as the limit allows. */
+    /** Returns whether the number of active threads has reached the concurrency limit. */
     boolean isAtLimit();
 
     /** Lets an extra thread run tasks in place of a thread that is blocked outside a task. Does not block. */

@@ -6,7 +6,7 @@ public interface CrewListener {
     /** Called each time the concurrency limit prevents another thread from starting. */
     default void onLimitReached() {}
 
-    /** Called by the last thread to leave, when no thread is active and all claimed tasks have finished. */
+    /** Called by the last thread to leave the crew, when no thread is active and all claimed tasks have finished. */
     default void onIdle() {}
 
     /** Called once, by the thread that closes the crew. No task is running, and none will start. */

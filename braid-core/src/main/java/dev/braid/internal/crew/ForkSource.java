@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task queue that is fed by its owner and by the running tasks.
  *
- * <p>The source is <em>quiet</em> while all added tasks have finished. If only the owner and running tasks add to it, a quiet source stays
- * quiet while the owner waits. Another user thread may add a task at any time; such a task belongs to the next wait. Once the owner has
- * {@linkplain #seal() sealed} the source, it is exhausted when it is quiet.
+ * <p>The source is <em>quiet</em> when all added tasks have finished. If only the owner and the running tasks add tasks, a quiet source
+ * stays quiet while the owner waits. Another user thread may add a task at any time; such a task is covered by the owner's next wait. Once
+ * the owner has {@linkplain #seal() sealed} the source, the source is exhausted as soon as it is quiet.
  *
  * <p>A task is counted first, then reported to observers, created and queued. So a thread that waits for the source to become quiet also
  * waits for observers. Once the source is closed and quiet, the owner freezes the count with one CAS: every task counted by then has been
@@ -32,7 +32,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
      */
     private static final int MIN_FORKS_TO_SPIN = 8;
 
-    /** A flag in {@link #added}, set once no more tasks are counted. */
+    /** A flag in {@link #added} that is set to stop further tasks from being counted. */
     private static final long COUNT_FROZEN = Long.MIN_VALUE;
 
     private final Queue<Object> waiting = new ConcurrentLinkedQueue<>();
@@ -44,7 +44,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
      */
     private final AtomicLong added = new AtomicLong();
 
-    /** How many tasks were claimed; written by the claiming thread after it took the task from the queue. */
+    /** How many tasks were claimed; written by the claiming thread after it has taken the task from the queue. */
     private final AtomicLong claimed = new AtomicLong();
 
     /** How many tasks have finished or were dropped; incremented as the last step of finishing or dropping a task. */
@@ -62,7 +62,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     /**
      * Creates an empty source.
      *
-     * @param dropped receives each task that will never run because the source was closed. May be called by any thread, and must not throw
+     * @param dropped receives each task that will never run because the source was closed. This callback may be called by any thread, and
+     *     must not throw
      */
     public ForkSource(Consumer<Object> dropped) {
         this.dropped = dropped;
@@ -122,7 +123,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         waiter = Thread.currentThread();
         try {
             while (true) {
-                if (Interrupts.interrupted()) { // checked first, so that an interrupt is noticed however fast the tasks were
+                if (Interrupts.interrupted()) { // checked first, so that an interrupt is noticed even if all tasks have already finished
                     throw new InterruptedException();
                 }
                 if (isQuiet()) {
@@ -141,8 +142,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Waits until all tasks that other threads are concurrently adding or dropping have been dropped, ignoring interrupts and memory
-     * exhaustion. No task can be added afterward. Called by the owner once no task is running and the source is closed.
+     * Waits until any tasks that other threads are still adding or dropping have been dropped. The wait continues despite interrupts and
+     * memory exhaustion. No task can be added afterward. Called by the owner once no task is running and the source is closed.
      */
     public void awaitDropped() {
         long all;
@@ -178,8 +179,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Returns the next task, or null. While the owner is still in the scope's block, it may be about to add a task, so this method spins
-     * for about as long as it takes to start a thread.
+     * Returns the next task, or null. An owner that is still in the scope's block may be about to add a task. In that case, this method
+     * spins for about as long as it takes to start a thread.
      */
     private @Nullable Object poll() {
         for (long spin = 0; spin != Spinner.EXPIRED && !closed; spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
@@ -225,7 +226,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     @Override
     public boolean onEnded(Object task) {
-        // Leave waking the owner to onIdle(). If it were woken now, it would have to wait a second time, for this thread to leave the crew.
+        // Let onIdle() wake the owner. If the owner were woken now, it would have to wait again until this thread has left the crew.
         ended.incrementAndGet();
         return false;
     }

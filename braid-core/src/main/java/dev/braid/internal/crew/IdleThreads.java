@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A lock-free stack of the threads that have left a {@link Crew} and wait to become its next spares. */
+/** A lock-free stack of the threads that have left a {@link Crew} and are waiting to become its next spares. */
 final class IdleThreads {
 
     /**

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tasks from an iterator, pulled as threads become free. One thread at a time uses the iterator, and other threads do not queue for it.
  *
- * <p>A thread that may claim several tasks pulls them as a {@link TaskGroup}, provided that no element is lost if the run stops before its
- * task starts. Each task is published to other threads immediately, in case the iterator blocks before the group is full.
+ * <p>A thread that may claim several tasks pulls them as a {@link TaskGroup}, but only if stopping the run early cannot lose a pulled
+ * element. Each task is published to other threads immediately, in case the iterator blocks before the group is full.
  *
  * <p>A thread that finds the iterator in use spins for the duration of a fast {@code next()} and then gives up ({@link Claim#NOT_NOW}). The
- * thread that uses the iterator starts another thread as soon as it has its task, so no task is missed.
+ * thread that uses the iterator starts another thread immediately after pulling a task, so no task is missed.
  *
- * <p>An iterator that blocks is interrupted and joined like a task. One that cannot be interrupted, such as standard input, should be read
- * by a daemon thread of its own.
+ * <p>An iterator that blocks is interrupted and joined like a task. An iterator that cannot be interrupted, such as one over standard
+ * input, should be read by a dedicated daemon thread.
  */
 public final class IteratorSource implements ElementSource {
 
-    /** The maximum time spent pulling one group, because other threads may be waiting for its tasks. */
+    /** The maximum time spent pulling one group. The time is capped because other threads may be waiting for the group's tasks. */
     private static final long GROUP_NANOS = 50_000;
 
     /** How many tasks of a group are pulled between clock readings. */
@@ -47,7 +47,7 @@ public final class IteratorSource implements ElementSource {
     /** Returns null when there are no more tasks, and is not called again after that. */
     private final Supplier<?> tasks;
 
-    /** Returns whether the next tasks may be pulled as a group; null if none ever are. */
+    /** Returns whether the next tasks may be pulled as a group; null if this source never uses groups. */
     private final @Nullable BooleanSupplier inGroups;
 
     /** Returns whether {@link #tasks} is known to be exhausted. This lets the run finish even while its window is full. */
@@ -55,15 +55,15 @@ public final class IteratorSource implements ElementSource {
 
     private final boolean consumes;
 
-    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the first claim. */
+    /** Limits claims to the buffer space available for results; null if claims are unbounded. Written before the first claim. */
     private @Nullable ClaimBound room;
 
     /** Whether a thread is using the iterator; set by CAS, cleared by a plain volatile write. */
     private volatile boolean inside;
 
     /**
-     * Whether the iterator threw, in which case the number of tasks is unknown. Written by the thread that uses the iterator, before it
-     * sets {@link #ended}.
+     * Whether the iterator threw, in which case the number of tasks is unknown. The thread that uses the iterator writes this field before
+     * setting {@link #ended}.
      */
     private boolean failed;
 
@@ -76,7 +76,9 @@ public final class IteratorSource implements ElementSource {
     /** How many tasks were claimed; updated by CAS while the group has tasks, otherwise by the thread that uses the iterator. */
     private volatile long claimed;
 
-    /** The most recent group, or null. The thread that uses the iterator replaces the group once all of its tasks have been claimed. */
+    /**
+     * The most recent group, or null. The thread that uses the iterator replaces the group once all tasks in the group have been claimed.
+     */
     private volatile @Nullable TaskGroup group;
 
     /** The task that the iterator returned after the source was closed, if any; written by the thread that uses the iterator. */
@@ -102,11 +104,10 @@ public final class IteratorSource implements ElementSource {
     }
 
     /**
-     * Creates a source of the tasks that {@code tasks} returns until it returns null. A task returned after the source is closed is
-     * dropped.
+     * Creates a source that calls {@code tasks} repeatedly until the result is null. A task returned after the source is closed is dropped.
      *
-     * @param inGroups returns whether the next tasks may be pulled before earlier tasks have started, in which case more are dropped if the
-     *     run stops early; null if tasks are never pulled ahead. Used only for CPU-bound tasks
+     * @param inGroups returns whether the next tasks may be pulled before earlier tasks have started. Pulling ahead means that more tasks
+     *     are dropped if the run stops early. Null if tasks are never pulled ahead. Used only for CPU-bound tasks
      * @param isAtEnd returns true only if {@code tasks} would return null; called by the thread that would otherwise call {@code tasks}
      */
     public IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups, BooleanSupplier isAtEnd) {
@@ -167,7 +168,7 @@ public final class IteratorSource implements ElementSource {
     /** Claims tasks that were pulled as a group; returns false if there are none. */
     private boolean claimPulled(Worker worker, int maxTasks) {
         while (true) {
-            long next = claimed; // read before the group, which may be replaced as soon as all its tasks are claimed
+            long next = claimed; // read the count first, because the group may be replaced as soon as all its tasks are claimed
             TaskGroup known = group;
             if (known == null || known.end() <= next || closed) {
                 return false;

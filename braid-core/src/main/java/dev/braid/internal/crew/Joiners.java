@@ -35,7 +35,7 @@ final class Joiners {
         }
     }
 
-    /** Registers the calling thread to be woken; returns false if there is no memory for that. */
+    /** Registers the calling thread to be woken; returns false if memory is exhausted. */
     private boolean add() {
         try {
             Joiner head;

@@ -14,29 +14,29 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many tasks with equal keys run at once. Takes tasks from another source; a task whose key has no free slot is
- * <em>deferred</em>, and later tasks overtake it as long as there is room to defer more.
+ * Limits how many tasks with equal keys run at once. The tasks come from an underlying source. A task whose key has no free slot is
+ * <em>deferred</em>. Later tasks overtake a deferred task, as long as there is room to defer more tasks.
  *
- * <p><b>Looking ahead.</b> One thread at a time claims from the underlying source, and other threads do not queue for it, as in
- * {@link IteratorSource}. The underlying source, the key function and the keys, which are user code and may block, are therefore called
- * without a lock, in task order. The thread counts the task that it is about to claim as deferred, so the source is never
- * {@link #exhausted()} in between.
+ * <p><b>Looking ahead.</b> As in {@link IteratorSource}, one thread at a time claims from the underlying source, and other threads give up
+ * rather than queue. The underlying source, the key function and the keys' methods are therefore called in task order without a lock. This
+ * matters because they are user code and may block. The claiming thread counts a task as deferred before claiming it, so this source never
+ * appears {@link #exhausted()} during the claim.
  *
  * <p><b>Handing off a slot.</b> When a task finishes, its slot goes to the first waiting task with the same key. That task is
- * <em>ready</em> from then on: any thread claims it before anything else, even while another thread blocks looking ahead. So no task
+ * <em>ready</em> from then on: threads claim ready tasks first, even if the thread that is looking ahead is blocked. So no task
  * overtakes another with the same key, and a slot is free only if no task waits for it.
  *
  * <p>Claims return a {@link KeyedTask}; the thread that runs it reports {@linkplain #onEnded its completion}.
  *
- * <p><b>The window.</b> In {@code collect} and {@code stream}, a task takes its place in the window when it leaves the input, in input
- * order, and keeps it while deferred. If it did so only on starting, the window could fill with results that wait for a deferred task,
- * which could then never start. When one key is slow, these forms therefore have a shorter lookahead than {@code map}. Key functions must
- * be fast, because calling them concurrently would lose the order within a key.
+ * <p><b>The window.</b> In {@code collect} and {@code stream}, a task takes its place in the window on being read from the input, so places
+ * are taken in input order. A deferred task keeps its place. If tasks took their places only on starting, the window could fill with
+ * results that wait for a deferred task. That task could then never start. When one key is slow, these forms therefore have a shorter
+ * lookahead than {@code map}. Key functions must be fast, because they are called sequentially to preserve the order within a key.
  *
  * <p>The other forms ({@code map}, {@code outcomes}, {@code forEach}, {@code firstSuccess} and {@code quorum}) have no result buffer to
  * bound. Given a collection or a map, they defer as many tasks as it takes to fill the concurrency limit, unless the user sets a window.
- * The input is already in memory, a deferred task adds one small object, and with a bounded lookahead a list sorted by key would run one
- * key at a time. Iterators and streams may be infinite, so they keep the default window.
+ * The input is already in memory, and a deferred task adds only one small object. With a bounded lookahead, a list sorted by key would run
+ * one key at a time. Iterators and streams may be infinite, so they keep the default window.
  */
 public final class KeyedSource implements Source, TaskEndListener {
 
@@ -78,7 +78,10 @@ public final class KeyedSource implements Source, TaskEndListener {
             return key;
         }
 
-        /** Returns the exception that the key function threw, or null. If there is one, the task fails with it and is not deferred. */
+        /**
+         * Returns the exception that the key function threw, or null. If the key function threw, the task fails with that exception and is
+         * not deferred.
+         */
         public @Nullable Throwable failure() {
             return failure;
         }
@@ -113,7 +116,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     private final ToIntFunction<Object> limitOf;
     private final long window;
 
-    /** The slots of each key that is currently or was recently in use. Accessed by the thread that looks ahead. */
+    /** The slots of each key that is in use or was used recently. Accessed by the thread that looks ahead. */
     private final Map<Object, KeySlots> slotsByKey = new HashMap<>();
 
     /** Whether a thread is looking ahead; set by CAS, cleared by a plain volatile write. */
@@ -151,8 +154,9 @@ public final class KeyedSource implements Source, TaskEndListener {
     /**
      * Creates a source over {@code tasks}.
      *
-     * @param keyOf returns a task's key; null for a task without a limit
-     * @param limitOf returns how many tasks with a key may run at once, at least 1. Called under the lock, even if the heap is full
+     * @param keyOf returns a task's key, or null if the task has no per-key limit
+     * @param limitOf returns how many tasks with the given key may run at once; the result is at least 1. Called under the lock, even if
+     *     the heap is full
      * @param window how many tasks may be deferred
      */
     public KeyedSource(Source tasks, Function<Object, ? extends @Nullable Object> keyOf, ToIntFunction<Object> limitOf, long window) {
@@ -272,7 +276,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         }
     }
 
-    /** Acquires a slot for the task, or queues the task until one is free. */
+    /** Acquires a slot for the task, or queues the task until a slot is free. */
     private synchronized boolean admit(KeyedTask keyed) {
         KeySlots slots = keyed.slots;
         if (slots != null && (!slots.waiting.isEmpty() || slots.taken >= limitOf.applyAsInt(slots.key))) {
@@ -333,8 +337,8 @@ public final class KeyedSource implements Source, TaskEndListener {
     }
 
     /**
-     * Makes waiting tasks ready if the limit for their key has increased. Returns whether any became ready, in which case the caller must
-     * start threads.
+     * Makes waiting tasks ready if the limit for their key has increased. Returns whether any task became ready, in which case the caller
+     * must start threads.
      */
     public synchronized boolean applyLimits() {
         int before = readyCount;
@@ -354,7 +358,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         }
     }
 
-    /** Makes the first waiting task ready if a slot is free; returns whether it did. */
+    /** Makes the first waiting task ready if a slot is free. Returns whether a task became ready. */
     private synchronized boolean promote(KeySlots slots) {
         KeyedTask next = slots.taken < limitOf.applyAsInt(slots.key) ? pollWaiting(slots) : null;
         if (next != null) {
@@ -391,7 +395,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             next = pollWaiting(slots);
         }
         if (next != null) {
-            keepDropped(next); // under the same lock; otherwise another thread could miss the task in every list
+            keepDropped(next); // done under the same lock; otherwise another thread might not find the task in any list
         }
         return next;
     }
@@ -413,8 +417,8 @@ public final class KeyedSource implements Source, TaskEndListener {
         try {
             slotsByKey.remove(slots.key, slots);
         } catch (Throwable _) {
-            // The key's equals or hashCode threw. Both worked earlier, so the key has been mutated, and no task could look up this entry
-            // anyway.
+            // The key's equals or hashCode threw. Both methods worked earlier, so the key must have been mutated. No task could look up
+            // this entry anyway.
         }
     }
 

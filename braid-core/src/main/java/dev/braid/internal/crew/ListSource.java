@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks that are known in advance, claimed by a single atomic addition. */
+/** A source whose tasks are known in advance, so a claim is a single atomic addition. */
 public final class ListSource implements ElementSource, IndexedTasks {
 
     // Far above any list's size, yet low enough that further claim attempts cannot overflow the counter.
@@ -23,13 +23,16 @@ public final class ListSource implements ElementSource, IndexedTasks {
 
     private final List<?> tasks;
 
-    /** Holds the next index to claim, at position {@link #at}. Each claim adds to it, and {@link #close()} sets it to {@link #CLOSED}. */
+    /**
+     * Holds the next index to claim, at position {@link #at}. Each claim increases the index, and {@link #close()} sets it to
+     * {@link #CLOSED}.
+     */
     private final long[] next;
 
     private final int at;
     private final int size;
 
-    /** Bounds claims by the buffer space for results, or is null if claims are unbounded. Written before the first claim. */
+    /** Limits claims to the buffer space available for results; null if claims are unbounded. Written before the first claim. */
     private @Nullable ClaimBound room;
 
     /** How many tasks had been claimed when the source was closed; written once, by the first thread to close it. */

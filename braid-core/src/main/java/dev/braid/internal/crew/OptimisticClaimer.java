@@ -3,11 +3,11 @@ package dev.braid.internal.crew;
 import dev.braid.internal.host.Spinner;
 
 /**
- * Claims CPU-bound tasks. A thread takes as many as it expects to complete soon, even if the concurrency limit would not let that many run
- * at once. If tasks block after all, the {@link StallWatchdog} ensures that the reserved tasks start.
+ * Claims CPU-bound tasks. A thread takes as many tasks as it expects to complete soon, even if the concurrency limit would not let that
+ * many run at once. If tasks block after all, the {@link StallWatchdog} ensures that the reserved tasks start.
  *
- * <p>CPU-bound threads also pull elements in groups, except from an iterator, a channel or a publisher, where an element that never reaches
- * a task would be lost.
+ * <p>CPU-bound threads also pull elements in groups. They do not do so from an iterator, a channel or a publisher, because a pulled element
+ * that never reaches a task would be lost.
  */
 final class OptimisticClaimer extends Claimer {
 
@@ -57,7 +57,7 @@ final class OptimisticClaimer extends Claimer {
             }
             spin = Spinner.backOff(spin);
         }
-        return crew.work().claim(worker, 1); // claim no batch, so that the thread can leave after a single task
+        return crew.work().claim(worker, 1); // claim a single task, so that the thread can leave right after running it
     }
 
     /**

@@ -30,7 +30,7 @@ final class PausedWorkers {
         return count.get();
     }
 
-    /** Yields the carrier of the calling thread to other threads, unless no task is left for this thread. */
+    /** Yields the calling thread's carrier to other threads, unless there is no task for the calling thread to claim. */
     void yieldCarrier(TimeSlice slice) {
         Host host = crew.host();
         if (registerPause()) {
@@ -75,7 +75,7 @@ final class PausedWorkers {
     }
 
     /**
-     * Wakes all paused threads, because no other thread is working or the run is over. Other parked workers may see a spurious wakeup,
+     * Wakes all paused threads. Called when no other thread is working or the run is over. Other parked workers may see a spurious wakeup,
      * which is always permitted.
      */
     void wakeAll() {

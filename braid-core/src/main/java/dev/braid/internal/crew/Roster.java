@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of a crew: its workers, and the threads that wait for it to close. Workers are kept on stacks, not in {@code IntrusiveList}s,
- * so that a thread needs no lock to start or leave. There are as many workers as the peak number of threads, because a worker without a
- * thread is reused.
+ * The threads of a crew: its workers, and the threads that wait for the crew to close. Workers are kept on stacks, not in
+ * {@code IntrusiveList}s, so that a thread needs no lock to start or leave. The number of workers equals the peak number of threads,
+ * because a worker without a thread is reused.
  */
 public final class Roster {
 
@@ -26,7 +26,7 @@ public final class Roster {
         return newest.get();
     }
 
-    /** Returns the threads that wait for the crew, or have waited, followed by the worker threads. Used in reports. */
+    /** Returns the threads that are waiting or have waited for the crew, followed by the worker threads. Used in reports. */
     public List<Thread> threads() {
         List<Thread> threads = joiners.threads();
         for (Worker worker = newest(); worker != null; worker = worker.next()) {

@@ -7,15 +7,15 @@ import java.util.function.ObjLongConsumer;
  * The source from which a crew claims its tasks. All methods may be called by any thread at any time; only {@link #claim} may run user code
  * and block.
  *
- * <p>A full fence in each claim separates it from the earlier writes of its thread. So either the claim fails, or the thread that
- * {@linkplain #close() closed} the source sees everything that the claiming thread had written before the claim.
+ * <p>Each claim includes a full fence, which orders the claim after the claiming thread's earlier writes. So either the claim fails, or the
+ * thread that {@linkplain #close() closed} the source sees everything that the claiming thread had written before the claim.
  *
  * <p>A source that needs to know when its tasks finish also implements {@link TaskEndListener}.
  */
 public interface Source {
 
     /**
-     * Assigns the next task to {@code worker}, or several if the source can.
+     * Assigns the next task to {@code worker}, or several tasks if the source supports batches.
      *
      * @param maxTasks the maximum number of tasks to assign; at least 1
      * @throws Throwable if reading the input fails, after which the source is {@link #exhausted()}
@@ -23,8 +23,8 @@ public interface Source {
     Claim claim(Worker worker, int maxTasks) throws Throwable;
 
     /**
-     * Returns whether claiming a task removes it from its origin, as with an iterator. Such a source hands out every task that it has
-     * taken, even after it was closed, so that the run can requeue the element or give it to its task.
+     * Returns whether claiming a task removes its element from the input, as with an iterator. Even after being closed, such a source hands
+     * out every element that it has already taken. The run can then requeue the element or pass it to the task function.
      */
     default boolean consumes() {
         return false;

@@ -4,9 +4,9 @@ import dev.braid.internal.host.Watchdog;
 
 /**
  * Starts tasks that are stuck behind blocked threads. CPU-bound threads claim many short tasks at once, more than may run concurrently,
- * because they expect to start them soon. If such a thread blocks after all, other threads steal its remaining tasks. But all threads may
- * block, perhaps on tasks that are claimed but not started; or a thread may block in the iterator while holding tasks that it pulled
- * earlier. The watchdog then lets threads exceed the concurrency limit until tasks start again.
+ * because they expect to start those tasks soon. If such a thread blocks after all, other threads steal its remaining tasks. But all
+ * threads may block, perhaps waiting for tasks that are claimed but not started. A thread may also block in the iterator while holding
+ * tasks that it pulled earlier. The watchdog then lets threads exceed the concurrency limit until tasks start again.
  *
  * <p>With a concurrency limit of n, claiming tasks one at a time, in order, guarantees that the first n unfinished tasks run. The earliest
  * unstarted task therefore starts beyond the limit only if fewer than n earlier tasks are running. As a result, fewer than 2n tasks run at
@@ -30,7 +30,7 @@ final class StallWatchdog extends Watchdog {
     /** How many threads run beyond the limit; written by the timer. */
     private volatile int lent;
 
-    /** The sum of all epochs at the last check, which stays the same until a task finishes. */
+    /** The sum of all epochs at the last check. The sum changes only when a task finishes. */
     private long lastEpochs = UNKNOWN;
 
     /** How many checks in a row have found that no task has finished. */
@@ -98,7 +98,8 @@ final class StallWatchdog extends Watchdog {
     /** Returns how many more threads must run beyond the limit for the earliest unstarted task to start. */
     private int slotsToLend() {
         long first = firstHeldTask();
-        // A paused thread can look like a claiming thread, which the loop below may subtract. Add the paused threads to compensate.
+        // A paused thread can look like a claiming thread, and the loop below may subtract claiming threads from the count. Add the paused
+        // threads to compensate.
         int threads = crew.activeThreads() + crew.pausedWorkers().count();
         int before = 0;
         int waiting = 0;
@@ -116,7 +117,7 @@ final class StallWatchdog extends Watchdog {
         return threads < limit || (before < limit && allWait) ? Math.max(0, 1 - crew.freeSlots()) : 0;
     }
 
-    /** Returns the index of the first task that a thread holds and has not started. The result is a snapshot. */
+    /** Returns the index of the first task that a thread holds but has not started. The result is a snapshot. */
     private long firstHeldTask() {
         long first = hasUnclaimedTasks() ? crew.source().claimed() : Long.MAX_VALUE;
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {

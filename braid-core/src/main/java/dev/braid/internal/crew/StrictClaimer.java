@@ -6,8 +6,8 @@ package dev.braid.internal.crew;
  * would finish if they were claimed one at a time, in order.
  *
  * <p>Work stealing alone is not enough: with a limit of 4, four threads could each wait for a task in their own batch, leaving no thread to
- * steal it. Nor can a thread keep its share of the limit between batches, although that would save writes to shared cache lines. If its
- * last task blocked, other threads would wait for capacity that nobody is using.
+ * steal those tasks. Nor can a thread keep its share of the limit between batches, although that would save writes to shared cache lines.
+ * If the thread's last task blocked, other threads would wait for capacity that nobody is using.
  */
 final class StrictClaimer extends Claimer {
 
@@ -38,7 +38,8 @@ final class StrictClaimer extends Claimer {
      */
     private int reserveBatch(int wanted) {
         int room = crew.freeSlots() - reserved();
-        int granted = Math.clamp(room + 1, 1, wanted); // the batch may use all the free slots, because the next thread can steal half of it
+        // The batch may use all the free slots, because the next thread can steal half of the batch.
+        int granted = Math.clamp(room + 1, 1, wanted);
         reserve(granted - 1);
         if (crew.freeSlots() >= reserved()) {
             return granted;

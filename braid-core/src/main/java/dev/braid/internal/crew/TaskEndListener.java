@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** The part of a {@link Source} that tracks what becomes of the tasks that it has handed out. */
+/** The part of a {@link Source} that tracks tasks after they have been claimed. */
 public interface TaskEndListener {
 
     /** For sources that do not track their tasks. */
@@ -12,10 +12,10 @@ public interface TaskEndListener {
     }
 
     /**
-     * Signals that a claimed task has finished, or was claimed too late to run. Called once for each task, by its thread, after everything
-     * else.
+     * Signals that a claimed task has finished, or was claimed too late to run. The task's thread calls this method once, as the last step
+     * in handling the task.
      *
-     * @return whether this made another task claimable, so that the caller must start threads
+     * @return whether this made another task claimable, in which case the caller must start threads
      */
     boolean onEnded(Object task);
 
@@ -30,11 +30,11 @@ public interface TaskEndListener {
     /** Signals that a wrapping source has dequeued a task in order to run or drop it. Called under that source's lock. */
     default void onDequeued() {}
 
-    /** Returns whether a queued task may run in addition to the running ones, rather than in place of one that has finished. */
+    /** Returns whether a queued task may run in addition to the running tasks, rather than in place of a finished task. */
     default boolean canDequeue() {
         return true;
     }
 
-    /** Called by the last thread to leave, when no claimed task is running. */
+    /** Called by the last thread to leave the crew, when no claimed task is running. */
     default void onIdle() {}
 }

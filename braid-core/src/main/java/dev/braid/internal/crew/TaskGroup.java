@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks with consecutive indices that one thread pulls at once, and that any thread may claim and run. */
+/** A group of tasks with consecutive indices. One thread pulls the whole group, but any thread may claim and run the tasks. */
 final class TaskGroup implements IndexedTasks {
 
     private static final VarHandle SIZE;

@@ -17,7 +17,8 @@ public final class UninterruptibleWait {
             try {
                 awaitable.await();
                 break;
-            } catch (InterruptedException | OutOfMemoryError e) { // the error means that allocating the InterruptedException failed
+            } catch (InterruptedException | OutOfMemoryError e) {
+                // An OutOfMemoryError means that allocating the InterruptedException failed.
                 interrupted = true;
             }
         }

@@ -4,8 +4,9 @@ package dev.braid.internal.crew;
 public interface Work extends CrewListener {
 
     /**
-     * Assigns the next task to the worker, or up to {@code maxTasks} tasks if the source supports batches, and handles exceptions from the
-     * source. Does not block if {@code maxTasks} is above 1: the tasks are reserved meanwhile, and other threads wait for them.
+     * Assigns the next task to the worker, or up to {@code maxTasks} tasks if the source supports batches. Also handles exceptions from the
+     * source. Does not block if {@code maxTasks} is greater than 1, because the tasks are reserved during the call and other threads wait
+     * for them.
      */
     Claim claim(Worker worker, int maxTasks);
 
@@ -28,15 +29,15 @@ public interface Work extends CrewListener {
     /** Creates a worker for one more thread. */
     Worker newWorker();
 
-    /** Prepares the calling thread to run {@code loop}, and returns the scoped values to bind around it. */
+    /** Prepares the calling thread to run {@code loop}, and returns the scoped values to bind while the loop runs. */
     ScopedValue.Carrier attach(WorkerLoop loop);
 
     /** Called when a thread could not be started, or when a thread or the stall watchdog failed outside a task. */
     void onThreadFailed(Throwable thrown);
 
     /**
-     * Called when the cancelled task with {@code epoch} has outlasted the grace period and {@linkplain Worker#isRunningCancelled was still
-     * running} a moment ago.
+     * Called when the cancelled task with the given epoch has outlasted the grace period. The task
+     * {@linkplain Worker#isRunningCancelled was still running} a moment ago.
      */
     void onStuck(Worker worker, long epoch, Thread thread, long lateNanos);
 }

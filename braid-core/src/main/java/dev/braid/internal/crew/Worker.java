@@ -9,14 +9,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that one thread of a {@link Crew} shares with other threads: which task it runs, and whether that task was cancelled. {@link
- * WorkerLoop} is the code that the thread runs.
+ * The state that one thread of a {@link Crew} shares with other threads: which task the thread is running, and whether that task was
+ * cancelled. {@link WorkerLoop} is the code that the thread runs.
  *
- * <p><b>Interrupts.</b> A cancellation must reach its task and no other, and must not outlast it. So the canceller and the worker's thread
- * agree by CAS on {@link #state}, which holds the number of the task (its <em>epoch</em>) and a phase:
+ * <p><b>Interrupts.</b> A cancellation must reach its task and no other, and must not outlast that task. So the canceller and the worker's
+ * thread coordinate through CAS operations on {@link #state}, which holds the number of the task (its <em>epoch</em>) and a phase:
  *
  * <pre>
- *   IDLE → RUNNING                                          the thread, before it claims
+ *   IDLE → RUNNING                                          the thread, before it claims a task
  *   RUNNING → INTERRUPTING → INTERRUPTED                    the canceller; in between it records the time and interrupts the thread
  *   INTERRUPTED → INTERRUPTING → INTERRUPTED                the canceller again, when the task has swallowed the interrupt
  *   RUNNING | INTERRUPTED → SHIELDED | SHIELDED_CANCELLED   the thread, around a shielded block, and back
@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A thread that finds INTERRUPTING waits for INTERRUPTED, which takes as long as {@link Thread#interrupt()}. The epoch keeps a canceller
- * that targeted one task from hitting the next. One volatile flag is not enough: the interrupt could come after the thread has read it.
- * Each attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be active when the next
- * attempt runs. The shield between two attempts keeps an interrupt for the new epoch from being cleared along with the interrupt for the
- * old one.
+ * that targeted one task from hitting the next. One volatile flag is not enough: the interrupt could come after the thread has read the
+ * flag. Each attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be active when the
+ * next attempt runs. The shield between two attempts keeps an interrupt for the new epoch from being cleared along with the interrupt for
+ * the old epoch.
  *
  * <p><b>Batches.</b> A thread whose tasks are short claims several consecutive tasks at once. The number of <em>remaining</em> tasks is
  * part of the same state. So one CAS finishes a task and starts the next ({@link #advance()}), and fails if a canceller came first. Also,
- * any other thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer}
- * decides how large a batch may be.
+ * any other thread can steal tasks from the end of the batch ({@link #stealFrom}), so no task waits behind a blocked task. The
+ * {@link Claimer} decides how large a batch may be.
  */
 public abstract class Worker {
 
@@ -71,7 +71,7 @@ public abstract class Worker {
     /** Epoch, remaining tasks (11 bits) and phase (3 bits); updated by CAS as described above. */
     private volatile long state; // starts as IDLE; writing the default would cost a fence
 
-    /** The worker's thread; written by that thread when it arrives and leaves, read by cancellers while the phase is not IDLE. */
+    /** The worker's thread, which writes this field on arriving and on leaving. Cancellers read the field while the phase is not IDLE. */
     private volatile @Nullable Thread thread;
 
     /**
@@ -87,12 +87,12 @@ public abstract class Worker {
     volatile @Nullable CancelledTask cancelledTask;
 
     /**
-     * A task's index minus its epoch. The worker's thread writes it before publishing a batch in {@link #state}, and stealing threads read
-     * it after reading the state.
+     * A task's index minus its epoch. The worker's thread writes this field before publishing a batch in {@link #state}. Stealing threads
+     * read the field after reading the state.
      */
     private long indexOffset;
 
-    /** How many tasks of its batch this worker has reserved in the crew; written and read like {@link #indexOffset}. */
+    /** The number of tasks in this worker's batch that the crew counts as reserved. Written and read like {@link #indexOffset}. */
     private int reserved;
 
     /** The claimed task, if it was assigned individually; written by the worker's thread, read by reports. */
@@ -101,13 +101,13 @@ public abstract class Worker {
     /** Where to look up the tasks of the batch; null if {@link #task} was assigned. Written and read like {@link #indexOffset}. */
     private @Nullable IndexedTasks batch;
 
-    /** Whether {@link #advance()} fails until the batch is resumed; used by the worker's thread only. */
+    /** Whether the batch is suspended, in which case {@link #advance()} returns false. Used by the worker's thread only. */
     private boolean batchSuspended;
 
     /** Whether the task had consumed its interrupt when it entered its current shield; used by the worker's thread only. */
     private boolean interruptTaken;
 
-    /** The next worker in the crew's roster; written before this one is published there. */
+    /** The next worker in the crew's roster; written before this worker is added to the roster. */
     @Nullable Worker nextInRoster;
 
     /** Counts the reserved tasks of the crew; written before this worker is published. */
@@ -196,7 +196,7 @@ public abstract class Worker {
         return reserved + 1;
     }
 
-    /** Returns the index of the current task or, once it has finished, of the next one in the batch. */
+    /** Returns the index of the current task. If that task has finished, returns the index of the next task in the batch. */
     public final long index() {
         return indexOffset + epochNumber(state);
     }
@@ -220,7 +220,7 @@ public abstract class Worker {
         thread = null;
     }
 
-    /** Enters RUNNING before a claim. Needs no fence of its own, because each claim has one ({@link Source}). */
+    /** Enters RUNNING before a claim. This method needs no fence, because each claim includes a fence (see {@link Source}). */
     final void begin() {
         STATE.setRelease(this, state + (RUNNING - IDLE));
     }
@@ -258,9 +258,9 @@ public abstract class Worker {
     }
 
     /**
-     * Finishes the current task and starts the next one of the batch, in one step.
+     * Finishes the current task and starts the next task of the batch, in one step.
      *
-     * @return false, with nothing changed, if no task remains, the current one was cancelled, or the batch is suspended
+     * @return false if no task remains, the current task was cancelled, or the batch is suspended; the state is then unchanged
      */
     public final boolean advance() {
         long now = state;
@@ -318,7 +318,10 @@ public abstract class Worker {
         unshield(interrupt);
     }
 
-    /** Steals half of the remaining tasks of {@code victim}, at least one, and starts the first of them; returns false if none remains. */
+    /**
+     * Steals half of the remaining tasks of {@code victim}, rounded up, and starts the first stolen task. Returns false if there is no task
+     * to steal.
+     */
     final boolean stealFrom(Worker victim) {
         return stealFrom(victim, 2);
     }
@@ -415,7 +418,7 @@ public abstract class Worker {
      * Cancels the task with the given epoch if it is still running.
      *
      * @param interrupt whether to interrupt the thread, or only to record the cancellation
-     * @return whether this call cancelled it
+     * @return whether this call cancelled the task
      */
     final boolean cancel(long epoch, boolean interrupt, long nowNanos) {
         for (long spin = 0; ; ) {
@@ -506,7 +509,7 @@ public abstract class Worker {
         return epochNumber(now) == epoch && isCancelled(now);
     }
 
-    /** Returns the enforcer's record of the task with the given epoch, if there is one and the task is still running. */
+    /** Returns the enforcer's record of the task with the given epoch, or null if there is no record or the task is no longer running. */
     final @Nullable CancelledTask cancelledTask(long epoch) {
         CancelledTask known = isRunningCancelled(epoch) ? cancelledTask : null;
         return known != null && known.epoch == epoch ? known : null;
@@ -518,7 +521,7 @@ public abstract class Worker {
      */
     final @Nullable CancelledTask recordIfCancelled() {
         long now = state;
-        if (!isCancelled(now) || (now & PHASE) == INTERRUPTING) { // the canceller calls the enforcer when it is done
+        if (!isCancelled(now) || (now & PHASE) == INTERRUPTING) { // the canceller calls the enforcer after leaving this phase
             return null;
         }
         CancelledTask known = cancelledTask;
@@ -528,7 +531,7 @@ public abstract class Worker {
         return known;
     }
 
-    /** Restarts the cleanup time of the current task, if it was cancelled. Called by the worker's own thread. */
+    /** If the current task was cancelled, restarts the time allowed for its cleanup. Called by the worker's own thread. */
     public final void restartCleanupTime() {
         CancelledTask known = cancelledTask(epoch());
         if (known != null) {
@@ -536,12 +539,12 @@ public abstract class Worker {
         }
     }
 
-    /** Returns the worker's thread, for reports; null if it has left. */
+    /** Returns the worker's thread, or null if the thread has left the crew. Used in reports. */
     public final @Nullable Thread thread() {
         return thread;
     }
 
-    /** Returns the current activity of the worker's thread; null if it is idle. May be called by any thread. */
+    /** Returns the current activity of the worker's thread, or null if the thread is idle. May be called by any thread. */
     public final @Nullable WorkerSnapshot snapshot() {
         while (true) {
             long now = state;
@@ -562,7 +565,7 @@ public abstract class Worker {
     /**
      * Defers interrupts for the current task until {@link #unshield}. Called by the worker's own thread.
      *
-     * @param interrupt whether a cancellation interrupts; if not, a pending interrupt is not from Braid and stays set
+     * @param interrupt whether cancellation interrupts the thread; if not, a pending interrupt is not from Braid and stays set
      * @return true if this call shielded the task, in which case the caller must call {@link #unshield}
      */
     public final boolean shield(boolean interrupt) {
@@ -591,8 +594,8 @@ public abstract class Worker {
     }
 
     /**
-     * Exits a {@link #shield} that returned true. Delivers the interrupt if the task was cancelled during the shield, or was cancelled
-     * earlier and had not yet consumed its interrupt.
+     * Ends the shield after a call to {@link #shield} that returned true. Delivers the interrupt if the task was cancelled during the
+     * shield, or was cancelled earlier and had not yet consumed its interrupt.
      */
     public final void unshield(boolean interrupt) {
         restartCleanupTime();

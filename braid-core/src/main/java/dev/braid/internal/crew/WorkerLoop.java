@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The main loop of a crew thread, which claims tasks and runs them until none is left. Used by one thread at a time.
  *
- * <p><b>Pace.</b> The thread's {@link TimeSlice} decides how many tasks it claims at once, and when it yields its carrier.
+ * <p><b>Pace.</b> The thread's {@link TimeSlice} decides how many tasks the thread claims at once, and when the thread yields its carrier.
  *
- * <p><b>Names.</b> The thread is named after its task as long as its tasks may be long. Renaming it for each short task would cost several
- * times as much as the task, so during short tasks it has the run's name, never another task's.
+ * <p><b>Names.</b> While tasks may be long, the thread is named after its current task. Renaming the thread for each short task would cost
+ * several times as much as the task. During short tasks, the thread is therefore named after the run, and never after another task.
  *
- * <p><b>Migration.</b> A long CPU-bound task starves other virtual threads of its carrier. After such a task the loop continues on a
- * platform thread, if one is available, while the virtual thread waits without a carrier.
+ * <p><b>Migration.</b> A long CPU-bound task occupies its carrier and starves other virtual threads. After such a task the loop continues
+ * on a platform thread, if one is available, while the virtual thread waits without a carrier.
  *
  * <p><b>Stack depth.</b> Each frame below a task occupies heap memory while the task is blocked, and slows down every exception that the
  * task throws. So {@link Crew#run}, {@link #run} and {@link Work#perform} call one another directly, and their helpers return before the
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerLoop implements Runnable {
 
     /**
-     * For this many claims, a thread checks whether any tasks are left before it claims again. Beyond that, the checks would cost more than
-     * the single failed claim that they avoid.
+     * After each of its first few claims, a thread checks whether any tasks are left before claiming again. Beyond this number of claims,
+     * the checks would cost more than the single failed claim that they avoid.
      */
     private static final int MAX_CLAIMS_TO_CHECK_END = 10;
 
@@ -62,7 +62,7 @@ public final class WorkerLoop implements Runnable {
         return worker;
     }
 
-    /** Runs a loop of CPU-bound tasks on a thread of the host's choice, and returns when it has finished. */
+    /** Runs a loop of CPU-bound tasks on a thread of the host's choice, and returns when the loop has finished. */
     void compute(PlatformDelegate platform) {
         this.platform = platform;
         crew.host().compute(platform, this::runOnCurrentThread);
@@ -102,7 +102,7 @@ public final class WorkerLoop implements Runnable {
         }
     }
 
-    /** Signals that the current task has done nothing but wait, so there is no need to yield after it. */
+    /** Signals that the current task has done nothing but wait, so the thread does not need to yield afterward. */
     public void onWaited() {
         if (slice != null) {
             slice.restart();
@@ -190,7 +190,7 @@ public final class WorkerLoop implements Runnable {
         }
     }
 
-    /** Runs the rest of the loop on a platform thread if the last task was long. Returns whether it did. */
+    /** Runs the rest of the loop on a platform thread if the last task was long. Returns whether the loop migrated. */
     private boolean migrateIfDue() {
         boolean due = slice == null ? crew.host().nanoTime() - now > LONG_TASK_NANOS : migrationDue;
         if (!due) {

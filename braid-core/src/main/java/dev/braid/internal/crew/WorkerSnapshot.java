@@ -5,7 +5,8 @@ package dev.braid.internal.crew;
  *
  * @param epoch the worker's epoch, which changes when the thread moves on to other work
  * @param index the index of the current task
- * @param since the approximate start time of the task on the host's clock; never late, and early by at most a few short tasks
+ * @param since the approximate start time of the task on the host's clock; never later than the actual start, and earlier by at most the
+ *     duration of a few short tasks
  * @param claims whether the thread is claiming a task rather than running one
  * @param cancelled whether the current task was cancelled
  */

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that wait for space in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
- * no task finishes. Such a stall is a deadlock if a blocked thread holds a lock that the tasks need. Not thread-safe; guarded by its owner.
+ * no task finishes. Such a stall is a deadlock if a blocked thread holds a lock that the tasks need. Not thread-safe; guarded by its
+ * owner's lock.
  *
  * <p>Slow tasks are indistinguishable from a deadlock. After a stall resolves, the next stall is therefore logged only if it lasts twice as
  * long. The threshold is reset when the executor becomes idle. That keeps slow tasks from flooding the log, and a later deadlock is still
  * reported.
  *
- * <p>Under ordinary backpressure, nearly every submission blocks. To keep that cheap, all of them share one timer, and progress only
- * updates a timestamp.
+ * <p>Under ordinary backpressure, nearly every submission blocks. To keep that cheap, all blocked submissions share one timer, and progress
+ * only updates a timestamp.
  */
 final class BlockedSubmitters {
 

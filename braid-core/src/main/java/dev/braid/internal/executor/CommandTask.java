@@ -7,15 +7,15 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task submitted with {@code execute}. A {@link java.util.concurrent.CompletableFuture} may depend on the command to complete it, and the
- * executor has no way to fail that future. A command therefore still runs, in a cancelled context, if it is cancelled or its policy fails
- * before it starts.
+ * A task submitted with {@code execute}. A {@link java.util.concurrent.CompletableFuture} may rely on the command for completion, and the
+ * executor has no way to fail that future. If cancellation or a policy failure occurs before the command starts, the command therefore
+ * still runs, but in a cancelled context.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 
     private final Runnable command;
 
-    // Each attempt's thread accesses these fields, but never concurrently.
+    // Different attempts may access these fields from different threads, but never concurrently.
     private boolean begun;
     private @Nullable UncaughtExceptionHandler handler; // the handler of the thread on which the last attempt failed
 

@@ -31,8 +31,8 @@ public final class FanOutExecutor extends AbstractExecutorService {
     // Submitting
 
     // Tracing agents instrument the inherited submit methods: they capture the submitter's state and restore it inside the task, overriding
-    // the state that Braid has set. These methods must therefore be called with the detached state. Otherwise, under OpenTelemetry's agent,
-    // a task would be cancelled together with the gRPC call that submitted it.
+    // the state that Braid has set. The inherited methods must therefore be called with the detached state. Otherwise, under
+    // OpenTelemetry's agent, a task would be cancelled together with the gRPC call that submitted it.
 
     @Override
     public <V extends @Nullable Object> Future<V> submit(Callable<V> task) {
@@ -70,7 +70,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         execute(command, true);
     }
 
-    /** Submits a task. If {@code waits} is true, blocks until the queue has room for it. */
+    /** Submits a task. If {@code waits} is true, blocks until the queue has room for the task. */
     void execute(Runnable command, boolean waits) {
         Objects.requireNonNull(command, "command");
         gate.renewContextIfCancelled();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@code invokeAll} or {@code invokeAny}. It behaves as in the JDK's executors, but also discards the results that the caller
- * does not receive. Its tasks bypass the executor's queue bound, because they are already in memory and the caller waits for them to
+ * does not receive. The call's tasks bypass the executor's queue bound, because they are already in memory and the caller waits for them to
  * finish.
  */
 final class Invocation<V extends @Nullable Object> {
@@ -40,7 +40,10 @@ final class Invocation<V extends @Nullable Object> {
     /** The number of tasks submitted to the executor so far. */
     private int begun;
 
-    /** The result that {@code invokeAny} returns. The caller writes it before cancelling the other tasks, whose threads read it. */
+    /**
+     * The result that {@code invokeAny} returns. The caller writes this field before cancelling the other tasks, and the threads of those
+     * tasks read it.
+     */
     private volatile @Nullable V returned;
 
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
@@ -61,7 +64,8 @@ final class Invocation<V extends @Nullable Object> {
         }
 
         /**
-         * Also cancels the future, because the invoking thread is waiting for it and the caller of {@code shutdownNow} might never run it.
+         * Also cancels the future. The invoking thread is waiting for this future, and the caller of {@code shutdownNow} might never run
+         * the task.
          */
         @Override
         void forgetTask() {
@@ -71,8 +75,8 @@ final class Invocation<V extends @Nullable Object> {
 
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
-            // Do not discard a result that equals the one that invokeAny returned. This applies only to results that are compared by value,
-            // because the caller may have released any other object to a pool, from which this task then acquired it.
+            // Do not discard a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
+            // other object may be pooled: the caller may have released the object, and this task may then have acquired it.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
         }
 

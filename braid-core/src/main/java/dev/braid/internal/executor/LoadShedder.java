@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a command at submission if it would overflow the bounded queue of a permit pool. A later rejection could not be reported to the
- * submitter. A task with a future counts toward the bound, but is rejected later by the pool, because its future can report the rejection.
+ * submitter. A task with a future counts toward the bound, but is not rejected here. The pool rejects such a task later, and the future
+ * reports the rejection.
  *
  * <p>A task that has to wait for the concurrency limit, a per-key limit or an earlier pool does not lengthen the queue; see
  * {@link PermitDemand}. Keys must therefore be computed at submission. The run gets a {@link KeyGroup} in place of each key, so that the
@@ -70,7 +71,7 @@ final class LoadShedder {
         return limits.permits().stream().anyMatch(PermitRequest::isBounded) ? new LoadShedder(policy, limits) : null;
     }
 
-    /** Returns the per-key limit for the executor's run. */
+    /** Returns the element options that apply the per-key limit to the executor's run. */
     ElementOptions runElements() {
         return ElementOptions.limitedBy(keyLimit instanceof KeyLimit.PerKey perKey
                 ? new KeyLimit.PerKey(task -> ((SubmittedTask) task).admission().runKey(), perKey.limit())
@@ -137,7 +138,10 @@ final class LoadShedder {
         }
     }
 
-    /** A key with its hash code at submission time, so that it can be removed from the map even if the task has mutated it. */
+    /**
+     * A key together with its hash code at submission time. The stored hash code lets the map entry be removed even if the task has mutated
+     * the key.
+     */
     private record HashedKey(Object key, int hash) {
 
         @Override
@@ -164,7 +168,7 @@ final class LoadShedder {
         }
     }
 
-    /** The permit demand that was registered for one task. It must be closed when the task has finished or will never run. */
+    /** The permit demand that was registered for one task. The admission must be closed when the task has finished or will never run. */
     final class Admission {
 
         private final KeyGroup group;

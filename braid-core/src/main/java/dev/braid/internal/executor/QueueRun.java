@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run that executes an executor's tasks, and also serves as their source. It starts with the first task and terminates when all tasks
- * have finished. An idle executor therefore has neither threads nor a run, and does not retain the state that a run accumulates.
+ * A run that executes an executor's tasks, and also serves as their source. The run starts with the first task and terminates when all
+ * tasks have finished. An idle executor therefore has neither threads nor a run, and does not retain the state that a run accumulates.
  */
 final class QueueRun implements Source, TaskEndListener {
 
@@ -122,7 +122,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
+        VarHandle.fullFence(); // required by Source: a thread that closes the source later must see this worker's phase
         if (queue.size() == 0 && context.host().carriers() > 1) { // spin briefly: short tasks often arrive in bursts
             long deadline = Spinner.deadline(8 * CHECK_INTERVAL_NANOS);
             while (queue.size() == 0 && !queue.isExhausted() && Spinner.pause(deadline, CHECK_INTERVAL_NANOS)) {}
@@ -155,7 +155,7 @@ final class QueueRun implements Source, TaskEndListener {
         removeDeferred((SubmittedTask) task); // the task is still deferred if its key function failed
         Throwable failure = run.termination().failure();
         if (failure != null && task instanceof CallableTask callable) {
-            callable.failUnlessDone(failure); // there may have been no memory to report its outcome
+            callable.failUnlessDone(failure); // there may have been no memory to report the task's outcome
         }
         queue.countEnded();
         return false;

@@ -43,8 +43,8 @@ final class SubmissionGate {
     private final BlockedSubmitters submitters;
 
     /**
-     * The parent of all tasks' contexts. From outside the executor, only the policy's base context can cancel it. Replaced only while
-     * nothing runs.
+     * The parent of all tasks' contexts. From outside the executor, only the policy's base context can cancel this context. Replaced only
+     * while no task is running.
      */
     private volatile CancellableContextNode context;
 
@@ -79,7 +79,7 @@ final class SubmissionGate {
     // Adding
 
     /**
-     * Adds a task. If {@code waits} is true, blocks until the policy's window has room for it.
+     * Adds a task. If {@code waits} is true, blocks until the policy's window has room for the task.
      *
      * @throws RejectedExecutionException if the executor was shut down, its base context was cancelled, or a permit queue is full
      */
@@ -129,8 +129,8 @@ final class SubmissionGate {
         rejectIfEnded();
         QueueRun current = run;
         if (current == null || !current.add(task)) {
-            // Check again, because cancellation may have just closed the run. Its tasks may still be running, so a new run could exceed the
-            // concurrency limit.
+            // Check again, because cancellation may have just closed the run. That run's tasks may still be running, so a new run could
+            // exceed the concurrency limit.
             rejectIfEnded();
             current = open();
             current.add(task); // add the task before publishing the run, because an empty run would neither start nor finish
@@ -259,8 +259,8 @@ final class SubmissionGate {
     }
 
     /**
-     * Signals a rejection, so that the real exception can be built after the lock is released. Building it can run user code: reading the
-     * cancellation cause may run {@code onCancel} actions, and the message calls the cause's {@code toString}.
+     * Signals a rejection, so that the real exception can be built after the lock is released. Building that exception can run user code:
+     * reading the cancellation cause may run {@code onCancel} actions, and the message calls the cause's {@code toString}.
      */
     @SuppressWarnings("serial") // never leaves this class
     private static final class BaseCancelledException extends RuntimeException {

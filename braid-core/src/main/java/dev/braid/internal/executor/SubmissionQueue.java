@@ -39,12 +39,12 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     @GuardedBy("this")
     private final IntrusiveList<Submission> inOrder = new IntrusiveList<>();
 
-    /** The tasks that were taken and have not started; null if tasks start as soon as they are taken. Changed under the lock. */
+    /** The tasks that were taken but have not started; null if tasks start as soon as they are taken. Changed under the lock. */
     private final @Nullable Set<T> deferred;
 
     /**
-     * The size of {@link #inOrder}. It is increased before tasks are moved to that list, so that {@link #size()} never misses a task.
-     * Written under the lock.
+     * The size of {@link #inOrder}. This count is increased before tasks are moved to that list, so that {@link #size()} never misses a
+     * task. Written under the lock.
      */
     private final AtomicInteger sizeInOrder = new AtomicInteger();
 
@@ -75,13 +75,13 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return top == null ? 0 : top.height;
     }
 
-    /** Returns the number of queued tasks; may overcount while another thread is moving them. */
+    /** Returns the number of queued tasks. The result may be too high while another thread is moving tasks from the stack to the list. */
     int size() {
         int stacked = height(top.get()); // read the stack first, so that tasks that are moving to the list are not missed
         return stacked + sizeInOrder.get();
     }
 
-    /** Like {@link #size()}, but includes the tasks that were taken and have not started. */
+    /** Like {@link #size()}, but includes the tasks that were taken but have not started. */
     int unstarted() {
         if (deferred == null) {
             return size();
@@ -125,7 +125,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         ended.getAndIncrement();
     }
 
-    /** Removes a task, which will not run; returns false if it is already starting or was already removed. */
+    /** Removes a task so that it will not run. Returns false if the task is already starting or was already removed. */
     synchronized boolean remove(T task) {
         drainStack(null);
         boolean removed = inOrder.remove(task);

@@ -28,8 +28,8 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     private ContextNode parent;
 
     /**
-     * The run that the task was submitted to; written before the task is queued. If the deadline passes before that, the task fails but is
-     * still queued, and is later processed in its cancelled context.
+     * The run to which the task was submitted; written before the task is queued. If the deadline passes first, the task fails but is
+     * queued anyway. The run later processes the task in the task's cancelled context.
      */
     private @Nullable QueueRun run;
 
@@ -45,7 +45,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         this.deadline = policy.deadlineNanos(parent);
     }
 
-    /** Counts the task toward the bounds of the policy's permit queues. Throws as {@link LoadShedder#admit} does. */
+    /** Counts the task toward the bounds of the policy's permit queues. Throws the same exceptions as {@link LoadShedder#admit}. */
     final void admit() {
         admission = policy.admit(this);
     }
@@ -99,11 +99,13 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
         ContextNode own = cancellable.contextIfCreated();
-        // If runContext is nested in the task's context, it belongs to the task's own nested run.
+        // A runContext that is nested in the task's context belongs to the task's own nested run.
         return own != null && runContext.isWithin(own) ? runContext : own;
     }
 
-    /** Runs the task on the calling thread, which belongs to {@code runner}. {@link TaskFanIn} then records its result or exception. */
+    /**
+     * Runs the task on the calling thread, which belongs to {@code runner}. {@link TaskFanIn} then records the task's result or exception.
+     */
     final @Nullable Object perform(TaskWorker runner) throws Exception {
         Thread thread = Thread.currentThread();
         UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
@@ -129,7 +131,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         return policy.discardHandler();
     }
 
-    /** Handles an exception from the task or its policy, while the task's context is still current. By default, rethrows it. */
+    /** Handles an exception from the task or its policy, while the task's context is still current. By default, rethrows the exception. */
     @Nullable Object recover(Throwable thrown) throws Exception {
         throw Exceptions.<Exception>sneakyThrow(thrown);
     }
@@ -175,7 +177,10 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
             return parent;
         }
 
-        /** Returns the submitter's propagators. Nested calls need them, although the task's context is not derived from the submitter's. */
+        /**
+         * Returns the submitter's propagators. Nested calls need them, although the task's context is not derived from the submitter's
+         * context.
+         */
         @Override
         public ContextPropagators propagators() {
             return snapshot.inherited();

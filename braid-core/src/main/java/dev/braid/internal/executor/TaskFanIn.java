@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     /**
-     * A placeholder for the result of a task that was removed before it started. The code that removed the task is responsible for its
-     * future.
+     * A placeholder for the result of a task that was removed before it started. The code that removed the task is responsible for the
+     * task's future.
      */
     static final Object REMOVED = new Object();
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The future of a submitted task. The superclass stores the result and manages waiting threads.
  *
- * <p>Until an executor accepts this future, it behaves as a plain {@link FutureTask}. That is needed by
+ * <p>This future behaves as a plain {@link FutureTask} until an executor accepts it. That behavior is required by
  * {@link java.util.concurrent.ExecutorCompletionService}, which creates a future and runs it inside a command of its own.
  */
 class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
@@ -22,7 +22,7 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     private @Nullable Object submitted;
     private @Nullable Callable<V> function;
 
-    /** The executor's task for this future; null unless an executor has accepted the future and it is not done yet. */
+    /** The executor's task for this future. Null before an executor has accepted the future, and again once the future is done. */
     private volatile @Nullable CallableTask task;
 
     TaskFuture(Object submitted, Callable<V> function) {
@@ -44,7 +44,7 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
         return created;
     }
 
-    /** Turns this back into a plain future, because the executor will not run its task. */
+    /** Turns this back into a plain future, because the executor will not run the future's task. */
     void forgetTask() {
         task = null;
     }

@@ -20,8 +20,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a policy between an executor's shared run, which enforces the concurrency limits, and the individual tasks, to which all other
- * options apply. A task's context carries its deadline, including any margin. Attempt policies and observers require a nested run per task.
+ * Splits a policy between an executor's shared run and the individual tasks. The shared run enforces the concurrency limits, and all other
+ * options apply to each task. A task's context carries the task's deadline, including any margin. Attempt policies and observers require a
+ * nested run per task.
  */
 final class TaskPolicy {
 
@@ -41,7 +42,8 @@ final class TaskPolicy {
     }
 
     /**
-     * Returns the plan of the shared run. It has no action for unstarted tasks, because {@code shutdownNow()} returns them to its caller.
+     * Returns the plan of the shared run. The plan has no action for unstarted tasks, because {@code shutdownNow()} returns them to its
+     * caller.
      */
     RunPlan sharedPlan() {
         ElementOptions elements =

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fail-fast fan-in for {@code collect}: passes results to a collector in task order.
  *
- * <p>The thread that produces the next result passes it to the collector, and then all results that follow without a gap; other threads
- * only store theirs. So one thread at a time uses the collector, and no thread waits for another.
+ * <p>The thread that produces the next result passes it to the collector, followed by any consecutive results that are ready. Other threads
+ * only store their results. So one thread at a time uses the collector, and no thread waits for another.
  */
 public final class CollectorFanIn<
                 V extends @Nullable Object, R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
@@ -72,7 +72,7 @@ public final class CollectorFanIn<
         }
     }
 
-    /** Passes the result with this index to the collector, and then the results that follow without a gap. */
+    /** Passes the result with this index to the collector, followed by any consecutive results that are ready. */
     private void deliver(long index, Object first) {
         CollectorWatchdog known = watchdog;
         if (known != null && crew().isAtLimit()) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Combines the results of one run. Each form of {@link dev.braid.FanOut} has its own fan-in. Several threads call these methods at once,
  * except {@link #result()}, which is called after all tasks have finished.
  *
- * <p>The defaults describe a fail-fast form that returns its result after the last task. A fan-in overrides the hooks in which its form
- * differs, so the run never needs to know which form it serves.
+ * <p>The defaults describe a fail-fast form that returns its result after the last task. A fan-in overrides a hook wherever its form
+ * behaves differently, so the run never needs to know which form it serves.
  *
  * @param <R> the type of a task's result
  * @param <A> the type of the run's result
@@ -30,7 +30,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         /** Records any genuine failures contained in an exception that a cancelled task threw. */
         void addThrownByCancelled(Throwable thrown);
 
-        /** Counts a failure and keeps it, in case the run fails later; returns whether the run continues. */
+        /** Counts a failure, and keeps the exception in case the run fails later. Returns whether the run continues. */
         boolean tolerates(Throwable failure);
 
         /** Cancels the remaining tasks because the result is complete; returns false if the run was already cancelled. */
@@ -42,12 +42,12 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
 
     private @Nullable Control control;
 
-    /** Connects this fan-in to its run, before any other call. */
+    /** Connects this fan-in to its run. Called before any other method. */
     public final void attach(Control control) {
         this.control = control;
     }
 
-    /** Connects this fan-in to the crew of its run, before the first task. */
+    /** Connects this fan-in to the crew of its run. Called before the first task starts. */
     public void attachCrew(CrewControl crew) {}
 
     protected final Control control() {
@@ -61,7 +61,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
-    /** Returns whether the form may succeed although {@code task} fails, even if the policy tolerates no failure. */
+    /** Returns whether the form can succeed despite a failure of {@code task}, even if the policy tolerates no failures. */
     public boolean isOptional(Object task) {
         return isRace();
     }
@@ -81,7 +81,10 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return null;
     }
 
-    /** Returns the container of the user's collector, which the run drops if the heap is full, or null if there is no collector. */
+    /**
+     * Returns the result container of the user's collector, or null if there is no collector. The run drops the container if the heap is
+     * full.
+     */
     public @Nullable PartialResult<?> container() {
         return null;
     }
@@ -99,10 +102,10 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         }
     }
 
-    /** Called when a task has failed and has no result, and the run continues. */
+    /** Called when the run tolerates a task's failure. The task has no result. */
     protected void onTolerated(long index) {}
 
-    /** Called when a task was cancelled and finished without a result; {@code thrown} is null if it had not started. */
+    /** Called when a task was cancelled and finished without a result; {@code thrown} is null if the task had not started. */
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
         if (thrown != null) {
             control().addThrownByCancelled(thrown);
@@ -115,7 +118,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     /** Called when a thread has found no task to claim. */
     public void onNoTask() {}
 
-    /** Drops the results, because the run has failed and they may be what fills the heap. */
+    /** Drops the results of a failed run, because they may be filling the heap. */
     public void discard() {}
 
     // After the join
@@ -125,7 +128,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
-    /** Returns the failures that this fan-in has kept instead of failing the run, to be reported if there is no result. */
+    /** Returns the failures that this fan-in has kept instead of failing the run. They are reported if there is no result. */
     public List<Throwable> failures() {
         return List.of();
     }
@@ -137,6 +140,6 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         throw new UnsupportedOperationException();
     }
 
-    /** Visits the task values, or their outcomes, that the caller receives with {@code result}. They must not be discarded. */
+    /** Visits each task value or outcome that the caller receives as part of {@code result}. These values must not be discarded. */
     public void forEachValueIn(A result, Consumer<@Nullable Object> action) {}
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fan-in for {@code quorum} and {@code firstSuccess}: collects the first successes in completion order. Fails as soon as too few tasks
- * are left to succeed.
+ * are left to reach the quorum.
  */
 public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable Object> extends FanIn<V, List<R>> {
 
@@ -33,7 +33,9 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
     @GuardedBy("this")
     private boolean impossible;
 
-    /** Whether the run was cancelled because the quorum was complete; written before the join by the thread with the last success. */
+    /**
+     * Whether the run was cancelled because the quorum was reached. The thread that completes the quorum writes this field before the join.
+     */
     private boolean satisfied;
 
     public QuorumFanIn(String form, int needed, ResultMapper<V, R> mapper) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores results by index. Many threads write results, with one writer per index. Results are read after the join, which publishes them.
  *
- * <p>Results are stored in blocks, so growing never copies them. Blocks also avoid an array so large that the garbage collector treats each
- * write to it as a write to the old generation. With G1, such writes double the cost of a trivial task.
+ * <p>Results are stored in blocks, so they are never copied when the storage grows. Blocks also avoid an array so large that the garbage
+ * collector treats each write to it as a write to the old generation. With G1, such writes double the cost of a trivial task.
  */
 public final class ResultArray {
 
@@ -28,7 +28,7 @@ public final class ResultArray {
     private static final int BLOCK_BITS = 10;
     private static final int BLOCK = 1 << BLOCK_BITS;
 
-    /** Replaced by a longer array under the lock, read without it. */
+    /** Replaced by a longer array under the lock. Reads do not take the lock. */
     private volatile @Nullable Object[][] blocks;
 
     /** Whether the results were discarded. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the value that a task returns into the result that the caller gets. The two differ if the input is a map, in which case each result
- * is paired with its key. A fan-in applies this last, so retries, observers and discard handlers see only the value.
+ * is paired with its key. A fan-in applies this mapper last, so retries, observers and discard handlers see only the value.
  *
  * @param <V> the type of the value
  * @param <R> the type of the result

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The mark.</b> A taker that finds a cell empty marks it by CAS. So either the taker sees the result, or the producer sees the mark,
  * and then delivers the result itself or wakes the taker. No other thread needs to check, and there is no lock.
  *
- * <p><b>Growing.</b> If a window bounds the sequence numbers in use, it bounds the ring too. Otherwise the ring grows: one thread moves the
- * content of each cell and leaves a {@code MOVING} sentinel behind, and threads that find the sentinel wait for the new ring. A cell's
- * sequence number need not be stored. It must be the first undelivered number that maps to the cell, because no later result is delivered
- * during the move.
+ * <p><b>Growing.</b> If a window bounds the sequence numbers in use, the ring is bounded too. Otherwise the ring grows: one thread moves
+ * the content of each cell and leaves a {@code MOVING} sentinel behind, and threads that find the sentinel wait for the new ring. A cell's
+ * sequence number need not be stored. That number is always the first undelivered number that maps to the cell, because no later result is
+ * delivered during the move.
  *
  * <p><b>Why not a queue.</b> The cost of a trivial task is dominated by waiting for a cache line or, far worse, for a wakeup. A locked
  * queue that signals every result incurs both costs several times. This ring delivers results in batches instead. In {@code collect}, the
@@ -51,7 +51,7 @@ public final class ResultRing {
         this.cells = new @Nullable Object[1 << (Integer.SIZE - Integer.numberOfLeadingZeros(size - 1))];
     }
 
-    /** Stores the result with the given sequence number, and returns whether the taker had marked its cell. */
+    /** Stores the result with the given sequence number, and returns whether the taker had marked the result's cell. */
     public boolean put(long number, Object result) {
         for (Object expected = null; ; ) {
             @Nullable Object[] known = cells;
@@ -97,7 +97,8 @@ public final class ResultRing {
     }
 
     /**
-     * Removes and returns the result with the given sequence number, which must be the next one due. Returns null if it has not arrived.
+     * Removes and returns the result with the given sequence number, which must be the next one due. Returns null if the result has not
+     * arrived.
      */
     public @Nullable Object take(long number) {
         while (true) {

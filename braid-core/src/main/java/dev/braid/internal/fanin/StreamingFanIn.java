@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fan-in that delivers results while tasks are still running. No task starts while its window of buffered results is full, so the fan-in
+ * A fan-in that delivers results while tasks are still running. No task starts while the window of buffered results is full, so the fan-in
  * has to start threads when it frees space.
  */
 public abstract class StreamingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> {

@@ -11,7 +11,7 @@ public sealed interface Tolerance {
         return new Count(Long.MAX_VALUE);
     }
 
-    /** Tolerates a number of failures. */
+    /** Tolerates up to a fixed number of failures. */
     record Count(long failures) implements Tolerance {
 
         @Override

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * the task takes its place when it finishes, so results can exceed the window by the number of running tasks. Otherwise the window would be
  * a hidden concurrency limit, and tasks that wait for one another could deadlock (P10).
  *
- * <p>The number of buffered results is the difference between two counters with separate writers, and claiming threads cache the index up
- * to which they may claim. A counter's cache line therefore moves between CPUs only once for a large part of the window, rather than once
- * per result.
+ * <p>The number of buffered results is the difference between two counters with separate writers. In addition, claiming threads cache the
+ * index up to which they may claim. A counter's cache line therefore moves between CPUs only once for a large part of the window, rather
+ * than once per result.
  */
 public final class Window implements ClaimBound {
 
@@ -31,8 +31,8 @@ public final class Window implements ClaimBound {
     private static final int MAX_ELASTIC = 1 << 13;
 
     /**
-     * How many batches of short tasks fit into the window, in addition to two per thread. This is enough to keep the threads busy until a
-     * parked reader has woken up.
+     * How many batches of short tasks fit into the window, in addition to two batches per thread. This is enough to keep the threads busy
+     * until a parked reader has woken up.
      */
     private static final int BATCHES = 1 << 4;
 
@@ -71,13 +71,13 @@ public final class Window implements ClaimBound {
     /** The approximate duration of recent tasks; written by their threads. */
     private volatile long taskNanos = TimeSlice.NANOS;
 
-    /** Whether the reader may need a worker to yield its carrier before it can consume results; written by the reader. */
+    /** Whether the reader may be unable to consume results until a worker yields its carrier; written by the reader. */
     private volatile boolean readerNeedsCarrier;
 
     /** Used to spin while the window is full; null if there is no reader. */
     private @Nullable Spinner spinner;
 
-    /** Creates a window of {@code size} results; without a limit, running tasks may exceed it. */
+    /** Creates a window of {@code size} results. Without a concurrency limit, the results of running tasks may exceed that size. */
     public Window(long size, boolean limited) {
         this(size, limited, false);
     }
@@ -162,7 +162,7 @@ public final class Window implements ClaimBound {
                 return;
             }
         }
-        long enough = Math.max(1, size / 8); // wait for several free places, to avoid waiting again before every task
+        long enough = Math.max(1, size / 8); // wait until there is room for several results, to avoid waiting again before every task
         spinner.spinUntil(() -> room(tasks.claimed()) >= enough, CHECK_INTERVAL_NANOS);
     }
 
@@ -217,7 +217,7 @@ public final class Window implements ClaimBound {
 
     /**
      * Counts a delivered result, and returns whether the caller must start threads. Called by one thread at a time. Threads with short
-     * tasks fill several places at once, so they are started only when half of the window is free, or when the reader
+     * tasks claim room for several results at once, so such threads are started only when half of the window is free, or when the reader
      * {@linkplain #clearAwaitedIfElastic waits}.
      */
     public boolean countDelivered() {
@@ -232,8 +232,8 @@ public final class Window implements ClaimBound {
     }
 
     /**
-     * Returns whether the window is elastic and a thread has found it full, in which case the caller must start threads. Called by the
-     * reader when it finds no result.
+     * Returns whether the window is elastic and a thread has found it full, in which case the caller must start threads. The reader calls
+     * this method when no result is ready.
      */
     public boolean clearAwaitedIfElastic() {
         if (!elastic) {

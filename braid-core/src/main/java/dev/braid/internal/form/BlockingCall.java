@@ -95,8 +95,9 @@ final class BlockingCall<T, V extends @Nullable Object> {
     }
 
     /**
-     * Lets a per-key limit defer any number of tasks that are already in memory, unless the user has set a window. Otherwise input that is
-     * sorted by key would run one key at a time. Not used for forms that buffer results, because the same window bounds that buffer.
+     * Returns a plan that lets a per-key limit defer any number of in-memory tasks, unless the user has set a window. With a bounded
+     * lookahead, input that is sorted by key would run one key at a time. Not used for forms that buffer results, because the same window
+     * bounds that buffer.
      */
     private RunPlan planWithLookahead() {
         return plan.elements().limitPerKey() != null && tasks.source().size().isPresent()

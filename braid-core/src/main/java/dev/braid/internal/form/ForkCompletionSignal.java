@@ -32,8 +32,8 @@ final class ForkCompletionSignal {
 
     /**
      * Waits until {@code condition} holds. The condition must be true by the time all of the scope's forks have finished. If the scope is
-     * cancelled or the block is interrupted in the meantime, the block joins the scope. The join throws the cause, unless the cause is the
-     * deadline and the block accepts partial results.
+     * cancelled or the block is interrupted in the meantime, the block joins the scope. The join throws the cancellation cause, unless the
+     * cause is the deadline and the block accepts partial results.
      */
     void awaitUntil(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {

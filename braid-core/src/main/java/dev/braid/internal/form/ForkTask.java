@@ -17,23 +17,23 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
 
     private final ScopeRun<?> scope;
 
-    /** How many joins had returned when this fork was created. Its result becomes accessible after the next join. */
+    /** How many joins had returned when this fork was created. The fork's result becomes accessible after the next join. */
     private final long joinsBefore;
 
-    /** The function and its argument; cleared when the task has finished, because a fork may be kept much longer. */
+    /** The function and its argument; cleared when the task has finished, because the user may keep the fork much longer. */
     private @Nullable TaskFunction<? super T, ? extends R, ?> function;
 
     private @Nullable T task;
 
-    /** When the task was forked, if observers need it. */
+    /** The time at which the task was forked. Recorded only if observers need it. */
     private final long forkedAt;
 
-    /** The listener to notify when this fork finishes, or null. It lets code wait for an individual fork. */
+    /** The listener to notify when this fork finishes, or null. The listener lets code wait for an individual fork. */
     private final @Nullable ForkListener listener;
 
     /**
-     * The fork's result, its failure, or, if it was cancelled, either the {@link Outcome.Cancelled} or just the cause. {@link #state}
-     * determines which of these the field holds. Written before the state, and read after it.
+     * The fork's result or failure. For a cancelled fork, this is either the {@link Outcome.Cancelled} or just the cause. {@link #state}
+     * determines what the field holds. The field is written before the state and read after the state.
      */
     private @Nullable Object end;
 
@@ -189,7 +189,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         }
     }
 
-    /** Returns the outcome of a fork that has finished, joined or not. */
+    /** Returns the outcome of a fork that has finished, whether or not the scope has been joined. */
     Outcome<R> outcomeNow() {
         return outcome(state);
     }
@@ -203,8 +203,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     }
 
     /**
-     * Returns the final state. Throws unless the scope has been joined since the fork, even if the fork has finished. After that join the
-     * state is always final, unless another user thread forked while the scope was being joined.
+     * Returns the final state. Throws if the scope has not been joined since this fork was created, even if the fork has finished. After
+     * that join, the state is always final, unless another user thread created the fork during the join.
      */
     private State endState(String method) {
         State last = joinsBefore >= scope.joins() ? State.WAITING : state;

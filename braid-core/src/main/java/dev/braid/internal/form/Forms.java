@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the blocking forms of {@link FanOut}: each connects a plan, tasks and a function with the fan-in of the form. */
+/** Implements the blocking forms of {@link FanOut}. Each method combines a plan, the tasks and a function with the form's fan-in. */
 public final class Forms {
 
     private Forms() {}
@@ -88,8 +88,8 @@ public final class Forms {
     }
 
     /**
-     * Returns the plan for a form whose tasks are calls. It omits the element options because the calls are not user elements, and the
-     * failure options because the form itself decides which results it needs.
+     * Returns the plan for a form whose tasks are calls. The plan omits the element options, because the calls are not user elements. It
+     * also omits the failure options, because the form itself decides which results it needs.
      */
     static RunPlan planForCalls(RunPlan policy) {
         return RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());

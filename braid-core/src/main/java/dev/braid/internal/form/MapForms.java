@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
-/** The forms for tasks in a map. The map's entries are run as tasks, the function gets their values, and the results keep their keys. */
+/** The forms whose input is a map. Each entry is a task: the function receives the entry's value, and the result keeps the entry's key. */
 public final class MapForms {
 
     private MapForms() {}
@@ -63,7 +63,7 @@ public final class MapForms {
         return new BlockingCall<>(forEntries(plan), form, tasks, MapForms.<K, T, R>ofValue(function));
     }
 
-    /** Returns the plan for a run of entries, whose values are the user's elements. */
+    /** Returns the plan for a run over map entries. The entries' values are the user's elements. */
     public static RunPlan forEntries(RunPlan plan) {
         UnaryOperator<Object> value = entry -> ((Map.Entry<?, ?>) entry).getValue();
         return plan.with(plan.elements().withElementExtractor(value)).with(plan.taskNames().forEntries()).withCostsOf(value);

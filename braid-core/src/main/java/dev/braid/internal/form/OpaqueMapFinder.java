@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks up results by key when it is unknown how the input map compares keys, as with a wrapper around a case-insensitive map.
  *
- * <p>The results are indexed by the comparison that the map appears to use, and a key in that index is found without the map. For any other
- * key, only the map knows which of its own keys is meant, and it has no method that returns that key. So this class gets the value from the
- * map, and searches the map's entries for the key of that value. It searches the current entries and not a copy, because the map may have
- * changed. A key added after the call then resolves to itself and has no result.
+ * <p>The results are indexed by the comparison that the map appears to use. A key in that index is found without consulting the map. For
+ * any other key, only the map knows which of its own keys matches, and no map method returns the matching key. So this class gets the value
+ * from the map, and searches the map's entries for the key of that value. The search uses the current entries rather than a copy, because
+ * the map may have changed. A key added after the call then resolves to itself and has no result.
  *
  * <p>If such a key were removed during the search, it would resolve to another key with the same value. The search therefore holds the
- * map's lock, and a concurrent map, which has no such lock, is never searched.
+ * map's lock. A concurrent map has no such lock, and is never searched.
  */
 final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.Finder<K, R> {
 
@@ -38,8 +38,8 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
 
     /**
-     * Creates a finder for the results of a call whose input was {@code input}. That is either {@code tasks} itself or, for a chained call,
-     * the index of the previous call's results.
+     * Creates a finder for the results of a call whose input was {@code input}. The input is either {@code tasks} itself or, for a chained
+     * call, the index of the previous call's results.
      */
     private OpaqueMapFinder(Map<?, ?> tasks, Map<?, ?> input, Map<K, Map.Entry<K, R>> index) {
         this.tasks = tasks;
@@ -67,8 +67,8 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     }
 
     /**
-     * Returns an empty map that compares keys as {@code tasks} appears to. A wrapper hides that a map is sorted, but its key spliterator
-     * reveals the comparator.
+     * Returns an empty map with the key comparison that {@code tasks} appears to use. A wrapper hides the fact that a map is sorted, but
+     * the wrapper's key spliterator reveals the comparator.
      */
     @SuppressWarnings("unchecked") // the comparator accepts the existing keys
     private static <K, V> Map<K, V> emptyMapLike(Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> results) {
@@ -80,7 +80,7 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
     }
 
     /**
-     * Returns whether the map appears to be case-insensitive: the keys are strings, and lookups succeed even after their case is changed.
+     * Returns whether the map appears to be case-insensitive: the keys are strings, and lookups succeed even if a key's case is changed.
      */
     private static boolean ignoresCase(Map<?, ?> tasks, List<? extends Map.Entry<?, ?>> results) {
         Set<String> variants = new HashSet<>();

@@ -20,13 +20,16 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     private final ForkCompletionSignal signal;
     private final PermitLoans.Borrower borrower;
 
-    /** Lets an optional part be cancelled individually; null for a required one. */
+    /** Lets an optional part be cancelled individually; null for a required part. */
     private final @Nullable CancellableTask cancellable;
 
-    /** The fork, once it has finished; written by its thread before the signal. */
+    /** The fork, or null until it has finished. The fork's thread writes this field before signaling the waiting threads. */
     private volatile @Nullable ForkTask<?, ?> ended;
 
-    /** The cause with which this part alone was cancelled, or null; written by the cancelling thread before it cancels. */
+    /**
+     * The cancellation cause if this part was cancelled individually; otherwise null. The cancelling thread writes this field before
+     * cancelling the part.
+     */
     private volatile @Nullable Throwable cancelledAlone;
 
     private PartFork(ScopeRun<?> scope, String name, PermitLoans loans, @Nullable CancellableTask cancellable) {
@@ -136,7 +139,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (scope.isInBlock() && scope.isCancelled()) {
             scope.join("parts"); // throws the failure, but returns normally if the deadline cancelled the scope
         }
-        // A part can still fail after the deadline has cancelled it. Report the deadline in that case, because it came first.
+        // A part can still fail after the deadline has cancelled it. In that case, report the deadline, which passed before the failure.
         Throwable cause = (scope.returnsPartialResults() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
         throw cause instanceof DeadlineExceededException exceeded
                 ? Exceptions.copyOf(exceeded)
@@ -157,7 +160,8 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
                 && scope.returnsPartialResults()
                 && scope.isInBlock()
                 && scope.hasUnreportedCancellation()) {
-            scope.join("parts"); // reports the missed deadline to the block; an unreported cancellation would abort the block's next wait
+            // Reports the missed deadline to the block; an unreported cancellation would abort the block's next blocking call.
+            scope.join("parts");
         }
         return fork;
     }

@@ -56,7 +56,7 @@ public final class PartsRun implements Parts {
         return result;
     }
 
-    /** Throws unless all required parts succeed. Waits for the optional parts too, because any part may start a required one. */
+    /** Throws unless all required parts succeed. Waits for the optional parts too, because any part may start a required part. */
     private void requireAll() throws InterruptedException {
         if (hasUnfinishedPart()) { // if all parts have finished, a join would only rethrow what the block has already handled
             scope.join("parts");
@@ -69,7 +69,7 @@ public final class PartsRun implements Parts {
     }
 
     private boolean hasUnfinishedPart() {
-        synchronized (parts) { // prevents a part from starting another part and finishing during the scan
+        synchronized (parts) { // otherwise, during the scan, a part could start another part and then finish
             return !parts.values().stream().allMatch(PartFork::hasEnded);
         }
     }
@@ -95,7 +95,8 @@ public final class PartsRun implements Parts {
                     + " give each part a unique name, or use a nested parts call inside a part that is retried or hedged");
         }
         try {
-            scope.<String, R>fork(method, part.name(), _ -> call.call(), part); // the name is the task's element, so that messages show it
+            // The name is the task's element, so that messages show the name.
+            scope.<String, R>fork(method, part.name(), _ -> call.call(), part);
         } catch (Throwable thrown) {
             parts.remove(part.name());
             throw thrown;

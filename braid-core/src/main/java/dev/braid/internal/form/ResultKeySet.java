@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key set of a result map, which lets a later call recognize that its input is a result map. The JDK's wrappers hide a map and its key
- * set, but expose the key set's spliterator.
+ * The key set of a result map. This class lets a later call recognize that its input is a result map. The JDK's wrappers hide a map and its
+ * key set, but expose the key set's spliterator.
  */
 final class ResultKeySet<K> extends AbstractSet<K> {
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The results for a map of tasks, stored under the same keys. The results keep their own iteration order, but lookups compare keys the way
  * the input map does, which need not be by {@code equals}.
  *
- * <p>A result map may be the input of the next call. It then passes its key comparison on to the new results, because treating it as an
- * opaque map would keep every earlier result reachable. See {@link ResultKeySet}.
+ * <p>A result map may be the input of the next call. The map then passes its key comparison on to the new results. Treating a result map as
+ * an opaque map would keep every earlier result reachable. See {@link ResultKeySet}.
  */
 public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<K, R> implements Serializable {
 
@@ -58,7 +58,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         /** Returns the result for a key, or null. */
         Map.@Nullable Entry<K, R> find(@Nullable Object key);
 
-        /** Returns a finder for new results under some or all of the same keys. It does not retain this finder's results. */
+        /** Returns a finder for new results under some or all of the same keys. The new finder does not retain this finder's results. */
         <S extends @Nullable Object> Finder<K, S> forResults(List<Map.Entry<K, S>> results);
     }
 
@@ -97,7 +97,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return Collections.unmodifiableMap(new ResultMap<>(results, finder));
     }
 
-    /** Like {@link #of}, given one result for each of the map's {@code entries}, in their order. */
+    /** Like {@link #of}, but takes one result for each of the map's {@code entries}, in the same order. */
     public static <K, R extends @Nullable Object> Map<K, R> byIndex(
             Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> entries, List<R> values) {
         List<Map.Entry<K, R>> results = new ArrayList<>(values.size());
@@ -127,7 +127,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return index(model instanceof IdentityHashMap ? new IdentityHashMap<>() : HashMap.newHashMap(results.size()), results);
     }
 
-    @SuppressWarnings("unchecked") // the new map holds only keys from the sorted map, which its comparator accepts
+    @SuppressWarnings("unchecked") // the new map holds only the sorted map's keys, so the comparator accepts them
     private static <K, V> Map<K, V> emptyMapWithOrderOf(SortedMap<? extends K, ?> sorted) {
         return new TreeMap<>(((SortedMap<K, ?>) sorted).comparator());
     }
@@ -212,7 +212,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return new LinkedHashMap<>(this);
     }
 
-    /** The result map for the common case of keys that are compared by {@code equals}, which needs no separate list of results. */
+    /** The result map for the common case of keys that are compared by {@code equals}. This map needs no separate list of results. */
     private static final class ResultHashMap<K, R extends @Nullable Object> extends LinkedHashMap<K, R> {
 
         private static final long serialVersionUID = 1;
