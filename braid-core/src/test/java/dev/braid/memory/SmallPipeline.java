@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Pipelines with few elements. Each checks its own result. */
+/** Pipelines with few elements. Each pipeline checks its own result. */
 public enum SmallPipeline implements Callable<@Nullable Object> {
     ONE_FAILS {
         @Override

@@ -337,7 +337,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         return number;
     }
 
-    /** Returns a function that throws in the second task to start, and blocks in every other task until it is cancelled. */
+    /** Returns a function that throws in the second task that starts. Every other task blocks until it is cancelled. */
     private static TaskConsumer<Integer, Exception> failSecondTask() {
         var begun = new AtomicInteger();
         return i -> {

@@ -163,7 +163,7 @@ class DiagnosisTest {
                 .containsExactlyInAnyOrder("RunCount", "RunningTaskCount", "Runs", "WaitingFor");
     }
 
-    /** A small runtime image may lack the module. */
+    /** A small runtime image may lack the {@code java.management} module. */
     @Test
     void braid_runs_without_the_java_management_module() throws Exception {
         String java = ProcessHandle.current().info().command().orElseThrow();
@@ -182,7 +182,10 @@ class DiagnosisTest {
         return new File(type.getProtectionDomain().getCodeSource().getLocation().toURI()).getPath();
     }
 
-    /** Returns the result of {@code query}, which a third task calls while two others sleep and a fourth has not started. */
+    /**
+     * Calls {@code query} from the third of four tasks, and returns the result. During the call, the first two tasks are sleeping and the
+     * fourth has not started.
+     */
     private static <R> R whileTwoSleep(String name, Query<R> query) throws Exception {
         var asleep = new CountDownLatch(2);
         var queried = new CountDownLatch(1);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a call that fails in its collector's finisher, or while closing its input, is reported to observers as failed. */
+/** Tests that observers see a run as failed if its collector's finisher throws or its input cannot be closed. */
 class FailureAfterTasksTest {
 
     private final IllegalStateException failure = new IllegalStateException("cannot flush");
@@ -65,7 +65,7 @@ class FailureAfterTasksTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void the_run_is_reported_once_and_as_failed(Call call) {
+    void the_run_is_reported_exactly_once_as_a_failed_run(Call call) {
         assertThatThrownBy(() -> call.run(policy, failure)).isSameAs(failure);
 
         assertThat(summaries).singleElement().satisfies(summary -> {

@@ -42,7 +42,7 @@ class ObserverFaultsTest {
         runEnded
     }
 
-    /** An observer that, in the method selected by {@code faultyCall}, calls {@code fault} and returns its result. */
+    /** An observer with one faulty method, selected by {@code faultyCall}. That method returns the result of calling {@code fault}. */
     private record FaultyObserver(Call faultyCall, Supplier<@Nullable Object> fault, String name) implements Observer {
 
         @SuppressWarnings({"unchecked", "NullAway"}) // returns null on purpose

@@ -249,7 +249,7 @@ class ObserverTest {
     }
 
     @Test
-    void each_run_reports_a_unique_id_and_its_limit_and_size_if_known() throws InterruptedException {
+    void each_run_reports_a_unique_id_an_optional_limit_and_an_optional_task_count() throws InterruptedException {
         List<Observer.Run> runs = Collections.synchronizedList(new ArrayList<>());
         var observer = new Observer() {
             @Override

@@ -160,7 +160,7 @@ class RunInfoTest {
     }
 
     @Test
-    void a_run_without_observers_keeps_one_id_while_it_runs() throws Exception {
+    void a_run_without_observers_has_a_stable_id() throws Exception {
         Set<Long> ids = ConcurrentHashMap.newKeySet();
         for (int i = 0; i < 3; i++) {
             FanOut.limit(1).withName("own").forEach(tasks(3), _ -> ids.add(only("own").id()));
@@ -247,7 +247,7 @@ class RunInfoTest {
     }
 
     @Test
-    void a_run_reports_no_enclosing_run_if_that_run_has_already_finished() throws Exception {
+    void an_enclosing_run_is_not_reported_once_it_has_finished() throws Exception {
         var stream = new ArrayList<Stream<OptionalLong>>();
         FanOut.limit(1).withName("ended").forEach(tasks(1), _ -> stream.add(
                 FanOut.limit(1).withName("outlasts").stream(tasks(1), _ -> only("outlasts").around())));
@@ -381,7 +381,7 @@ class RunInfoTest {
         assertThat(started).as("tasks: one for the result that was read, two for the window").hasValueLessThanOrEqualTo(3);
     }
 
-    /** Leaks a stream after reading one result. Its window then fills up and it has no reader, so none of its threads is running. */
+    /** Leaks a stream after reading one result. Without a reader, the window fills up, so none of the stream's threads is running. */
     private static void loseStream(AtomicInteger started) {
         Iterator<Integer> endless = Stream.iterate(0, i -> i + 1).iterator();
         Stream<Integer> stream = FanOut.limit(1).withName("lost").stream(endless, i -> {

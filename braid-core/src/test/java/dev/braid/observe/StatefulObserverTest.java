@@ -276,7 +276,7 @@ class StatefulObserverTest {
     }
 
     @Test
-    void P11_the_observer_of_a_stage_sees_the_state_that_it_captured_from_the_caller() throws Exception {
+    void P11_a_stage_observer_sees_the_state_that_it_captured_from_the_caller() throws Exception {
         var caller = Thread.currentThread();
         FanOut policy = FanOut.limit(2).withName("crawl").withObserver(new Observer() {
             @Override

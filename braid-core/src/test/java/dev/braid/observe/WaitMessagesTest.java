@@ -60,7 +60,7 @@ class WaitMessagesTest {
     }
 
     @Test
-    void P9_a_task_waiting_for_a_token_is_reported_with_the_rate_limit_that_blocks_it() {
+    void P9_a_task_waiting_for_a_token_is_reported_with_the_blocking_rate_limit() {
         inManySchedules(simulation -> {
             Rate slow = Rate.of(1, ofSeconds(30));
             FanOut policy = CALLS.withRate(Rate.of(100, ofSeconds(1)), slow);

@@ -78,7 +78,7 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0}({1})")
     @MethodSource("values")
-    void an_invalid_value_is_rejected_with_a_message_that_includes_it(String call, String value, ThrowingCallable callable) {
+    void an_invalid_value_is_rejected_with_a_message_that_includes_the_value(String call, String value, ThrowingCallable callable) {
         assertThatThrownBy(callable)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Pipeline." + call)
@@ -217,7 +217,7 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("nullsFromFunctions")
-    void null_from_a_function_or_source_fails_the_pipeline_with_a_message_that_identifies_its_origin(
+    void null_from_a_function_or_source_fails_the_pipeline_and_the_message_says_where_the_null_came_from(
             String call, String where, ThrowingCallable callable) {
         assertThatThrownBy(callable).as(call).isInstanceOf(NullPointerException.class).hasMessageContaining(where);
     }
@@ -229,7 +229,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_negative_weight_fails_the_pipeline_with_a_message_that_includes_it() {
+    void a_negative_weight_fails_the_pipeline_with_a_message_that_includes_the_weight() {
         assertThatThrownBy(() -> Pipeline.of(1, 2).batchByWeight(5, i -> i == 2 ? -7L : 1L).count())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("batchByWeight")

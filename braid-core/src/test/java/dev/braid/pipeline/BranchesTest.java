@@ -65,7 +65,7 @@ class BranchesTest {
     }
 
     @Test
-    void a_slow_branch_does_not_delay_a_fast_branch_while_its_buffer_has_space() {
+    void a_slow_branch_with_free_buffer_space_does_not_delay_a_fast_branch() {
         Simulation.inManySchedules(simulation -> {
             upTo(3).<Integer>broadcast(
                             b -> b.peek(i -> simulation.note("quick " + i)),
@@ -118,7 +118,7 @@ class BranchesTest {
     // Balance
 
     @Test
-    void each_element_goes_to_one_branch_of_a_balance() {
+    void balance_sends_each_element_to_exactly_one_branch() {
         Simulation.inManySchedules(_ -> assertThat(upTo(100).<Integer>balance(3, b -> b.map(i -> i)).toList())
                 .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 100).boxed().toList()));
     }
@@ -137,7 +137,7 @@ class BranchesTest {
     }
 
     @Test
-    void a_branch_of_a_balance_keeps_its_elements_in_order() {
+    void balance_preserves_element_order_within_each_branch() {
         Simulation.inManySchedules(_ -> {
             List<List<Integer>> batches = upTo(40).<List<Integer>>balance(4, b -> b.batch(100)).toList();
 
@@ -157,7 +157,7 @@ class BranchesTest {
     }
 
     @Test
-    void failed_elements_of_a_partition_go_to_the_first_branch() {
+    void partition_sends_failed_elements_to_the_first_branch() {
         Simulation.inManySchedules(_ -> assertThat(upTo(6)
                         .map(i -> {
                             if (i == 4) {

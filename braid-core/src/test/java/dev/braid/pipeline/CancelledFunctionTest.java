@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 /** An exception that a function throws because it was cancelled is not reported as a failure of the pipeline (P6). */
 class CancelledFunctionTest {
 
-    /** Closing the stream cancels the function, which responds by throwing an exception. {@code close()} must not rethrow it. */
+    /**
+     * Closing the stream cancels the function, which responds by throwing an exception. {@code close()} must not rethrow that exception.
+     */
     @Test
     void P6_closing_a_stream_does_not_throw_the_exception_of_a_cancelled_function() {
         Simulation.inManySchedules(_ -> {
@@ -30,7 +32,7 @@ class CancelledFunctionTest {
 
     /** The deadline cancels the function, which responds by throwing an exception. That exception must not mask the deadline. */
     @Test
-    void P6_a_subscriber_receives_the_deadline_exception_instead_of_the_cancelled_functions_exception() {
+    void P6_a_subscriber_receives_the_deadline_exception_even_if_the_cancelled_function_throws() {
         Simulation.inManySchedules(_ -> {
             var end = new CompletableFuture<Void>();
 
@@ -66,7 +68,7 @@ class CancelledFunctionTest {
 
     /** The source is interrupted once the branches need no more elements. The resulting exception is not an upstream failure. */
     @Test
-    void P6_the_exception_of_a_source_that_is_stopped_by_its_branches_is_ignored() {
+    void P6_a_source_exception_is_ignored_once_the_branches_have_stopped_the_source() {
         Simulation.inManySchedules(_ -> {
             Pipeline<Integer> slow = Pipeline.of(1, 2, 3).map(x -> x == 3 ? sleepTranslatingInterrupt(x, 60) : x);
 
@@ -91,7 +93,7 @@ class CancelledFunctionTest {
         });
     }
 
-    /** Sleeps, and translates an interrupt into another exception, as a connection does when an interrupt closes it. */
+    /** Sleeps, and translates an interrupt into another exception. This mimics a connection that is closed by an interrupt. */
     private static int sleepTranslatingInterrupt(int element, int seconds) {
         try {
             Simulation.sleep(seconds);

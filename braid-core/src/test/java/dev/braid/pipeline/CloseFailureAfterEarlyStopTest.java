@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A failure to close a resource is thrown even if the reader stops early. This also holds for an input that is short enough to fit into a
- * buffer, whose resource is closed before the reader stops.
+ * A failure to close a resource is thrown even if the reader stops early. This also holds if the whole input fits into a buffer, in which
+ * case the resource is closed before the reader stops.
  */
 class CloseFailureAfterEarlyStopTest {
 

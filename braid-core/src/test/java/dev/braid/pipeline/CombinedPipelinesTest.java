@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
-/** Stages that combine several pipelines, and buffers. */
+/** Tests buffers and the stages that combine several pipelines. */
 class CombinedPipelinesTest {
 
     private static Pipeline<Integer> from(int first, int end) {
         return Pipeline.from(IntStream.range(first, end).boxed().toList());
     }
 
-    /** Emits the integers from {@code first} to {@code end}, exclusive, one every {@code seconds}. */
+    /** Emits the integers from {@code first} to {@code end}, exclusive, at intervals of the given number of seconds. */
     private static Pipeline<Integer> slowRange(int seconds, int first, int end) {
         return from(first, end).peek(_ -> Simulation.sleep(seconds));
     }
@@ -59,7 +59,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void combining_with_no_other_pipeline_changes_nothing() throws Exception {
+    void combining_a_pipeline_with_zero_other_pipelines_changes_nothing() throws Exception {
         assertThat(from(0, 3).concat().toList()).containsExactly(0, 1, 2);
         assertThat(from(0, 3).interleave().toList()).containsExactly(0, 1, 2);
         assertThat(from(0, 3).merge().toList()).containsExactly(0, 1, 2);
@@ -164,7 +164,7 @@ class CombinedPipelinesTest {
     }
 
     @Test
-    void mergeSorted_loses_no_element_of_pipelines_that_are_not_sorted() throws Exception {
+    void mergeSorted_loses_no_elements_even_if_the_inputs_are_unsorted() throws Exception {
         assertThat(Pipeline.of(5, 1, 7).mergeSorted(Comparator.naturalOrder(), Pipeline.of(6, 2)).toList())
                 .containsExactly(5, 1, 6, 2, 7);
     }

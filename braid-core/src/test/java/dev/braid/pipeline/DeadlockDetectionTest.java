@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks in virtual time that deadlocks are detected regardless of the stages involved and of the thread schedule. */
 class DeadlockDetectionTest {
 
-    /** {@code sample} wakes up once per period, but the deadlock detector must not conclude from this that it can make progress. */
+    /** {@code sample} wakes up once per period, but the deadlock detector must not conclude that the stage can therefore make progress. */
     @Test
     void P4_a_deadlock_that_involves_sample_is_detected() {
         Simulation.inManySchedules(_ -> {
@@ -32,7 +32,10 @@ class DeadlockDetectionTest {
         });
     }
 
-    /** While one branch of {@code balance} pulls from upstream, the others wait for it. The detector must treat them as blocked too. */
+    /**
+     * While one branch of {@code balance} pulls from upstream, the other branches wait their turn. The detector must treat the waiting
+     * branches as blocked too.
+     */
     @Test
     void P4_a_deadlock_that_involves_balance_is_detected() {
         Simulation.inManySchedules(_ -> {
@@ -88,7 +91,9 @@ class DeadlockDetectionTest {
                 all -> all.throttle(1, ofSeconds(1)).parallel(FanOut.limit(2), x -> x).merge(Pipeline.of(1)));
     }
 
-    /** A branch must be closed when its reader has finished with it. Otherwise its buffer fills up and blocks the other branches. */
+    /**
+     * A branch must be closed once its reader has stopped reading. Otherwise the branch's buffer fills up and blocks the other branches.
+     */
     @Test
     void P4_a_finished_branch_of_an_interleave_does_not_block_the_other_branches() {
         Simulation.inManySchedules(_ -> assertThat(Pipeline.from(many())

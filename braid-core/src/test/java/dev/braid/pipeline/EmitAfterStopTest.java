@@ -47,7 +47,7 @@ class EmitAfterStopTest {
     }
 
     @Test
-    void a_producer_that_checks_for_cancellation_loses_only_one_buffer_even_if_unsubscribing_is_slow() {
+    void a_producer_that_checks_for_cancellation_loses_only_one_buffer_of_elements_despite_a_slow_unsubscribe() {
         Simulation.inManySchedules(simulation -> {
             var taken = new AtomicInteger();
 
@@ -97,7 +97,7 @@ class EmitAfterStopTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 500})
-    void P4_an_interrupt_stops_a_producer_that_the_generator_waits_for(int millisAfterStop) {
+    void P4_an_interrupt_stops_a_producer_while_the_generator_is_waiting_for_that_producer(int millisAfterStop) {
         Simulation.inManySchedules(simulation -> {
             var stopped = new CompletableFuture<Throwable>();
 
@@ -116,7 +116,7 @@ class EmitAfterStopTest {
     }
 
     @Test
-    void P4_a_producer_can_be_interrupted_while_emit_pauses_it() {
+    void P4_a_producer_can_be_interrupted_while_it_is_paused_in_emit() {
         Simulation.inManySchedules(simulation -> {
             var stopped = new CompletableFuture<Throwable>();
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailedElementsInTimedStagesTest {
 
     /**
-     * Returns the stages that keep only the latest element. Elements arrive every 2 s, so the odd durations ensure that no timer expires
-     * just as an element arrives.
+     * Returns the stages that keep only the latest element. Elements arrive every 2 s, and the durations are odd numbers of seconds, so no
+     * timer expires just as an element arrives.
      */
     static Stream<Named<UnaryOperator<Pipeline<Long>>>> thinningStages() {
         return Stream.of(

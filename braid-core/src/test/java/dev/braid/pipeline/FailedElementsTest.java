@@ -199,7 +199,7 @@ class FailedElementsTest {
     @EnumSource(Boundary.class)
     void a_failed_element_passes_through_any_stage_and_keeps_its_position_in_ordered_stages(Boundary boundary) {
         if (boundary == Boundary.GENERATE) {
-            return; // a generator runs a separate pipeline, which a failed element would fail
+            return; // a generator runs a separate pipeline, and a failed element would make that pipeline fail
         }
         Simulation.inManySchedules(_ -> {
             Pipeline<Integer> elements = Pipeline.from(IntStream.range(0, 100).boxed().toList()).map(i -> {
@@ -231,7 +231,7 @@ class FailedElementsTest {
     }
 
     @Test
-    void a_failed_element_flushes_the_current_batch_and_is_emitted_after_it() throws Exception {
+    void a_failed_element_flushes_the_current_batch_and_is_emitted_after_that_batch() throws Exception {
         assertThat(Pipeline.of(0, 1, 2, 3, 4).map(i -> rejectTwo(i)).batch(3).outcomes().map(Outcomes::text).toList())
                 .containsExactly("[0, 1] at 1", "no two at 1", "[3, 4] at 1");
     }

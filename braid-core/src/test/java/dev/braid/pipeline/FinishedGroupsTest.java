@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Unread results apply backpressure to the source of {@code groupBy}, even if their group has been evicted. */
+/** Unread results apply backpressure to the source of {@code groupBy}, even if the group that produced them has been evicted. */
 class FinishedGroupsTest {
 
     @ParameterizedTest

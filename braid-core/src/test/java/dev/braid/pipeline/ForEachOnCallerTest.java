@@ -131,7 +131,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void the_deadline_message_shows_where_the_caller_is_blocked_unless_it_waits_for_a_stage() {
+    void the_deadline_message_shows_where_the_caller_is_blocked_unless_the_caller_is_waiting_for_a_stage() {
         inFewSchedules(_ -> {
             assertThatThrownBy(() -> NUMBERS.under(FIVE_SECONDS).forEachOnCaller(_ -> block()))
                     .hasMessageContaining("a sequential stage was in java.util.concurrent.CountDownLatch.await");
@@ -142,7 +142,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void without_interrupts_the_consumer_finishes_its_element() {
+    void without_interrupts_the_consumer_finishes_processing_the_current_element() {
         inManySchedules(simulation -> {
             assertThatThrownBy(() -> NUMBERS.under(FIVE_SECONDS.withoutInterrupts()).forEachOnCaller(_ -> {
                 simulation.sleepUninterruptibly(4);
@@ -241,7 +241,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_interrupt_stops_the_caller_even_while_it_is_busy_filtering_out_every_element(Boundary boundary) {
+    void an_interrupt_stops_a_caller_that_is_busy_filtering_out_every_element(Boundary boundary) {
         inFewSchedules(simulation -> {
             Pipeline<Integer> pipeline = boundary.applyTo(NUMBERS).peek(_ -> Context.shielded().run(() -> sleep(2))).filter(_ -> false);
             interruptCallerAt(simulation, 3);
@@ -299,7 +299,7 @@ class ForEachOnCallerTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_task_can_continue_after_a_pipeline_that_it_runs_has_timed_out(Boundary boundary) {
+    void a_task_can_continue_after_its_nested_pipeline_has_timed_out(Boundary boundary) {
         for (FanOut policy : List.of(FIVE_SECONDS, FIVE_SECONDS.withoutInterrupts())) {
             inFewSchedules(simulation -> {
                 FanOut.limit(1).forEach(List.of(boundary.applyTo(NUMBERS.throttle(1, ofSeconds(60)))), pipeline -> {
@@ -326,7 +326,7 @@ class ForEachOnCallerTest {
     }
 
     @Test
-    void P4_without_interrupts_the_deadline_wakes_a_task_that_waits_for_a_quiet_publisher() {
+    void P4_without_interrupts_the_deadline_wakes_a_task_that_is_waiting_for_a_silent_publisher() {
         inManySchedules(simulation -> {
             Flow.Publisher<Integer> quiet = _ -> {};
             Pipeline<Integer> pipeline = Pipeline.from(quiet).under(FIVE_SECONDS.withoutInterrupts());

@@ -78,9 +78,9 @@ class FromPublisherTest {
         assertThat(publisher.cancels).as("the publisher has ended by itself").hasValue(0);
     }
 
-    /** Simulates a server that reads from a socket inside {@code request}, and whose client waits for each response. */
+    /** Simulates a server that reads from a socket inside {@code request}. The client waits for each response. */
     @Test
-    void buffer_of_one_forwards_each_element_before_a_blocking_publisher_produces_the_next() {
+    void with_buffer_size_one_each_element_is_forwarded_before_a_blocking_publisher_produces_the_next() {
         Simulation.inManySchedules(simulation -> {
             var publisher = new CountingPublisher(3) {
                 @Override

@@ -61,7 +61,7 @@ class GatherStageTest {
     }
 
     @Test
-    void a_gatherer_failure_is_thrown_after_its_earlier_output_is_delivered() {
+    void a_gatherer_failure_is_thrown_after_the_earlier_output_is_delivered() {
         List<Integer> received = new ArrayList<>();
         List<String> finished = new ArrayList<>();
 
@@ -72,7 +72,7 @@ class GatherStageTest {
     }
 
     @Test
-    void failed_elements_bypass_a_gatherer_and_its_own_exceptions_become_failed_elements() throws Exception {
+    void failed_elements_bypass_a_gatherer_and_exceptions_from_the_gatherer_become_failed_elements() throws Exception {
         assertThat(Pipeline.from(upTo(6))
                         .map(i -> 10 / (i - 1))
                         .map(i -> Math.abs(i))

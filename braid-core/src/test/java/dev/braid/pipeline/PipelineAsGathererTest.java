@@ -210,7 +210,7 @@ class PipelineAsGathererTest {
     }
 
     @Test
-    void P1_a_run_abandoned_by_an_upstream_failure_is_cancelled_when_garbage_collected() throws InterruptedException {
+    void P1_a_run_that_is_abandoned_after_an_upstream_failure_is_cancelled_on_garbage_collection() throws InterruptedException {
         failUpstream();
 
         do {

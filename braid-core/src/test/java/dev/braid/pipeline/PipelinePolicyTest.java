@@ -76,7 +76,7 @@ class PipelinePolicyTest {
 
     /** Returns whether the functions upstream of the boundary stage run under a different policy from the rest of the pipeline. */
     private static boolean hasOwnPolicy(Boundary boundary) {
-        return boundary == Boundary.GENERATE; // the generator runs them in a separate pipeline
+        return boundary == Boundary.GENERATE; // the generator runs the upstream functions in a separate pipeline
     }
 
     @ParameterizedTest
@@ -228,7 +228,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void passing_a_function_to_under_adds_options_whereas_passing_a_policy_replaces_them() throws Exception {
+    void passing_a_function_to_under_adds_options_whereas_passing_a_policy_replaces_all_options() throws Exception {
         Pipeline<String> pipeline = Pipeline.of(1)
                 .under(FanOut.unlimited().withScopedValues(USER))
                 .map(_ -> USER.orElse("nobody") + ", deadline " + Context.current().deadline().isPresent())
@@ -291,7 +291,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void under_ignores_the_concurrency_limit_task_timeout_and_failure_tolerance() {
+    void the_under_method_ignores_the_concurrency_limit_task_timeout_and_failure_tolerance() {
         Simulation.inManySchedules(simulation -> {
             List<Integer> results = Pipeline.of(1, 2, 3)
                     .parallel(FanOut.unlimited(), i -> {
@@ -315,7 +315,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void under_also_applies_to_later_stages_and_the_last_call_wins() {
+    void the_under_method_also_applies_to_later_stages_and_the_last_call_wins() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Integer> pipeline = Pipeline.of(1, 2)
                     .under(FanOut.unlimited().withTimeout(ofSeconds(3)))

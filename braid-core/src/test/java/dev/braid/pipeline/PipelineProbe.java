@@ -42,7 +42,7 @@ final class PipelineProbe {
     private final AtomicInteger closed = new AtomicInteger();
     private final List<Integer> arrived = Collections.synchronizedList(new ArrayList<>());
 
-    /** Runs {@code action} in the function at {@code place} when it is called for {@code element}. */
+    /** Creates a probe that runs {@code action} when the function at {@code place} is called for {@code element}. */
     PipelineProbe(Place place, int element, Action action) {
         this.place = place;
         this.element = element;
@@ -84,7 +84,7 @@ final class PipelineProbe {
         return number == end ? Optional.empty() : Optional.of(new Unfolded<>(number, number + 1));
     }
 
-    /** Returns a pipeline with a function before the boundary and one after it. */
+    /** Returns a pipeline with a function on each side of the boundary stage. */
     Pipeline<Integer> pipeline(Boundary boundary, int end) {
         return boundary.applyTo(elements(end).map(probe(Place.BEFORE, number -> number))).map(probe(Place.AFTER, number -> number));
     }

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** When a sink needs no more elements, all upstream tasks finish before it returns (P1), and the read-ahead stays within its bound. */
+/**
+ * When a sink needs no more elements, all upstream tasks finish before the sink returns (P1), and the read-ahead stays within its bound.
+ */
 class PipelineShortCircuitSpecTest {
 
     private static final int ENDLESS = Integer.MAX_VALUE;
@@ -70,8 +72,8 @@ class PipelineShortCircuitSpecTest {
     }
 
     static Stream<Arguments> closing() {
-        // GENERATE is excluded. An early stop interrupts the generator, and any exception that it then throws is ignored, including a
-        // failure to close.
+        // GENERATE is excluded. An early stop interrupts the generator, and any exception that the generator then throws is ignored,
+        // including a failure to close.
         return combined(boundary -> boundary != Boundary.GENERATE, _ -> true);
     }
 
@@ -96,7 +98,8 @@ class PipelineShortCircuitSpecTest {
 
             probe.assertEnded();
             int calls = probe.calls();
-            int slack = boundary.isOrdered() ? 0 : boundary.readAhead(); // reordering can delay the last needed element this much
+            // Reordering can delay the last needed element by this many positions.
+            int slack = boundary.isOrdered() ? 0 : boundary.readAhead();
             assertThat(probe.requested()).isBetween(NEEDED - slack, NEEDED + end.extraRequests() + boundary.readAhead() + slack);
             Simulation.sleep(100);
             assertThat(probe.calls()).as("nothing was called afterwards").isEqualTo(calls);

@@ -214,7 +214,7 @@ class PublisherTest {
     }
 
     @Test
-    void P9_the_deadline_of_the_pipeline_aborts_a_wait_in_the_subscriber() {
+    void P9_the_pipeline_deadline_aborts_a_blocking_call_in_the_subscriber() {
         Simulation.inManySchedules(simulation -> {
             var aborted = new CompletableFuture<Throwable>();
             Channel<Integer> unread = Channel.rendezvous();
@@ -262,7 +262,7 @@ class PublisherTest {
     }
 
     @Test
-    void cancelling_the_context_of_the_subscribe_call_cancels_the_run() throws InterruptedException {
+    void cancelling_the_context_in_which_subscribe_was_called_cancels_the_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         var subscriber = new AtomicReference<RecordingSubscriber<Integer>>();
         context.run(() -> subscriber.set(RecordingSubscriber.subscribeTo(
@@ -345,7 +345,7 @@ class PublisherTest {
     }
 
     @Test
-    void a_subscriber_that_throws_cancels_its_subscription() throws InterruptedException {
+    void the_subscription_is_cancelled_if_the_subscriber_throws() throws InterruptedException {
         var closed = new CountDownLatch(1);
         RecordingSubscriber<Integer> subscriber = new RecordingSubscriber<>(10) {
 

@@ -14,7 +14,7 @@ class RecordingSubscriber<T> implements Flow.Subscriber<T> {
     private final long initialRequest;
     private final List<T> elements = new ArrayList<>();
 
-    /** Creates a subscriber that requests {@code initialRequest} elements on subscription, or makes no request if that is 0. */
+    /** Creates a subscriber that requests {@code initialRequest} elements on subscription, or makes no request if that number is 0. */
     RecordingSubscriber(long initialRequest) {
         this.initialRequest = initialRequest;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests random chains of stages with short tasks, some of which fail or block. Every sink, whether it pulls or is pushed to, must receive
+ * Tests random chains of stages with short tasks, some of which fail or block. Every sink, whether pull-based or push-based, must receive
  * the elements that result from applying the same operations sequentially to a list.
  */
 @Tag("slow")

@@ -340,7 +340,7 @@ class ShortTasksTest {
         }
     }
 
-    /** A result is missing either because its own task fails, or because a later task fails and cancels it. */
+    /** A result is missing either because its own task fails, or because a later task fails and cancels the earlier task. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void P7_no_result_is_emitted_after_a_missing_result(int failing) {

@@ -294,7 +294,7 @@ class SinksTest {
     }
 
     @Test
-    void into_closes_the_channel_when_it_is_interrupted() {
+    void into_closes_the_channel_when_the_caller_is_interrupted() {
         Simulation.inManySchedules(simulation -> {
             Channel<Integer> channel = Channel.rendezvous();
             Thread caller = Thread.currentThread();

@@ -77,7 +77,7 @@ class SourcesTest {
     }
 
     @Test
-    void the_elements_of_a_stream_keep_their_order_even_if_it_is_parallel() throws Exception {
+    void the_elements_of_a_stream_keep_their_order_even_if_the_stream_is_parallel() throws Exception {
         List<Integer> elements = IntStream.range(0, 1_000).boxed().toList();
 
         assertThat(Pipeline.from(elements.parallelStream().map(element -> element)).toList()).isEqualTo(elements);
@@ -344,7 +344,7 @@ class SourcesTest {
     }
 
     @Test
-    void closing_a_channel_with_a_cause_fails_the_pipeline_after_its_elements_are_delivered() throws Exception {
+    void closing_a_channel_with_a_cause_fails_the_pipeline_after_the_remaining_elements_are_delivered() throws Exception {
         Channel<Integer> channel = Channel.buffered(3);
         var cause = new IOException("disk on fire");
         channel.send(1);

@@ -176,7 +176,7 @@ class StreamTest {
     }
 
     @Test
-    void cancelling_the_context_of_the_stream_call_cancels_the_run() throws InterruptedException {
+    void cancelling_the_context_in_which_the_stream_was_created_cancels_the_run() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         Stream<Long> stream = context.call(() -> Pipeline.range(0, Long.MAX_VALUE).stream());
         var iterator = stream.iterator();

@@ -11,8 +11,8 @@ final class TckFixtures {
     private TckFixtures() {}
 
     /**
-     * Starts a pipeline on a new thread and returns the subscriber through which it reads. The pipeline runs until the publisher sends a
-     * terminal signal or the thread is interrupted.
+     * Starts a pipeline on a new thread and returns the subscriber through which the pipeline reads its input. The pipeline runs until the
+     * publisher sends a terminal signal or the thread is interrupted.
      */
     static <T> SubscribedPipeline<T> subscribePipeline() {
         var subscriber = new CompletableFuture<Flow.Subscriber<? super T>>();

@@ -94,7 +94,7 @@ class ThrowingKeysTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("keyed")
-    void P4_an_exception_thrown_by_a_key_is_thrown_by_the_sink(String how, Function<Calls, Pipeline<Integer>> pipeline) {
+    void P4_the_sink_rethrows_an_exception_thrown_by_a_key(String how, Function<Calls, Pipeline<Integer>> pipeline) {
         assertThat(failEachCallInTurn(calls -> {
             Throwable thrown = catchThrowable(pipeline.apply(calls)::toList);
 
@@ -107,7 +107,7 @@ class ThrowingKeysTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("keyed")
-    void with_a_handler_downstream_only_the_element_whose_key_throws_fails(
+    void with_a_handler_downstream_a_throwing_key_fails_only_its_own_element(
             String how, Function<Calls, Pipeline<Integer>> pipeline) {
         assertThat(failEachCallInTurn(calls -> {
             List<Outcome<Integer>> outcomes = pipeline.apply(calls).outcomes().toList();

@@ -97,8 +97,8 @@ class TimedStagesTest {
     @Test
     void a_timed_batchByWeight_emits_a_batch_when_it_is_full_or_times_out() {
         Simulation.inManySchedules(simulation -> {
-            // Element i weighs i. Element 3 does not fit into the second batch, so it starts a third batch, whose timer starts when the
-            // second batch is emitted.
+            // Element i weighs i. Element 3 does not fit into the second batch, and therefore starts a third batch. The third batch's timer
+            // starts when the second batch is emitted.
             emittingAt(simulation, 0, 1, 4, 5, 9, 10, 30).batchByWeight(4, ofSeconds(2), i -> (long) i).forEach(simulation::note);
 
             assertThat(simulation.notes()).containsExactly("[0, 1] at 2", "[2] at 5", "[3] at 7", "[4] at 9", "[5] at 10");
@@ -329,7 +329,7 @@ class TimedStagesTest {
     }
 
     @Test
-    void idleTimeout_notices_a_function_that_hangs_in_its_own_branch() {
+    void idleTimeout_detects_a_hanging_function_in_the_same_branch() {
         Simulation.inFewSchedules(simulation -> {
             Pipeline<Long> all = Split.BROADCAST.apply(
                     Pipeline.range(0, 1_000),

@@ -16,7 +16,10 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stages upstream of a parallel stage run on that stage's threads, but the pipeline's policy controls how they are interrupted. */
+/**
+ * Stages upstream of a parallel stage run on that stage's threads, but the pipeline's policy controls how the upstream stages are
+ * interrupted.
+ */
 class UpstreamInterruptsTest {
 
     private static final FanOut NO_INTERRUPTS = FanOut.unlimited().withoutInterrupts();
@@ -41,7 +44,7 @@ class UpstreamInterruptsTest {
     }
 
     @Test
-    void P5_upstream_is_not_interrupted_if_the_pipeline_forbids_it() {
+    void P5_upstream_stages_are_not_interrupted_if_the_pipeline_disables_interrupts() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Long> rows = failingWhileUpstreamIsBusy(simulation, FanOut.limit(2)).under(NO_INTERRUPTS);
 
@@ -53,7 +56,7 @@ class UpstreamInterruptsTest {
     }
 
     @Test
-    void P5_upstream_is_interrupted_by_default() {
+    void P5_upstream_stages_are_interrupted_by_default() {
         Simulation.inManySchedules(simulation -> {
             Pipeline<Long> rows = Pipeline.range(0, 100)
                     .peek(row -> new CountDownLatch(row == 1 ? 1 : 0).await())

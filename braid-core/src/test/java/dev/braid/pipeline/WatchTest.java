@@ -49,7 +49,7 @@ class WatchTest {
     }
 
     @Test
-    void a_watch_counts_the_elements_in_and_out_of_each_stage() throws Exception {
+    void a_watch_counts_the_elements_that_enter_and_leave_each_stage() throws Exception {
         var watch = new Watch();
 
         pipeline().watchedBy(watch).count();

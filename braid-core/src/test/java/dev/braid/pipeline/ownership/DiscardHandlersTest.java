@@ -107,7 +107,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_result_that_is_passed_on_keeps_its_first_handler() {
+    void a_result_that_a_later_stage_returns_unchanged_keeps_its_original_handler() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -118,7 +118,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_small_ID_that_equals_its_input_goes_to_the_handler_of_the_stage_that_returned_it() {
+    void a_small_ID_goes_to_the_handler_of_the_producing_stage_even_if_the_ID_equals_the_input() {
         inManySchedules(_ -> {
             var calls = new Calls();
 
@@ -232,7 +232,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void count_closes_each_result_as_it_counts_it() {
+    void count_closes_each_result_as_soon_as_the_result_is_counted() {
         inManySchedules(_ -> {
             var calls = new Calls();
 

@@ -119,7 +119,7 @@ final class Ledger {
         };
     }
 
-    /** Records that user code has kept or consumed an element, including any results that it contains. Returns {@link #USED}. */
+    /** Records that user code has kept or consumed an element, including any results inside the element. Returns {@link #USED}. */
     synchronized Object receive(int table, Object element) {
         switch (element) {
             case Row row -> row.received = true;
@@ -136,7 +136,7 @@ final class Ledger {
         return USED;
     }
 
-    /** Records that {@code count()} is about to count an element. Only {@code closingDiscarded()} may discard it afterward. */
+    /** Records that {@code count()} is about to count an element. Only {@code closingDiscarded()} may discard the element afterward. */
     void count(int table, Object element) {
         if (kind != Kind.CLOSED_BY_ANOTHER_STAGE) {
             receive(table, element);
@@ -144,8 +144,8 @@ final class Ledger {
     }
 
     /**
-     * The discard handler of a parallel sink. The sink has no results of its own, but its handler also applies to the results of nested
-     * stages, except for IDs, just as a stage's handler does.
+     * The discard handler of a parallel sink. The sink has no results of its own. But like a stage's handler, this handler also applies to
+     * the results of nested stages, except for IDs.
      */
     synchronized void discardInSink(Object result) {
         switch (result) {

@@ -68,7 +68,7 @@ record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
         Context.sleep(Duration.ofMillis(ledger.nextCall() * 7L % 5));
     }
 
-    /** Like {@link #work}, but for a function that must return its input even if it is cancelled. */
+    /** Like {@link #work}, but for a function that must return its input even after cancellation. */
     void workUninterruptibly() throws InterruptedException {
         Context.shielded().run(this::work);
     }

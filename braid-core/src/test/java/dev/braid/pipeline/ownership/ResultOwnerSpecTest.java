@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each result of a parallel stage is either received by user code or discarded exactly once. The result's own handler discards it as soon
- * as no stage can deliver it. The tests check this with a {@link Ledger}, in virtual time. The seed determines the thread schedule and any
- * parameters that a test does not enumerate.
+ * Each result of a parallel stage is either received by user code or discarded exactly once. As soon as a result can no longer be
+ * delivered, it is discarded by its own handler. The tests check this with a {@link Ledger}, in virtual time. The seed determines the
+ * thread schedule and any parameters that a test does not enumerate.
  */
 class ResultOwnerSpecTest {
 

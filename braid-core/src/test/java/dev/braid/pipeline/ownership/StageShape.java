@@ -18,7 +18,8 @@ import java.util.stream.Gatherer;
 import java.util.stream.Stream;
 
 /**
- * One way to use a stage. Its functions mark a result as received in the ledger when they keep it, transform it, reject it or fail on it.
+ * One way to use a stage. A result is marked as received in the ledger when a function of the stage keeps, transforms or rejects the
+ * result, or throws while processing it.
  *
  * @param name starts with the name of the stage's method
  */

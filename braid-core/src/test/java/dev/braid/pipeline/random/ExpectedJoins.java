@@ -60,7 +60,7 @@ final class ExpectedJoins {
         return Flow.of(all).withAmounts(other.beforeEnd(), beforeFailure, Flow.union(one.failures(), other.failures()));
     }
 
-    /** Returns whether the flow is deterministic: both its last item and whether it completes or fails are known. */
+    /** Returns whether the flow is deterministic, meaning that its last item and its outcome (completion or failure) are both known. */
     private static boolean isDeterministic(Flow flow) {
         return flow.isDense() && !flow.mayStopAnywhere() && (flow.beforeEnd() == NONE || flow.beforeFailure() == NONE);
     }

@@ -80,7 +80,7 @@ record Flow(List<List<Item>> strands, Amount beforeEnd, Amount beforeFailure, Se
         }
     }
 
-    /** A stage's output for one input item: either the items that replace it, or a failure that terminates the stream. */
+    /** A stage's output for one input item: either the items that replace the input item, or a failure that terminates the stream. */
     record Step(List<Item> items, @Nullable String failure) {
         static Step of(Item... items) {
             return new Step(List.of(items), null);

@@ -1,10 +1,10 @@
 package dev.braid.pipeline.random;
 
 /**
- * A simulated user function in a random pipeline. Its behavior for an element depends only on its id and on the element's value.
+ * A simulated user function in a random pipeline. Its behavior for an element depends only on the function's id and on the element's value.
  *
- * @param failing the percentage of elements for which it fails
- * @param sleeping the percentage of elements for which it sleeps
+ * @param failing the percentage of elements for which the function fails
+ * @param sleeping the percentage of elements for which the function sleeps
  * @param flaky the percentage of elements for which only the first attempts fail
  */
 record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt) {
@@ -41,7 +41,10 @@ record Fn(int id, int failing, int sleeping, int flaky, OnInterrupt onInterrupt)
         return roll(value, 2) % 100 < flaky ? 1 + roll(value, 3) % 3 : 0;
     }
 
-    /** Returns how long the function sleeps. The number is even, and timeouts are odd, so that the two never coincide. */
+    /**
+     * Returns how many milliseconds the function sleeps. Sleep times are even and timeouts are odd, so a sleep never ends exactly at a
+     * timeout.
+     */
     int millis(int value) {
         return roll(value, 4) % 100 < sleeping ? 2 + 2 * (roll(value, 5) % 10) : 0;
     }
