@@ -222,7 +222,7 @@ class TracingTest {
     // Attributes
 
     @Test
-    void the_span_of_a_run_records_the_call_site_the_concurrency_limit_and_the_task_outcomes() throws Exception {
+    void the_span_of_a_run_has_its_call_site_its_limit_and_the_outcomes_of_its_tasks() throws Exception {
         FanOut.limit(8).withName("crawl").withObserver(tracing).outcomes(numbers(5), task -> {
             if (task == 3) {
                 throw new IOException("no");
