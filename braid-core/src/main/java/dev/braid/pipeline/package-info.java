@@ -6,15 +6,15 @@
  * <h2 id="threads">Threads</h2>
  *
  * <p>Stages that process one element at a time ({@code map}, {@code filter}, {@code batch(n)}, {@code zip}, …) are fused: they run on the
- * thread that requests the next element. That is the sink's thread or, before a parallel stage, one of that stage's threads at a time.
- * {@code generate}, {@code merge}, {@code buffer}, branches, and the timed stages except {@code throttle} use their own tasks. By default,
- * all threads belong to the run, not to the caller. They are virtual, except where a stage's policy is
- * {@linkplain dev.braid.FanOut#forComputing() for computing}.
+ * thread that requests the next element. That is normally the sink's thread. Upstream of a parallel stage, the parallel stage's threads
+ * take turns running the fused stages. {@code generate}, {@code merge}, {@code buffer}, branches, and the timed stages except
+ * {@code throttle} use their own tasks. By default, all threads belong to the run, not to the caller. They are virtual, except where a
+ * stage's policy is {@linkplain dev.braid.FanOut#forComputing() for computing}.
  *
  * <h2 id="lost-elements">Lost elements</h2>
  *
  * <p>If a pipeline stops early, it loses the elements that it has read from an iterator, channel or publisher but not yet passed to a
- * function. Their number depends on the first stage that reads ahead.
+ * function. The number of lost elements depends on the first stage that reads ahead.
  *
  * <table class="striped">
  * <caption>Maximum number of lost elements</caption>
@@ -22,63 +22,66 @@
  * <tr><td>None<td>The contents of a cancelled {@code batch}, and one element per input of {@code mergeSorted}, {@code zip}, {@code
  *     batchByWeight}, {@code throttle} or {@code into}
  * <tr><td>{@code parallel}, {@code parallelUnordered}<td>The concurrency limit. These are the most recently read elements; all earlier ones
- *     reached the function, although it may have been cancelled
+ *     reached the function, although those calls may have been cancelled
  * <tr><td>{@code parallelPer}, or a policy with {@code withLimitPer}<td>The concurrency limit plus the window
  * <tr><td>{@code balance}<td>One per branch
  * <tr><td>{@code buffer(n)}<td>n + 2
  * <tr><td>{@code merge}, {@code broadcast}, {@code partition}, {@code groupBy}, timed {@code batch}, {@code debounce}, {@code
  *     idleTimeout}<td>258 per input, branch or open group, or n + 2 if resized with {@code buffer(n)}. In addition, {@code debounce} holds
  *     up to 256 failed elements
- * <tr><td>{@code from(publisher)}, before any of these<td>The 256 requested, or 2n + 2 if followed by {@code buffer(n)}
+ * <tr><td>{@code from(publisher)}, before any of these<td>The 256 requested elements, or 2n + 2 if followed by {@code buffer(n)}
  * </table>
  *
  * <h2 id="failures">Failures</h2>
  *
- * <p>An element fails only once it is no longer retried. It is identified by its index among the stage's inputs, counting from 0, and by
- * its {@linkplain dev.braid.FanOut#withTaskNames name}. A parallel stage takes the name from its own policy, and other stages take it from
- * the policy of {@link dev.braid.pipeline.Pipeline#under(dev.braid.FanOut) under}.
+ * <p>An element counts as failed only after its last attempt. A failed element is identified by its index among the stage's inputs,
+ * counting from 0, and by its {@linkplain dev.braid.FanOut#withTaskNames name}. A parallel stage takes the name from its own policy, and
+ * other stages take the name from the policy passed to {@link dev.braid.pipeline.Pipeline#under(dev.braid.FanOut) under}.
  *
  * <p>An element that fails upstream of branches terminates the stream, unless all branches
- * {@linkplain dev.braid.pipeline.Pipeline#outcomes handle failed elements} or a stage after the branches does. A branch that is read during
- * the run by a function, such as the one passed to {@link dev.braid.pipeline.Pipeline#using using}, is treated as not handling them.
+ * {@linkplain dev.braid.pipeline.Pipeline#outcomes handle failed elements} or a stage downstream of the branches handles them. A branch
+ * that is read during the run by a function, such as the one passed to {@link dev.braid.pipeline.Pipeline#using using}, is treated as not
+ * handling failed elements.
  *
- * <p>If the input of branches or groups fails, they first finish the elements that they have received, as if the input had ended. So
- * {@code concat} in a group continues with its next pipeline, and a gatherer's finisher emits what it holds. Use
+ * <p>When their input fails, branches and groups first finish processing the elements that they have received, as if the input had ended.
+ * So {@code concat} in a group continues with its next pipeline, and a gatherer's finisher emits the elements that the gatherer holds. Use
  * {@link dev.braid.pipeline.Pipeline#collecting collecting} for totals, because it emits nothing in that case.
  *
  * <h2 id="discarded-results">Discarded results</h2>
  *
- * <p>The result of a parallel stage is either received by user code, or {@linkplain dev.braid.FanOut#handlingDiscarded discarded} once, as
- * soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. The stages before a
- * {@code take} are closed when the sink, branch, group or inner pipeline that reads it finishes.
+ * <p>The result of a parallel stage is either received by user code, or {@linkplain dev.braid.FanOut#handlingDiscarded discarded} once. A
+ * result is discarded as soon as no stage can deliver it. That happens when a stage skips the result, or when the stage or buffer that
+ * holds the result is closed. The stages before a {@code take} are closed when the reader of the {@code take} finishes. That reader may be
+ * a sink, a branch, a group or an inner pipeline.
  *
  * <h3>When a result counts as received</h3>
  *
  * <p>A function counts as having received a result if it returns a different object, rejects the result or throws. A function that passes
- * the same object on has not received the result, which keeps its first discard handler. Key functions, weight functions, comparators and
- * the predicate of {@code partition} do not count as receiving a result either. Sinks, collectors, listeners,
+ * the same object on has not received the result, so the result keeps its original discard handler. Key functions, weight functions,
+ * comparators and the predicate of {@code partition} do not count as receiving a result either. Sinks, collectors, listeners,
  * {@link dev.braid.FanOut#handlingUnstarted} actions and the function of {@code flatMap} always receive their arguments. Receiving a batch
  * or an outcome means receiving the results in it.
  *
  * <p>For example, {@code filter} does not discard the results that its predicate rejects, whereas {@code drop}, {@code distinct},
  * {@code sample} and {@code debounce} discard the results that they skip. {@code toList} and {@code first} deliver their results only if
- * they return. When in doubt, Braid leaks a result rather than discard one that user code has received.
+ * the call returns normally. When in doubt, Braid leaks a result rather than discard one that user code has received.
  *
  * <p>A function passes a number on only if it returns the same boxed object, as {@code id -> id} does. The JDK caches the boxes of small
  * numbers, so a function that computes an equal number could return that object too. To tell the two cases apart, Braid gives the function
  * a new box in place of a cached one. Compare boxed results with {@code equals} for that reason.
  *
- * <p>A result that one branch or sliding window has delivered is not discarded from another. If a parallel stage in a {@code broadcast}
- * branch returns its input, that object does not count as the stage's result, because other branches use it too. Strings, numbers and UUIDs
- * do count as results there.
+ * <p>Once one branch or sliding window has delivered a result, no other branch or window discards that result. If a parallel stage in a
+ * {@code broadcast} branch returns its input, that object does not count as the stage's result, because other branches use it too. Strings,
+ * numbers and UUIDs do count as results there.
  *
  * <h3>Which handler is used</h3>
  *
- * <p>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
- * {@link dev.braid.pipeline.Pipeline#under under}, or the handler of a stage outside the {@code flatMap}, {@code groupBy} or {@code using}
- * that it is nested in. An outer stage's handler never gets strings, numbers or UUIDs, which may be another table's IDs. The handler of
- * {@code under} does get them, so do not give {@code under} an action that undoes a single stage's work. Finally,
- * {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same pipeline, and the stages nested in it.
+ * <p>A result goes to the first handler that has an action for the result's type. Braid tries the handler of the producing stage, then the
+ * handler of {@link dev.braid.pipeline.Pipeline#under under}, and then the handlers of the stages outside any enclosing {@code flatMap},
+ * {@code groupBy} or {@code using}. An outer stage's handler never gets strings, numbers or UUIDs, which may be another table's IDs. The
+ * handler of {@code under} does get them, so do not give {@code under} an action that undoes a single stage's work. Finally,
+ * {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same pipeline, and the stages nested in that
+ * pipeline.
  *
  * <h2 id="size-limits">Size limits</h2>
  *

@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the output of several tasks, the feeders, into one stream: each feeder fills its own lane, and one reader takes from all of them.
- * The reader starts the tasks with its first request, and joins them. When a feeder fails, the others are stopped at once; the reader still
- * receives all buffered elements, followed by the failure.
+ * Merges the output of several tasks, called feeders, into one stream. Each feeder fills its own lane, and one reader takes elements from
+ * all the lanes. The reader starts the feeders when it first requests an element, and later joins them. When a feeder fails, the other
+ * feeders are stopped at once. The reader still receives all buffered elements, followed by the failure.
  */
 public final class LaneMerger {
 
@@ -31,9 +31,9 @@ public final class LaneMerger {
     // flag and announces the lane, or the reader sees the element.
 
     /**
-     * The maximum number of elements taken from one lane before moving on to the next. The reader takes only the elements that were present
-     * when it switched to the lane, so that later arrivals cannot overtake elements in other lanes. Exact arrival order would need a
-     * counter that all writers share.
+     * The maximum number of elements taken from one lane before moving on to the next. The reader takes only the elements that were already
+     * present when it switched to the lane, so that later arrivals cannot overtake elements in other lanes. Exact arrival order would need
+     * a counter that all writers share.
      */
     private static final int ELEMENTS_PER_TURN = 64;
 
@@ -54,7 +54,7 @@ public final class LaneMerger {
     /** The top of a stack of inputs that are ready to be read. Writers push onto it, and the reader takes the whole stack at once. */
     private final AtomicReference<@Nullable Input> announced = new AtomicReference<>();
 
-    /** The nested run that executes the feeders. Written by the reader before it starts any of them. */
+    /** The nested run that executes the feeders. The reader writes this field before starting any feeder. */
     private volatile @Nullable GroupRun run;
 
     /** Whether all tasks have finished; written by the last task's thread. */
@@ -66,7 +66,7 @@ public final class LaneMerger {
     /** The sum of {@link Input#leftover} over the inputs. Increased by feeders that finish, decreased by the reader. */
     private final AtomicInteger backlog = new AtomicInteger();
 
-    /** The {@link #backlog} at which no more feeders are added; raised by the deadlock detector. */
+    /** No feeders are added while the {@link #backlog} is at or above this limit. The deadlock detector may raise the limit. */
     private volatile long maxBacklog;
 
     /** The gate at which a feeder waits for the {@link #backlog} to shrink. */
@@ -83,12 +83,15 @@ public final class LaneMerger {
 
         private final Lane lane;
 
-        /** The reader's gate. Copied here so that the writer is not slowed down by a cache line that the reader writes for each element. */
+        /**
+         * The reader's gate. The reference is copied here so that the writer need not load it from a cache line that the reader modifies
+         * for each element.
+         */
         private final Gate readerGate = gate;
 
         /**
-         * Whether this input is on the announced stack, in the ready queue or being read. The writer or the reader sets it by CAS, and the
-         * reader clears it.
+         * Whether this input is on the announced stack, in the ready queue or being read. The writer or the reader sets this flag by CAS,
+         * and the reader clears it.
          */
         private final AtomicBoolean isListed = new AtomicBoolean();
 
@@ -96,8 +99,8 @@ public final class LaneMerger {
         private @Nullable Input nextAnnounced;
 
         /**
-         * The number of elements that were in the lane when the feeder finished. It is at least 1, so that an empty lane also counts toward
-         * the backlog. Written before the lane ends.
+         * The number of elements that were in the lane when the feeder finished. The value is at least 1, so that an empty lane also counts
+         * toward the backlog. Written before the lane ends.
          */
         private int leftover;
 
@@ -138,7 +141,7 @@ public final class LaneMerger {
      *
      * @param opening the context of the reading stage
      * @param name the name of the tasks and lanes
-     * @param capacity the capacity of each lane whose input does not end with a buffer
+     * @param capacity the capacity of each lane, unless the last stage of the lane's input is a buffer
      */
     public LaneMerger(OpeningContext opening, String name, int capacity) {
         this.opening = opening;
@@ -196,7 +199,7 @@ public final class LaneMerger {
     }
 
     /**
-     * Waits until the unread elements of finished feeders amount to less than one full lane. A feeder calls this before it adds another
+     * Waits until the unread elements left by finished feeders would no longer fill a lane. A feeder calls this before it adds another
      * feeder. Otherwise, each new lane would add buffer space, and a slow reader would never apply backpressure.
      */
     public void awaitBacklog(Segment feeder) throws InterruptedException {
@@ -324,7 +327,7 @@ public final class LaneMerger {
             } else {
                 remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
                 if (remainingTurn == 0) {
-                    return null; // the input remains current, so the reader keeps checking it and its writer need not announce it
+                    return null; // the input remains current, so the reader keeps polling it and no announcement is needed
                 }
                 continue;
             }
@@ -353,7 +356,7 @@ public final class LaneMerger {
     private void endTurn(Input input) {
         if (!input.lane.isReady()) {
             input.isListed.set(false);
-            VarHandle.fullFence(); // orders the reset before the final check of the lane; see above
+            VarHandle.fullFence(); // orders the write to isListed before the final check of the lane; see above
             if ((!input.lane.isReady() && !input.lane.hasEnded()) || !input.isListed.compareAndSet(false, true)) {
                 return;
             }

@@ -12,7 +12,10 @@ public final class LanePull extends Pull {
     private final Runnable onTruncated;
     private final Runnable close;
 
-    /** Whether the end of the lane has been reached. Written by the reading thread, and read by other threads after it has stopped. */
+    /**
+     * Whether the end of the lane has been reached. Written by the reading thread, and read by other threads after the reading thread has
+     * stopped.
+     */
     private boolean ended;
 
     /**
@@ -37,7 +40,7 @@ public final class LanePull extends Pull {
                     lane + " and already has a reader; use it once, and call broadcast on it if several stages need it");
         }
         lane.setCapacity(capacity);
-        // If the lane stayed open after its reader had stopped, the writer would block on it and starve the other branches.
+        // If the lane stayed open after its reader had stopped, the writer would block on the lane and starve the other branches.
         segment.onEnd(close);
     }
 

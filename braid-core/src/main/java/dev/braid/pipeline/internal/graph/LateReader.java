@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Represents an opened stage, such as {@code using}, whose user function may start reading a branch or group during the run. */
+/** Represents an opened stage whose user function may start reading a branch or group during the run. One example is {@code using}. */
 public final class LateReader {
 
     /** A no-op instance for stages that have no unread branches in scope. */

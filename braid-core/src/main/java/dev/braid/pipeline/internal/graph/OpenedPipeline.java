@@ -37,12 +37,12 @@ public final class OpenedPipeline {
         return run.monitor();
     }
 
-    /** Returns the values that the policy propagates from the thread that called the sink to the pipeline's threads. */
+    /** Returns the values that the policy propagates to the pipeline's threads. They were captured on the thread that called the sink. */
     public ContextSnapshot contextSnapshot() {
         return run.contextSnapshot();
     }
 
-    /** Discards the results of parallel stages that nobody has received. Called when all stages have been closed. */
+    /** Discards any unreceived results of parallel stages. Called when all stages have been closed. */
     public void discardRest() {
         run.results().discardRest();
     }
@@ -72,7 +72,7 @@ public final class OpenedPipeline {
         return run.closeFailures();
     }
 
-    /** Closes the stages that the run has left open. Called after the run, or if it never started. */
+    /** Closes the stages that the run has left open. Called after the run has finished, or if the run never started. */
     public PipelineCloser close() {
         return PipelineCloser.closeLast(last);
     }

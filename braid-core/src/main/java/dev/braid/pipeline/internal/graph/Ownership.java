@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A result that has a discard handler travels inside a {@link TrackedElement}, which user code must never see. Looking results up by
  * identity instead would not work, because the same ID may be a source element and a result of several stages. Other elements travel
- * unwrapped, and each method here costs them only a type check. A stage that pulls an element must do one of these things with it:
+ * unwrapped, and for them each method here performs only a type check. A stage that pulls an element must do one of the following:
  *
  * <ul>
  * <li>return it, either as it is or as the input of a {@linkplain Signal#failed failed element},
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@linkplain #lendForInspection lend it for inspection} to a predicate or a consumer, and then {@linkplain #takeBack take it back} or
  *     release it,
  * <li>let user code {@linkplain #receive receive} it,
- * <li>{@linkplain #release release} it. A stage does that for the elements that it still holds when it is
- *     {@linkplain PipelineCloser#release closed}.
+ * <li>{@linkplain #release release} it. When a stage is {@linkplain PipelineCloser#release closed}, it releases the elements that it still
+ *     holds.
  * </ul>
  */
 public final class Ownership {
@@ -103,7 +103,9 @@ public final class Ownership {
         return element;
     }
 
-    /** Releases an element that {@code count()} has counted. Its results may be closed, but no other discard action runs for them. */
+    /**
+     * Releases an element that {@code count()} has counted. The element's results may be closed, but no other discard action runs for them.
+     */
     public static void count(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.tracker().markCounted(tracked.results());
@@ -129,8 +131,8 @@ public final class Ownership {
     }
 
     /**
-     * Transfers tracking from {@code element} to {@code container}, which holds its {@linkplain #valueOf value}, and returns the new
-     * element.
+     * Transfers tracking from {@code element} to {@code container}, and returns the new element. The container holds the
+     * {@linkplain #valueOf value} of {@code element}.
      */
     public static Object moveInto(Object container, Object element) {
         if (!(element instanceof TrackedElement tracked)) {
@@ -163,8 +165,8 @@ public final class Ownership {
     }
 
     /**
-     * Returns {@code element} if it is a tracked element. For a failed element, returns its input if that is tracked. Otherwise returns
-     * null.
+     * Returns {@code element} if it is a tracked element. If {@code element} is a failed element with a tracked input, returns that input.
+     * Otherwise returns null.
      */
     static @Nullable TrackedElement trackedIn(@Nullable Object element) {
         return (element instanceof Signal failed ? failed.element() : element) instanceof TrackedElement tracked ? tracked : null;

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 /**
  * The description of a whole pipeline.
  *
- * @param policy the policy under which it runs
- * @param watcher receives each run before it starts
+ * @param policy the policy under which the pipeline runs
+ * @param watcher receives each run before that run starts
  * @param last the last stage, from which all other stages are reachable
  */
 public record PipelineDescription(FanOut policy, Consumer<PipelineRun> watcher, Stage last) {}

@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An opened stage that prefetches its single input in a separate task: a buffer or a timed stage. */
+/** An opened stage that prefetches from its single input in a separate task. Buffers and timed stages work this way. */
 public class PrefetchingPull extends Pull {
 
     private final Pull input;

@@ -4,7 +4,7 @@ package dev.braid.pipeline.internal.graph;
  * A pipeline stage that has been opened for one run. It returns its elements one at a time, on demand.
  *
  * <p>Only one thread pulls at a time. The pulling thread may change between elements, and each thread sees the writes of its predecessor.
- * Nothing is started, opened or called before the first call to {@link #next()}. Once a pull has thrown an exception, it has terminated. A
+ * Nothing is started, opened or called before the first call to {@link #next()}. A {@code Pull} terminates when it throws an exception. A
  * downstream stage that still holds elements delivers them first, and then rethrows the exception.
  */
 public abstract class Pull implements StageCounters {
@@ -39,7 +39,7 @@ public abstract class Pull implements StageCounters {
     /** Releases everything held by this stage and its upstream stages. Called after pulling has stopped for good. Idempotent. */
     public abstract void close(PipelineCloser closing);
 
-    /** Counts an element that the stage is about to return, and returns it. */
+    /** Counts {@code element} as emitted, and returns it. */
     protected final <T> T emit(T element) {
         emitted++;
         return element;

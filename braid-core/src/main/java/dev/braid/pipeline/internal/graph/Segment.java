@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain of stages that run in a single loop, on one thread at a time. Threads of other segments need to know three things about it:
+ * A chain of stages that run in a single loop, on one thread at a time. Threads of other segments need to know three things about a
+ * segment:
  *
  * <ul>
  * <li>what must be done before its thread waits, such as flushing an output ({@link #onBeforeWaiting});
@@ -33,9 +34,9 @@ public final class Segment {
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
 
     /**
-     * The segment whose thread is pulling from this segment, or did so most recently. It is set only if this segment is an input shared by
-     * several branches, and is null if this segment has its own threads. Written by the pulling thread, and read by the deadlock detector
-     * and by {@link #beforeWaiting()}.
+     * The segment whose thread is pulling from this segment, or did so most recently. This field is set only if this segment is an input
+     * shared by several branches. The field is null if this segment has its own threads. Written by the pulling thread, and read by the
+     * deadlock detector and by {@link #beforeWaiting()}.
      */
     private volatile @Nullable Segment puller;
 
@@ -43,8 +44,8 @@ public final class Segment {
     private volatile @Nullable Segment sharedInput;
 
     /**
-     * The condition under which a thread resumes this segment when it is idle, or null if it is never idle. Written before the segment
-     * starts.
+     * The condition that must be met before a thread resumes this idle segment, or null if the segment is never idle. Written before the
+     * segment starts.
      */
     private volatile @Nullable Wait idleWait;
 
@@ -59,14 +60,14 @@ public final class Segment {
     private volatile long roomFoundAt = NOT_YET;
 
     /**
-     * The error message for a detected deadlock. The deadlock detector writes it and wakes the waiting thread, which clears the field and
-     * throws an exception with this message.
+     * The error message for a detected deadlock. The deadlock detector writes the message and wakes the waiting thread. That thread clears
+     * the field and throws an exception with this message.
      */
     private volatile @Nullable String deadlock;
 
     /**
      * Tells the deadlock detector which segment has to start this one. The starting thread clears this field to drop the reference to that
-     * segment. Otherwise, each {@code groupBy} group would keep all the groups that it replaced reachable.
+     * segment. Otherwise, each {@code groupBy} group would prevent all its predecessors from being garbage collected.
      */
     private volatile @Nullable Wait startWait;
 
@@ -115,22 +116,22 @@ public final class Segment {
         return puller;
     }
 
-    /** Sets the condition that must be met before a thread resumes this segment when it is idle. */
+    /** Sets the condition that must be met before a thread resumes this segment from the idle state. */
     public void setIdleWait(Wait wait) {
         idleWait = wait;
     }
 
-    /** Called when this segment becomes idle. Schedules a deadlock check, because this may have created a cycle of waits. */
+    /** Called when this segment becomes idle. Schedules a deadlock check, because becoming idle may have created a cycle of waits. */
     public void onIdle() {
         deadlocks.scheduleCheck();
     }
 
-    /** Returns whether the segment's thread is waiting at a gate, where {@link #fail} can wake it. */
+    /** Returns whether the segment's thread is waiting at a gate, where {@link #fail} can wake the thread. */
     boolean isAtGate() {
         return waitingAt != null;
     }
 
-    /** Makes the thread that is waiting at a gate throw an exception. */
+    /** Wakes the segment's thread from its wait at a gate, and makes the thread throw an exception. */
     void fail(String message) {
         deadlock = message;
         Gate gate = waitingAt;
@@ -145,7 +146,10 @@ public final class Segment {
         return start == null ? idleWait : start;
     }
 
-    /** Registers an action to run when the segment ends, or runs it immediately if it already has. The action must not block. */
+    /**
+     * Registers an action to run when the segment ends. If the segment has already ended, the action runs immediately. The action must not
+     * block.
+     */
     public void onEnd(Runnable action) {
         onEnd.add(action);
         if (ended && onEnd.remove(action)) {
@@ -243,7 +247,7 @@ public final class Segment {
         }
     }
 
-    /** Registers a wait that is not at a gate. The deadlock detector sees it but cannot abort it. */
+    /** Registers a wait that is not at a gate. The deadlock detector sees such a wait but cannot abort it. */
     public void enterWait(Wait wait) {
         recordWait(wait);
         deadlocks.enter(this, wait);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded single-writer, single-reader queue that drops elements when it is full. A {@link Signal} is never dropped, so that no failure
- * goes unnoticed. The writer waits for free space instead.
+ * goes unnoticed. Rather than drop a signal, the writer waits for free space.
  */
 public final class SheddingQueue {
 
@@ -30,7 +30,7 @@ public final class SheddingQueue {
         NEWEST
     }
 
-    /** Creates an empty queue, whose reader waits at a gate. */
+    /** Creates an empty queue whose reader waits at the gate {@code reader}. */
     public SheddingQueue(int capacity, Shed shed, Gate reader) {
         this.capacity = capacity;
         this.shed = shed;

@@ -35,7 +35,7 @@ public final class Signal implements SkippedElement {
         return next instanceof Signal signal && signal != END;
     }
 
-    /** Returns the exception that the element failed with. Must not be called on {@link #END}. */
+    /** Returns the exception that caused the element to fail. Must not be called on {@link #END}. */
     public Throwable failure() {
         return Objects.requireNonNull(failure);
     }

@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 
 /**
- * The description of a stage that splits one input into branches. The stage that joins the branches opens it.
+ * The description of a stage that splits one input into branches. The splitter is opened by the stage that joins the branches.
  *
  * @param hasBuffers true if a task fills a buffer for each branch; false if the branches pull directly from the input
  */

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable description of a pipeline stage, which is opened again for each run. Most stages are a {@link StageDescription}, or a
- * {@link FusedStage} if they run on the thread that pulls from them.
+ * An immutable description of a pipeline stage. The stage is opened anew for each run. Most stages are instances of
+ * {@link StageDescription}, but a stage that runs on the pulling thread is typically a {@link FusedStage}.
  */
 public interface Stage {
 
@@ -25,7 +25,7 @@ public interface Stage {
         return null;
     }
 
-    /** Releases the resources that the user passed to this stage, because the pipeline could not be opened. */
+    /** Releases the resources that the user passed to this stage. Called if the pipeline could not be opened. */
     default void discard(PipelineCloser closing) {}
 
     /** Returns the name printed in diagrams and messages; empty for a stage that is not shown. */
@@ -43,7 +43,7 @@ public interface Stage {
     /** Returns the stages from which this one gets its elements. */
     List<Stage> inputs();
 
-    /** Returns the original stage if this one only renames another; otherwise this stage. */
+    /** If this stage merely renames another stage, returns that other stage. Otherwise returns this stage. */
     default Stage unnamed() {
         return this;
     }
@@ -59,7 +59,7 @@ public interface Stage {
         /** The stage is a source whose elements cannot be read again, so they are lost if a run stops before they reach a task. */
         UNREPEATABLE,
 
-        /** The stage's function may read other pipelines during the run, including branches and groups that it was given. */
+        /** The stage's function may read other pipelines during the run, including branches and groups that were passed to the function. */
         READS_LATER,
 
         /** The source emits the elements of an inner pipeline. The inner pipeline's sources already count these elements as read. */

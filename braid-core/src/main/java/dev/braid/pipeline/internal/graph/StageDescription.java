@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a stage by its label, its inputs, and a function that opens it. Compared by identity. */
+/** A stage description that consists of a label, the inputs, and a function that opens the stage. Instances are compared by identity. */
 public final class StageDescription implements Stage {
 
     /** Opens a stage for one run. */

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The position of an opened stage in its run, which determines the stage's name. The name is computed only when needed, because an inner
  * pipeline is opened for each element.
  *
- * @param outer the stage whose inner pipeline this one belongs to; null at the top level
- * @param last the last stage of the pipeline that this one belongs to
+ * @param outer the position of the stage whose inner pipeline contains this stage; null at the top level
+ * @param last the last stage of the pipeline that contains this stage
  * @param stage the stage, {@linkplain Stage#unnamed() without its name}
  * @param ownsSources whether this pipeline's sources count as sources of the whole run, even if a source such as {@code using} wraps them
  */

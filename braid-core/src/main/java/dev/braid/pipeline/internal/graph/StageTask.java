@@ -6,8 +6,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stage's background task, which runs concurrently with the thread that pulls from the stage. That thread starts the task when it first
- * requests an element, and later joins it.
+ * A stage's background task, which runs concurrently with the thread that pulls from the stage. That thread starts the task on the first
+ * request for an element, and later joins the task.
  */
 public final class StageTask {
 
@@ -79,7 +79,10 @@ public final class StageTask {
         }
     }
 
-    /** Returns the exception that the task threw or that prevented it from running, if any. Valid only after {@link #close}. */
+    /**
+     * Returns the exception that the task threw, or the exception that prevented the task from running. Returns null if there is neither.
+     * Valid only after {@link #close}.
+     */
     public @Nullable Throwable failure() {
         return failure;
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wrapper for an element that is a result with a discard handler, or that contains such results. It holds one counted reference to each
- * result. Stages access it through {@link Ownership}.
+ * Wraps a result that has a discard handler, or an element that contains such results. The wrapper holds one counted reference to each
+ * result. Stages access the wrapper through {@link Ownership}.
  */
 public final class TrackedElement extends IntrusiveList.Node<TrackedElement> implements OwnedTask {
 
@@ -25,7 +25,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
     private @Nullable Object argument;
 
     /**
-     * The number of calls to user functions that received the value and have not returned it as their result. With retries or hedging,
+     * The number of user function calls that were given the value and have not returned it as their result. With retries or hedging,
      * there can be more than one.
      */
     @GuardedBy("this")
@@ -37,7 +37,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
     /** The buffer that most recently received this element, if any. Written by the thread that adds the element to the buffer. */
     private volatile @Nullable HeldElements holder;
 
-    /** Creates an element for one result, and takes over the caller's reference to it. */
+    /** Creates an element for one result. The element takes over the caller's reference to that result. */
     public TrackedElement(Object value, PendingResult result) {
         this(value, List.of(result));
     }
@@ -82,7 +82,7 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         return containing(value, results);
     }
 
-    /** Records that user code is given the value. Returns false if the results have already been discarded. */
+    /** Records that the value is being passed to user code. Returns false if the results have already been discarded. */
     synchronized boolean lend() {
         if (loans == 0 && !tracker().lend(results)) {
             return false;

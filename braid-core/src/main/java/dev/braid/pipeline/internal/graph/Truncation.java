@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a stage inside a branch or group that its input is incomplete.
  *
- * <p>When a splitter's input fails, the branches receive a normal end signal, and the failure is thrown where they join. Throwing it in
- * each branch would cancel the other branches before they had processed their elements. In this case, a stage that aggregates its input
- * must not emit its result. The result would be wrong, and a sink that stops after receiving it would never see the failure.
+ * <p>When a splitter's input fails, the branches receive a normal end signal, and the failure is thrown where the branches join. Throwing
+ * the failure in each branch would cancel the other branches before they had processed their elements. After such a failure, however, a
+ * stage that aggregates its input must not emit its result. The result would be wrong, and a sink that stops after receiving it would never
+ * see the failure.
  */
 public final class Truncation {
 

@@ -6,8 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a splitter's branches, or a single group, when the pipeline as built does not read all of them. User functions may still start
- * reading them during the run. Once no such function remains, the unread branches are closed so that they do not block the other branches.
+ * Tracks a splitter's branches, or a single group, if some of them have no reader when the pipeline is built. User functions may still
+ * start reading those branches during the run. Once no such function remains, the unread branches are closed so that they do not block the
+ * other branches.
  */
 public final class UnreadBranches {
 

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wait-for graph of the segments, rebuilt for each deadlock check. A segment is free if it is running or a free segment may wake it;
- * the others are stuck. The search visits each segment and each wait once.
+ * The wait-for graph of the segments, rebuilt for each deadlock check. A segment is free if it is running or may be woken by a free
+ * segment. All other segments are stuck. The search visits each segment and each wait once.
  */
 final class WaitGraph {
 
@@ -41,7 +41,7 @@ final class WaitGraph {
          */
         private int pulledSegments;
 
-        /** Whether the segment can continue, or may be woken by one that can. */
+        /** Whether this segment can continue, or may be woken by a segment that can continue. */
         private boolean isFree;
 
         private Vertex(@Nullable Wait wait) {

@@ -5,13 +5,14 @@ import dev.braid.internal.plan.ResultIds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The discard handlers that are in effect where a stage is opened. A result goes to the first of these that has an action for it:
+ * The discard handlers that are in effect where a stage is opened. A result goes to the first of the following handlers that has a matching
+ * action:
  *
  * <ol>
  * <li>the handler of the stage that produced it,
  * <li>the handler of the policy passed to {@code under},
  * <li>the handlers of the stages in enclosing pipelines, unless the result is an ID, which may belong to a different database table,
- * <li>{@code closingDiscarded()}, if any stage of this pipeline or an enclosing one has it.
+ * <li>{@code closingDiscarded()}, if any stage of this pipeline or an enclosing pipeline has that option.
  * </ol>
  */
 public final class DiscardScope {
@@ -58,7 +59,7 @@ public final class DiscardScope {
         return new KeptResults(tracker, level, kept);
     }
 
-    /** Returns the scope for the input of the {@code distinct} stage that owns the given kept results. */
+    /** Returns the scope for the input of a {@code distinct} stage, given the set of results that the stage keeps. */
     public DiscardScope upstreamOf(KeptResults distinct) {
         return new DiscardScope(tracker, under, level, distinct, inBroadcast);
     }

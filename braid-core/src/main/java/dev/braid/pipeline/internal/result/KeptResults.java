@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results that one {@code distinct} stage has kept. A duplicate refers to the same resource as the kept result, so its discard handler
- * would undo the kept result too. Duplicates are therefore never discarded, whether the stage drops them or the pipeline stops before they
- * reach the stage.
+ * The results that one {@code distinct} stage has kept. A duplicate refers to the same resource as the kept result, so discarding the
+ * duplicate would undo the kept result too. Duplicates are therefore never discarded, whether the stage drops them or the pipeline stops
+ * before they reach the stage.
  *
- * <p>This class remembers only IDs, paths, and objects that are their own keys, which the stage keeps in memory anyway. Any other object
+ * <p>This class remembers only IDs, paths, and objects that are their own keys. The stage keeps keys in memory anyway. Any other object
  * may have been recycled through a pool by the time a task returns it again.
  */
 public final class KeptResults {
@@ -35,7 +35,10 @@ public final class KeptResults {
         this.downstream = downstream;
     }
 
-    /** Remembers the results of an element that the stage keeps under {@code key}. Returns the entries, for {@link #forget}. */
+    /**
+     * Remembers the results of an element that the stage keeps under {@code key}. Returns the new entries, which can later be passed to
+     * {@link #forget}.
+     */
     public List<Object> add(List<PendingResult> results, Object key) {
         List<Object> entries = new ArrayList<>(results.size());
         for (PendingResult result : results) {

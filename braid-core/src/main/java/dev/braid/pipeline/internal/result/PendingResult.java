@@ -4,8 +4,8 @@ import dev.braid.internal.host.IntrusiveList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one result, from the time that its task returns until no element carries it. Only its {@link ResultTracker} changes it,
- * under the tracker's lock.
+ * The state of one result, from the time its task returns until no element carries the result. Only the {@link ResultTracker} changes this
+ * state, and only while holding the tracker's lock.
  */
 public final class PendingResult extends IntrusiveList.Node<PendingResult> {
 
@@ -27,7 +27,10 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     /** Whether {@code count()} has counted this result. */
     boolean counted;
 
-    /** The result into which this one was merged because both refer to the same object, or null. That result holds the combined state. */
+    /**
+     * The result into which this one was merged, or null. Two results are merged because they refer to the same object, and the target
+     * holds their combined state.
+     */
     @Nullable PendingResult mergedInto;
 
     PendingResult(ResultTracker tracker, ResultKey key, ResultOwner owner) {

@@ -19,8 +19,8 @@ public final class ResultOwner {
     private final @Nullable DiscardHandler duplicateScope;
 
     /**
-     * The {@code distinct} stages that this stage's results may reach. These are the downstream {@code distinct} stages, plus any in a
-     * branch or group that have already kept one of the results.
+     * The {@code distinct} stages that this stage's results may reach. These are the downstream {@code distinct} stages, plus any
+     * {@code distinct} stage in a branch or group once that stage has kept one of the results.
      */
     private final Set<KeptResults> distinctStages = ConcurrentHashMap.newKeySet();
 
@@ -30,7 +30,7 @@ public final class ResultOwner {
      * @param own the handler of the stage's own policy
      * @param handler the handler for the stage's results, which falls back to the other handlers in scope
      * @param closing the handler for results that {@code count()} has counted
-     * @param asksForClosing whether the stage's own policy or the pipeline's has {@code closingDiscarded()}
+     * @param asksForClosing whether the stage's own policy or the pipeline's policy has {@code closingDiscarded()}
      * @param kept the results kept by the nearest downstream {@code distinct} stage
      * @param inBroadcast whether other branches may have received the stage's inputs
      */
@@ -61,8 +61,8 @@ public final class ResultOwner {
      * Returns whether the stage must track {@code value}, which its function returned for {@code input}. Not called if the function passed
      * on a tracked input.
      *
-     * <p>If the function returns its untracked input, that input is normally tracked as a result. Inside a {@code broadcast}, it is tracked
-     * only if it is an ID, such as the name of an uploaded file, because any other object is shared with the other branches.
+     * <p>If the function returns its untracked input, that input is normally tracked as a result. Inside a {@code broadcast}, the input is
+     * tracked only if it is an ID, such as the name of an uploaded file, because any other object is shared with the other branches.
      */
     public boolean owns(Object value, Object input) {
         return handler.handles(value) && (!inBroadcast || value != input || ResultIds.isId(value));
@@ -81,9 +81,9 @@ public final class ResultOwner {
     /**
      * Returns the key that identifies a result of this stage.
      *
-     * <p>If a {@code distinct} stage follows, equal IDs with the same handler count as one result. If they were separate, discarding one
-     * could undo the other before {@code distinct} had kept it. Without {@code distinct}, an ID is scoped to this stage, because two stages
-     * may return the same number for different rows. Any other object is compared by identity, regardless of which stage returns it.
+     * <p>If a {@code distinct} stage follows, equal IDs with the same handler count as one result. Otherwise, discarding one ID could undo
+     * an equal ID that {@code distinct} had yet to keep. Without {@code distinct}, an ID is scoped to this stage, because two stages may
+     * return the same number for different rows. Any other object is compared by identity, regardless of which stage returns it.
      */
     ResultKey keyOf(Object value) {
         if (duplicateScope != null && ResultIds.isComparedByValue(value)) {
@@ -108,7 +108,7 @@ public final class ResultOwner {
         }
     }
 
-    /** Passes a result that nobody has received to its handler, unless it duplicates one that {@code distinct} has kept. */
+    /** Passes an unreceived result to its discard handler, unless the result is a duplicate of a result that {@code distinct} has kept. */
     void discard(PendingResult result, Object value) {
         for (KeptResults stage : distinctStages) {
             if (stage.hasDuplicateOf(result, value)) {

@@ -9,16 +9,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending results of one pipeline run. Thread-safe. Handlers are called without the lock.
+ * The pending results of one pipeline run. Thread-safe. Handlers are called without holding the lock.
  *
- * <p>A result has one <em>reference</em> for each element that carries it: {@code broadcast} and {@code sliding} add more, and a batch
- * takes over its elements' references. It has one <em>borrower</em> for each function that has been given it, until that function passes
- * it on. A function that keeps or transforms the result stays a borrower forever, and so does a sink. When the last reference is released,
- * the result is discarded unless it has a borrower. Results that still have references when the run finishes are treated in the same way.
- * So a stage that fails to release an element only delays the discard, and nothing that user code holds is ever discarded.
+ * <p>A result has one <em>reference</em> for each element that carries it: {@code broadcast} and {@code sliding} add references, and a
+ * batch takes over its elements' references. Each function that is given a result is a <em>borrower</em> until the function passes the
+ * result on. A function that keeps or transforms the result stays a borrower forever, and so does a sink. When the last reference is
+ * released, the result is discarded unless it has a borrower. Results that still have references when the run finishes are treated in the
+ * same way. So a stage that fails to release an element only delays the discard, and nothing that user code holds is ever discarded.
  *
- * <p>If tasks return the same object, it is one result with several references. While it has a borrower, however, it counts as a new
- * result, because the borrower may have returned it to a pool. If the borrower then passes it on, the two are merged.
+ * <p>If several tasks return the same object, that object is one result with several references. However, if a task returns an object that
+ * currently has a borrower, the object counts as a new result, because the borrower may have put the object back in a pool. If the borrower
+ * then passes the object on, the two results are merged.
  */
 public final class ResultTracker {
 
@@ -94,7 +95,7 @@ public final class ResultTracker {
         pending.remove(later);
     }
 
-    /** Records that the caller receives these results if the sink returns. Their references are kept until then. */
+    /** Records that the caller will receive these results if the sink returns normally. Their references are kept until then. */
     public synchronized void markReturned(List<PendingResult> results) {
         for (PendingResult result : results) {
             result.current().returned = true;
@@ -112,7 +113,7 @@ public final class ResultTracker {
         }
     }
 
-    /** Removes a reference from each result, and discards those that nobody has received or can receive. */
+    /** Removes a reference from each result. Discards any result that has not been received and can no longer be received. */
     public void release(List<PendingResult> results) {
         for (int i = 0; i < results.size(); i++) {
             PendingResult result;

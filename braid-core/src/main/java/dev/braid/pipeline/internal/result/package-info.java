@@ -4,11 +4,11 @@
  * <ul>
  * <li>A {@link dev.braid.pipeline.internal.result.DiscardScope} knows the handlers that are in effect where a stage is opened, and creates
  *     the stage's {@link dev.braid.pipeline.internal.result.ResultOwner}.
- * <li>Each result that the owner has a handler for becomes a {@link dev.braid.pipeline.internal.result.PendingResult}.
+ * <li>If the owner has a handler for a result, the result becomes a {@link dev.braid.pipeline.internal.result.PendingResult}.
  * <li>The run's {@link dev.braid.pipeline.internal.result.ResultTracker} counts the elements that carry each result, and discards an
- *     unreceived result when the last of them is released.
- * <li>{@link dev.braid.pipeline.internal.result.KeptResults} prevents duplicates from being discarded, which would undo the result that
- *     {@code distinct} has kept.
+ *     unreceived result when the last of those elements is released.
+ * <li>{@link dev.braid.pipeline.internal.result.KeptResults} prevents duplicates from being discarded. Discarding a duplicate would undo
+ *     the result that {@code distinct} has kept.
  * </ul>
  */
 @NullMarked

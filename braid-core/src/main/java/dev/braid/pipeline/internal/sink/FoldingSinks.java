@@ -22,7 +22,7 @@ public final class FoldingSinks {
 
     private FoldingSinks() {}
 
-    /** A predicate on elements that may throw a checked exception. */
+    /** A predicate on elements. It may throw a checked exception. */
     @FunctionalInterface
     public interface ElementPredicate {
 

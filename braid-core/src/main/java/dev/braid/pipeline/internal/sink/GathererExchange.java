@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GathererExchange implements ResultSource {
 
-    /** Returned by {@link #take} when the offered element has been passed in and no result is available. */
+    /** Returned by {@link #take} when the offered element has been passed to the pipeline and no result is available. */
     static final Object NO_RESULT_YET = new Object();
 
     /** The gate at which the stream's thread waits. */

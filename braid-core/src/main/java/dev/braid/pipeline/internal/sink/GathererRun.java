@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a pipeline as a gatherer: the stream's thread passes elements in and pushes results downstream.
  *
  * <p>A stream that fails in another operation does not notify its gatherers, so an abandoned run is detected when this object becomes
- * unreachable. Nothing in the run may therefore refer to this object.
+ * unreachable. The run must therefore hold no reference to this object.
  */
 public final class GathererRun<T, R> {
 

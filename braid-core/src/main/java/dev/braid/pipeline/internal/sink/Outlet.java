@@ -30,8 +30,8 @@ final class Outlet {
     private final Segment segment;
 
     /**
-     * An exception thrown while closing resources after cancellation. The run's result does not include it. Written by the task, and read
-     * after the task has been joined.
+     * An exception thrown while closing resources after cancellation. The run's result does not include this exception. Written by the
+     * task, and read after the task has been joined.
      */
     private volatile @Nullable Throwable unreported;
 
@@ -79,7 +79,7 @@ final class Outlet {
         return Objects.requireNonNullElse(Ownership.tryReceive(next), ResultSource.END); // END if another thread has closed the pipeline
     }
 
-    /** Returns whether {@link #poll} would return an element or the end. */
+    /** Returns whether {@link #poll} would return an element or {@link ResultSource#END}. */
     boolean isReady() {
         return lane.isReady() || lane.hasEnded();
     }
@@ -131,8 +131,8 @@ final class Outlet {
     }
 
     /**
-     * Closes any stages that are still open after the task has been joined. Throws any close failures that the run's result does not
-     * include.
+     * Closes any stages that are still open after the task has been joined. If closing a stage has failed and the run's result does not
+     * include that failure, this method throws it.
      */
     private void closeRest() {
         PipelineCloser closing = opened.close();

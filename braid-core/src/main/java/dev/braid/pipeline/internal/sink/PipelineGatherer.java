@@ -8,7 +8,7 @@ import java.util.stream.Gatherer;
  * A sequential gatherer that detects when the stream stops early, even if another gatherer follows it.
  *
  * <p>A stream fuses adjacent gatherers with {@link #andThen}. If the second one is greedy, as {@code windowFixed} and {@code scan} are, the
- * JDK tells the first that every push was accepted. A pipeline would then process all the input that it has read ahead.
+ * JDK tells the first gatherer that every push was accepted. A pipeline would then process all the input that it has read ahead.
  */
 record PipelineGatherer<T, A, R>(Supplier<A> initializer, Integrator<A, T, R> integrator, BiConsumer<A, Downstream<? super R>> finisher)
         implements Gatherer<T, A, R> {

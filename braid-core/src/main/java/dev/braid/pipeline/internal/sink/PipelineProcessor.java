@@ -7,13 +7,13 @@ import dev.braid.pipeline.internal.source.SubscriberInbox;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 
-/** A pipeline as a processor: passes the elements it receives through the stages to its subscriber. */
+/** Adapts a pipeline to {@link Flow.Processor}. Incoming elements pass through the pipeline's stages and then go to the subscriber. */
 public final class PipelineProcessor<T, R> implements Flow.Processor<T, R> {
 
     private final SubscriberInbox inbox = new SubscriberInbox();
     private final Flow.Publisher<R> publisher;
 
-    /** Creates a processor with the pipeline that {@code stages} builds from its input. */
+    /** Creates a processor. {@code stages} receives the processor's input and builds the pipeline. */
     public PipelineProcessor(Function<Stage, PipelineDescription> stages) {
         PipelineDescription pipeline = stages.apply(PublisherPull.ofProcessor(inbox));
         publisher = new PipelinePublisher<>(pipeline, PipelineSubscription.Start.WHEN_SUBSCRIBED);

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.Flow;
 
 /**
- * A pipeline as a publisher: each subscription runs it separately.
+ * Adapts a pipeline to {@link Flow.Publisher}. Each subscription runs the pipeline separately.
  *
  * @param pipeline the pipeline to run
  * @param start when a subscription asks for the first element

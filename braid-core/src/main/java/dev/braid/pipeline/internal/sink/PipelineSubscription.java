@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription to a pipeline, together with the run that serves it. The run's single task sends all signals serially.
  *
- * <p>The task alternates between the phases {@code SIGNALING}, in which it runs the subscriber's code, and {@code PULLING}, in which it
- * runs the pipeline or waits for demand. It finally enters {@code OVER} to send the terminal signal. Until then, a cancelling thread can
- * change the phase to {@code CANCELLED}, or to a phase that records a protocol violation, after which no more elements are sent.
+ * <p>The task alternates between two phases. In {@code SIGNALING}, it runs the subscriber's code. In {@code PULLING}, it runs the pipeline
+ * or waits for demand. It finally enters {@code OVER} to send the terminal signal. Until then, a cancelling thread can change the phase to
+ * {@code CANCELLED}, or to a phase that records a protocol violation. After either change, no more elements are sent.
  *
  * <p>The cancelling thread then cancels the pipeline's context, a child of the run's context, so that upstream work stops at once.
- * Cancelling the run itself interrupts the task, and the subscriber's code must not be interrupted, so the run is cancelled only if the
- * task was {@code PULLING}. The subscriber's code runs in the run's context rather than the pipeline's, because operators such as
+ * Cancelling the run itself interrupts the task, but the subscriber's code must not be interrupted. The run is therefore cancelled only if
+ * the task was {@code PULLING}. The subscriber's code runs in the run's context rather than the pipeline's, because operators such as
  * {@code take} cancel the subscription and then keep working.
  */
 public final class PipelineSubscription implements Flow.Subscription {
@@ -62,7 +62,9 @@ public final class PipelineSubscription implements Flow.Subscription {
 
     private final AtomicReference<Phase> phase = new AtomicReference<>(SIGNALING);
 
-    /** The pipeline's context, written by the task when it starts. Once it is set, the task is responsible for the terminal signal. */
+    /**
+     * The pipeline's context, written by the task when it starts. Once this field is set, the task is responsible for the terminal signal.
+     */
     private volatile @Nullable CancellableContext pipelineContext;
 
     /** When the pipeline is asked for the first element. */
@@ -197,7 +199,8 @@ public final class PipelineSubscription implements Flow.Subscription {
     }
 
     /**
-     * Calls the subscriber in the {@code SIGNALING} phase. A subscriber that throws, which it must not, is treated as if it had cancelled.
+     * Calls the subscriber in the {@code SIGNALING} phase. A subscriber that throws violates the protocol, and is treated as if it had
+     * cancelled.
      */
     private void signal(SwitchableBinding binding, Runnable call) {
         binding.setSwitched(true);
@@ -247,7 +250,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
     }
 
-    /** Logs a failure that occurred after the subscriber had cancelled, unless it is only the cancellation itself. */
+    /** Logs a failure that occurred after the subscriber had cancelled, unless the exception merely reports that cancellation. */
     private static void logUndelivered(@Nullable Throwable thrown) {
         if (thrown != null && (!StageFailures.isCausedByCancellation(thrown) || thrown.getSuppressed().length > 0)) {
             TerminalSignalSender.logUndelivered(thrown);

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the elements of one run with an associative function, in the tasks of a parallel stage. Each task combines adjacent values,
- * which are either elements or results of other tasks. The policy therefore applies to every call to the function, and its concurrency
- * limit determines how many run at once.
+ * which are either elements or results of other tasks. The policy therefore applies to every call to the function, and the concurrency
+ * limit determines how many calls run at once.
  *
  * <p>A span is a range of adjacent elements, and spans are kept in element order. A span either is being combined by a task, or holds
- * results that wait for neighbors. Waiting spans that are adjacent are joined at once. A span with enough results becomes the next task;
- * the threshold depends on how long tasks take ({@link TaskSize}).
+ * results that are waiting for neighboring results. Adjacent waiting spans are joined immediately. A span with enough results becomes the
+ * next task; the threshold depends on how long tasks take ({@link TaskSize}).
  */
 public final class Reduction {
 
@@ -40,7 +40,7 @@ public final class Reduction {
     private final TaskSize elementTaskSize = new TaskSize();
     private final TaskSize resultTaskSize = new TaskSize();
 
-    /** The gate at which the thread that is fetching the next task waits for results. */
+    /** The gate at which a thread waits for results while fetching the next task. */
     private final Gate gate = new Gate();
 
     @GuardedBy("this")
@@ -54,7 +54,7 @@ public final class Reduction {
 
     /**
      * Whether the input is exhausted. Written under the lock by the threads that fetch tasks. Only one thread fetches at a time, so these
-     * threads can read it without the lock.
+     * threads can read this field without the lock.
      */
     private boolean inputEnded;
 
@@ -101,8 +101,8 @@ public final class Reduction {
     }
 
     /**
-     * The number of adjacent values that a task combines. It starts at two, doubles while tasks are short relative to the per-task
-     * overhead, and is halved when they are long.
+     * The number of adjacent values that a task combines. The number starts at two. It is doubled while tasks are short relative to the
+     * per-task overhead, and halved when tasks are long.
      */
     private static final class TaskSize {
 
@@ -267,7 +267,7 @@ public final class Reduction {
 
     /**
      * Omits the elements of a task whose failure the policy tolerates. If the task was combining partial results, throws the failure
-     * instead, because omitting them would also lose elements that did not fail.
+     * instead, because omitting those results would also lose elements that did not fail.
      */
     private void omitFailedTask(ReduceTask task, Throwable failure) throws Exception {
         if (task.size == resultTaskSize) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the terminal signal to a subscriber. The signal must arrive even when the heap is full, so this object is created along with the
- * subscription and allocates nothing later. A subscriber must receive {@code onSubscribe} before the terminal signal. If it has not, this
- * object is passed to it as an empty subscription.
+ * subscription and allocates nothing later. A subscriber must receive {@code onSubscribe} before the terminal signal. If the subscriber has
+ * no subscription yet, this object serves as an empty subscription.
  */
 final class TerminalSignalSender implements Callable<@Nullable Object>, Flow.Subscription {
 

@@ -19,7 +19,7 @@ public final class WritingSinks {
 
     private WritingSinks() {}
 
-    /** Writes the bytes that {@code encoder} returns for each element, and flushes, even after a failure. */
+    /** Writes the bytes that {@code encoder} returns for each element. Flushes {@code out} at the end, even after a failure. */
     public static @Nullable Object drain(
             Pull pull, Segment segment, OutputStream out, TaskFunction<Object, Object, Exception> encoder) throws Exception {
         segment.onBeforeWaiting(() -> {

@@ -122,7 +122,7 @@ public final class GeneratorPull extends Pull {
             if (Context.current().isCancelled() || Interrupts.interrupted()) {
                 throw new InterruptedException("the pipeline needs no more elements");
             }
-            boolean sharesClock = CurrentContext.host() == host; // real pauses would never advance a test's virtual clock
+            boolean sharesClock = CurrentContext.host() == host; // a real-time pause would never advance a test's virtual clock
             if (sharesClock && !returned.isDone() && host.nanoTime() - cancelledAt < THROTTLE_NANOS) {
                 var pause = new Waiter(new ContextNode(host));
                 var _ = returned.thenRun(pause::signal);

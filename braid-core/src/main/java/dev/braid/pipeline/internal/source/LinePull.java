@@ -34,7 +34,7 @@ public final class LinePull extends SourcePull {
         return StageDescription.source(label, opener, traits);
     }
 
-    /** Returns a source for the lines of a file, which each run opens and closes. */
+    /** Returns a source for the lines of a file. Each run opens and closes the file. */
     public static Stage of(Path file) {
         return ResourcePull.of(
                 "lines of " + file,
@@ -45,7 +45,7 @@ public final class LinePull extends SourcePull {
                 UserFunctions.untypedConsumer((BufferedReader reader) -> reader.close()));
     }
 
-    /** Returns a source for the lines of a stream, which is not closed. */
+    /** Returns a source for the lines of an input stream. The source does not close the stream. */
     public static Stage of(InputStream in) {
         return of("input stream", new BufferedReader(new Utf8Reader(in)), Trait.UNREPEATABLE);
     }

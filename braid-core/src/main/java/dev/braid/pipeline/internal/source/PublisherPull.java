@@ -10,13 +10,15 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** Emits the elements of a publisher. The thread that asks for elements also subscribes, requests, and waits for them. */
+/** Emits the elements of a publisher. The pulling thread subscribes to the publisher, requests elements and waits for them. */
 public final class PublisherPull extends SourcePull {
 
     private final SubscriberInbox inbox;
     private final Segment segment;
 
-    /** The publisher to subscribe to at the first {@link #next}; null after that, and for the input of a processor. */
+    /**
+     * The publisher, until the first call to {@link #next} subscribes to it. Null after that call, and always null for a processor's input.
+     */
     private Flow.@Nullable Publisher<?> publisher;
 
     private PublisherPull(SubscriberInbox inbox, Segment segment, Flow.@Nullable Publisher<?> publisher) {
@@ -26,8 +28,8 @@ public final class PublisherPull extends SourcePull {
     }
 
     /**
-     * Describes a source that subscribes to the publisher once per run. Its buffer is not filled by a separate task, and the publisher may
-     * emit on the requesting thread.
+     * Describes a source that subscribes to the publisher once per run. The source's buffer is not filled by a separate task, and the
+     * publisher may emit on the requesting thread.
      */
     public static Stage of(Flow.Publisher<?> publisher) {
         return StageDescription.source(

@@ -13,7 +13,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Emits the elements of a resource that each run opens and always closes. */
+/** Emits the elements of a resource. Each run opens the resource and always closes it. */
 public final class ResourcePull extends Pull {
 
     private final TaskCallable<?, ?> open;

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives elements from a publisher and holds them for a pipeline.
  *
- * <p>Only the reading thread calls the subscription (Reactive Streams 2.7): it requests as many elements as the lane holds, replenishes the
- * demand when half of them have been taken, and cancels when it closes. The one exception is a subscription that arrives after the inbox is
- * closed, which is cancelled on the publisher thread that delivers it.
+ * <p>Only the reading thread calls the subscription (Reactive Streams 2.7). That thread requests as many elements as the lane can hold, and
+ * replenishes the demand when half of them have been taken. It cancels the subscription when the inbox is closed. The one exception is a
+ * subscription that arrives after the inbox is closed. Such a subscription is cancelled on the publisher thread that delivers it.
  */
 public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
@@ -118,7 +118,8 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** Returns the next element or {@link Signal#END}, waiting if necessary. Throws the publisher's failure after the last element. */
     Object take(Segment segment) throws Exception {
         while (true) {
-            // Request more only now that the previous element has been passed on, because a synchronous publisher may block in request().
+            // Request more elements only after the previous element has been passed on, because a synchronous publisher may block in
+            // request().
             if (needsDemand() && !lane.hasEnded()) {
                 request();
             }

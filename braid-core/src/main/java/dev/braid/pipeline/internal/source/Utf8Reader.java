@@ -10,9 +10,9 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Decodes UTF-8, and throws only after it has returned all text before the invalid bytes. An {@code InputStreamReader} loses the valid text
- * in its buffer, and with it the line number. This reader must be wrapped in a {@code BufferedReader}, whose reads are always large enough
- * for a surrogate pair.
+ * Decodes UTF-8. If the input is malformed, this reader returns all the text that precedes the invalid bytes, and only then throws. An
+ * {@code InputStreamReader} would lose the valid text in its buffer, so the line number of the error would be unknown. This reader must be
+ * wrapped in a {@code BufferedReader}, whose reads are always large enough for a surrogate pair.
  */
 final class Utf8Reader extends Reader {
 

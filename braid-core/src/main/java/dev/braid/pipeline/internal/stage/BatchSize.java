@@ -22,7 +22,7 @@ public record BatchSize(String method, long maxWeight, int maxCount, @Nullable T
         return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "the batch size"), ANY_COUNT, null);
     }
 
-    /** Returns a batch size that is limited to both {@code maxWeight} and {@code maxCount} elements. */
+    /** Returns a batch size that limits the total weight to {@code maxWeight} and the number of elements to {@code maxCount}. */
     public static BatchSize ofWeight(long maxWeight, int maxCount, TaskFunction<?, Long, ?> weight) {
         if (maxWeight < 1) {
             throw new IllegalArgumentException("Pipeline.batchByWeight(" + maxWeight + ", …): the maximum weight must be at least 1");
@@ -34,7 +34,7 @@ public record BatchSize(String method, long maxWeight, int maxCount, @Nullable T
         return new BatchSize("batchByWeight", maxWeight, maxCount, UserFunctions.untyped(weight));
     }
 
-    /** Returns the weight of an element, which must not be negative. */
+    /** Returns the weight of an element. The weight must not be negative. */
     long weigh(Object element) throws Exception {
         if (weight == null) {
             return 1;

@@ -14,7 +14,7 @@ public final class BranchingStages {
 
     private BranchingStages() {}
 
-    /** Returns the pipeline that {@code graph} builds from branches that each receive every element. */
+    /** Returns the pipeline that {@code graph} builds from the branches. Each branch receives every element. */
     public static Stage broadcast(Stage input, int branches, Function<List<BranchStage>, Stage> graph) {
         ArgumentChecks.atLeastOne(branches, "broadcast", "the number of branches");
         return splitAndJoin("broadcast", new SplitterStage("broadcast", input, true), branches, RoutingBranches.toAll(), graph);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of a {@code distinct} or {@code distinctWithin} stage in one run: the keys that it has seen, and the results that it kept. */
 final class DistinctKeys {
 
-    /** Computes an element's key, or is null if each element is its own key. */
+    /** The function that computes an element's key, or null if each element is its own key. */
     private final @Nullable TaskFunction<Object, Object, Exception> keyFunction;
 
     /** Remembers a key, and returns whether it is new. */
@@ -43,7 +43,7 @@ final class DistinctKeys {
         return new DistinctKeys(key, new HashSet<Object>()::add, kept, null);
     }
 
-    /** Returns an instance that remembers only the keys of the most recent {@code last} elements. */
+    /** Returns an instance that remembers only the keys of recent elements. {@code last} is the number of elements to remember. */
     static DistinctKeys recent(int last, @Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
         Map<Object, List<Object>> entriesByKey = new HashMap<>();
         var keys = new RecentKeys(last, forgotten -> {
@@ -55,7 +55,7 @@ final class DistinctKeys {
         return new DistinctKeys(key, keys::add, kept, entriesByKey);
     }
 
-    /** Returns whether the element has a new key, in which case the stage keeps it. */
+    /** Returns whether the element has a new key. If so, the stage keeps the element. */
     boolean add(Object element) throws Exception {
         Object value = Ownership.valueOf(element);
         Object key = keyFunction == null ? value : UserFunctions.requireKey(keyFunction.apply(value));

@@ -24,7 +24,10 @@ final class ExpansionTracker {
         return Ownership.lend(element);
     }
 
-    /** Converts an object that the function has emitted to a pipeline element, which is tracked if the object is the tracked input. */
+    /**
+     * Converts an object that the function has emitted to a pipeline element. If the object is the tracked input, the element is tracked
+     * too.
+     */
     Object toElement(Object emitted) {
         if (input == null) {
             return emitted;
@@ -39,7 +42,7 @@ final class ExpansionTracker {
         return emitted;
     }
 
-    /** Called when the function emits no more elements for its input. */
+    /** Called when the function has finished emitting elements for the current input. */
     void end() {
         if (input != null) {
             Ownership.release(input);

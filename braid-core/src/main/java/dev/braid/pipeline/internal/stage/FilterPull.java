@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes some elements and drops the others: {@code filter}, {@code drop}, {@code dropWhile}, {@code distinct} and {@code distinctWithin}.
- * An element dropped by a user's predicate counts as received by user code. Other dropped elements are discarded.
+ * Emits some elements and drops the others. This class implements {@code filter}, {@code drop}, {@code dropWhile}, {@code distinct} and
+ * {@code distinctWithin}. An element dropped by a user's predicate counts as received by user code. Other dropped elements are discarded.
  */
 public final class FilterPull extends FusedPull {
 
@@ -44,14 +44,14 @@ public final class FilterPull extends FusedPull {
         return (upstream, handling) -> new FilterPull(upstream, testFactory.get(), new ElementFailures(name, upstream, handling));
     }
 
-    /** Passes the elements that {@code predicate} accepts. */
+    /** Emits the elements that {@code predicate} accepts. */
     public static Stage filter(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         Test test = element -> UserFunctions.test(untyped, Ownership.lendForInspection(element), "filter");
         return new FusedStage("filter", input, factory("filter", () -> test));
     }
 
-    /** Passes all but the first {@code count} elements. */
+    /** Emits all but the first {@code count} elements. */
     public static Stage drop(Stage input, long count) {
         if (count < 0) {
             throw new IllegalArgumentException("Pipeline.drop(" + count + "): the number of elements must be at least 0");
@@ -71,7 +71,7 @@ public final class FilterPull extends FusedPull {
         }));
     }
 
-    /** Drops elements until {@code predicate} first returns false, and passes on all elements from then on. */
+    /** Drops elements until {@code predicate} first returns false, and emits all elements from then on. */
     public static Stage dropWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         return new FusedStage("dropWhile", input, factory("dropWhile", () -> new Test() {
@@ -87,7 +87,7 @@ public final class FilterPull extends FusedPull {
     }
 
     /**
-     * Passes the elements whose key has not occurred before. Keeps all keys in memory.
+     * Emits the elements whose key has not occurred before. Keeps all keys in memory.
      *
      * @param key null if each element is its own key
      */
@@ -95,7 +95,10 @@ public final class FilterPull extends FusedPull {
         return distinct("distinct", "distinct", input, kept -> DistinctKeys.all(key, kept));
     }
 
-    /** Like {@link #distinct}, but compares each key only with the {@code last} keys before it, and forgets the older ones. */
+    /**
+     * Like {@link #distinct}, but compares each key only with the most recent keys, and forgets older keys. {@code last} is the number of
+     * preceding elements to consider.
+     */
     public static Stage distinctWithin(Stage input, int last, @Nullable TaskFunction<?, ?, ?> key) {
         ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
         return distinct("distinctWithin", "distinct within " + last, input, kept -> DistinctKeys.recent(last, key, kept));

@@ -16,8 +16,8 @@ import dev.braid.pipeline.internal.graph.StageFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces each element with the elements of the pipeline that a function returns for it, one pipeline at a time. If that pipeline fails,
- * the element fails.
+ * Maps each element to an inner pipeline and emits that pipeline's elements. Inner pipelines run one at a time. If an inner pipeline fails,
+ * the outer element fails.
  */
 public final class FlatMapPull extends FusedPull {
 

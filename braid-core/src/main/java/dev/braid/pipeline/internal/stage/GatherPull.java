@@ -104,7 +104,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
         return isClosed;
     }
 
-    /** Runs the gatherer's finisher, because the gatherer may have tasks of its own. The finisher sees a rejecting downstream. */
+    /** Runs the gatherer's finisher, because the gatherer may have tasks of its own. Any elements that the finisher pushes are rejected. */
     @Override
     public void close(PipelineCloser closing) {
         isClosed = true;

@@ -11,8 +11,8 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
 /**
- * Fails if its reader waits too long for an element. The task that reads the input may still be blocked at that point; it is cancelled when
- * the run terminates.
+ * Fails if its reader waits too long for an element. The task that reads the input may still be blocked at that point. That task is
+ * cancelled when the run terminates.
  *
  * <p>In a branch or a group, elements also stop coming while the splitter is blocked on a slow sibling. That is backpressure and says
  * nothing about the source, so the idle time is measured from the end of such a wait.

@@ -31,8 +31,8 @@ final class JoinPull extends Pull {
      * @param splitter the splitter to which the branches belong
      * @param edges a description of each branch for messages, identifying the two stages it connects
      * @param factory opens the branches
-     * @param joined the last stage of the pipeline that joins them
-     * @param areAllRead whether that pipeline reads all branches; otherwise functions read some during the run
+     * @param joined the last stage of the pipeline that joins the branches
+     * @param areAllRead whether that pipeline reads all branches; if false, user functions read some branches during the run
      */
     static Stage of(SplitterStage splitter, List<String> edges, BranchesFactory factory, Stage joined, boolean areAllRead) {
         StageDescription.Opener opener = (opening, capacity) -> {

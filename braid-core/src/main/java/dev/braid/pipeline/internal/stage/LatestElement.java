@@ -8,16 +8,16 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the latest element of a stream until it is {@linkplain #flush flushed} or replaced, for {@code sample} and {@code debounce}.
- * Not thread-safe.
+ * Holds a stream's latest element until that element is {@linkplain #flush flushed} or replaced. Used by {@code sample} and
+ * {@code debounce}. Not thread-safe.
  *
- * <p>Failed elements are never dropped, and do not replace the held element. To preserve the order, they wait behind it, and become ready
- * when it is flushed or replaced. If too many are waiting, the oldest overtakes the held element, because blocking the source would make
- * that element stale.
+ * <p>Failed elements are never dropped, and do not replace the held element. To preserve the order, they queue behind the held element, and
+ * become ready when that element is flushed or replaced. If too many are waiting, the oldest overtakes the held element, because blocking
+ * the source would make the held element stale.
  */
 final class LatestElement {
 
-    /** The failed and flushed elements that may be passed on. */
+    /** The failed elements and flushed elements that are ready to be emitted. */
     private final Queue<Object> ready = new ArrayDeque<>();
 
     private @Nullable Object held;
@@ -60,7 +60,7 @@ final class LatestElement {
         }
     }
 
-    /** Takes the next element or failed element that is ready, or returns null. */
+    /** Takes the next ready element, whether regular or failed. Returns null if none is ready. */
     @Nullable Object poll() {
         return ready.poll();
     }
@@ -73,7 +73,7 @@ final class LatestElement {
         return ready.size();
     }
 
-    /** Releases all elements. Called when no more are added. */
+    /** Releases all elements. Called once no more elements will be added. */
     void close(PipelineCloser closing) {
         flush();
         while (!ready.isEmpty()) {

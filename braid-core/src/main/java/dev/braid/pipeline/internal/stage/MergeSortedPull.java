@@ -16,8 +16,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads from an input only after its head has
- * been emitted.
+ * Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads from an input only after that input's
+ * head has been emitted.
  */
 public final class MergeSortedPull extends Pull {
 

@@ -6,7 +6,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
 import java.util.List;
 
-/** A stage that messages and printed graphs show under another name. */
+/** A stage that appears under a different name in messages and printed graphs. */
 public record NamedStage(Stage stage, String name) implements Stage {
 
     @Override

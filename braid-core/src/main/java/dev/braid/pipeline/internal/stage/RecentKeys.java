@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/** Remembers the keys of a fixed number of the most recent elements. */
+/** Remembers the keys of the last {@code maxElements} elements. */
 final class RecentKeys {
 
     private final int maxElements;

@@ -36,7 +36,7 @@ final class RoutingBranches implements Branches {
     private final Truncation truncation;
     private @Nullable Pull input;
 
-    /** Whether all branches that receive failed elements handle them. */
+    /** Whether failed elements are handled by every branch that receives them. */
     private boolean handled = true;
 
     /** The failure handling to use if {@link #handled} is true. */
@@ -92,7 +92,10 @@ final class RoutingBranches implements Branches {
         }));
     }
 
-    /** Routes an element to the first branch if it has failed or {@code predicate} accepts it, and otherwise to the second branch. */
+    /**
+     * Routes failed elements to the first branch, along with the elements that {@code predicate} accepts. All other elements go to the
+     * second branch.
+     */
     static JoinPull.BranchesFactory byPredicate(TaskFunction<Object, Object, Exception> predicate) {
         return (opening, edges) -> new RoutingBranches(opening, "partition", edges, new Routing(1, (element, failures, lanes) -> {
             Object routed = element;
@@ -115,7 +118,7 @@ final class RoutingBranches implements Branches {
      */
     private record Routing(int failureRecipients, Router router) {}
 
-    /** Puts an element into the lanes of its branches. */
+    /** Puts an element into the lane of each branch that should receive it. */
     @FunctionalInterface
     private interface Router {
 

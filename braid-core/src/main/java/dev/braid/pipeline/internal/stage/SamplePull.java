@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Returns the latest element of each fixed interval, and always the final element. */
+/** Emits the latest element of each fixed interval. The final element of the input is always emitted. */
 public final class SamplePull extends Pull {
 
     private final Pull input;
@@ -101,7 +101,7 @@ public final class SamplePull extends Pull {
         }
     }
 
-    /** Takes the next element or failed element that is due, or returns null. */
+    /** Takes the next element that is due, whether regular or failed. Returns null if none is due. */
     private synchronized @Nullable Object poll(long now, boolean inputEnded) {
         if (!isElementReady && (inputEnded || now - intervalEnd >= 0)) {
             isElementReady = latest.flush();

@@ -12,9 +12,9 @@ import dev.braid.internal.remote.RemoteRun;
 import dev.braid.internal.stream.SourceLimit;
 
 /**
- * The function of a parallel stage, which runs locally or remotely.
+ * The function of a parallel stage. The function runs either locally or remotely.
  *
- * @param policy the policy of the stage, for its description
+ * @param policy the stage's policy, which is used to describe the stage
  */
 public record StageFunction(FanOut policy, Preparation preparation) {
 
@@ -27,7 +27,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
     /**
      * The function, prepared for one run of the pipeline.
      *
-     * @param plan the options under which this machine runs it
+     * @param plan the options under which this machine runs the function
      * @param limit limits how many elements are taken from upstream
      * @param closing called when the stage is closed
      */

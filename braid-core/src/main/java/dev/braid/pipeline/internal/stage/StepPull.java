@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stage that handles each element individually, in one step. {@link Steps} defines the stages built on it.
  *
- * <p>{@link MapPull} and {@link FilterPull} could be steps too, but have classes of their own: most pipelines spend their time there, and
- * the JIT inlines a function only if few others are called from the same call site.
+ * <p>{@link MapPull} and {@link FilterPull} could be steps too, but have classes of their own. Most pipelines spend their time in those two
+ * stages, and the JIT inlines a function only if few other functions are called from the same call site.
  */
 final class StepPull extends FusedPull {
 

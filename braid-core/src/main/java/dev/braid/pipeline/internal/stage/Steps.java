@@ -19,7 +19,7 @@ import java.util.Objects;
 /** Factory methods for the stages that consist of a single {@linkplain StepPull step}. */
 public final class Steps {
 
-    /** A callback that receives a dropped element, which is the input of the stage that failed, together with its exception. */
+    /** A callback that receives a dropped element and its exception. The element is the input of the stage that failed. */
     @FunctionalInterface
     public interface DropListener {
         void accept(Object element, Throwable failure) throws Exception;
@@ -27,7 +27,7 @@ public final class Steps {
 
     private Steps() {}
 
-    /** Calls a consumer with each element before passing it on. */
+    /** Calls a consumer with each element, and then emits the element. */
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
         return forElements("peek", input, element -> {
@@ -48,7 +48,7 @@ public final class Steps {
         });
     }
 
-    /** Replaces each failed element with the result of applying a function to its failure. */
+    /** Applies a function to the exception of each failed element, and emits the result in place of that element. */
     public static Stage recover(Stage input, TaskFunction<Object, Object, Exception> function) {
         return forFailures("recover", input, failed -> {
             Object fallback = UserFunctions.requireElement(function.apply(failed.failure()), "recover");

@@ -7,7 +7,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 
-/** Ends after a given number of elements, without pulling another one. */
+/** Ends the stream after a given number of elements, without pulling an extra element. */
 public final class TakePull extends FusedPull {
 
     private long remaining;

@@ -11,7 +11,7 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
-/** Collects elements into lists. A list is complete when it is full, or when a given time has passed since its first element. */
+/** Collects elements into lists. A list is complete when it is full, or when a given time has passed since its first element was added. */
 public final class TimedBatchPull extends PrefetchingPull {
 
     private final long maxNanos;

@@ -73,7 +73,7 @@ public final class ZipPull extends Pull {
         return emit(toElement(first, second, result));
     }
 
-    /** Returns the element for the function's result. Any input that the function did not return counts as received by user code. */
+    /** Converts the function's result to a pipeline element. Any input that the function did not return counts as received by user code. */
     private static Object toElement(Object first, Object second, Object result) {
         if (first instanceof TrackedElement one && second instanceof TrackedElement other && one.results().equals(other.results())
                 && (one.isPassedOnAs(result) || other.isPassedOnAs(result))) { // two branches carry the same result
