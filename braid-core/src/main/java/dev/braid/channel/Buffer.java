@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A FIFO buffer for elements that have been sent but not yet received.
  *
- * <p>One sender and one receiver may use it at the same time, each holding its own side's lock (see {@link Exchange}). They share nothing
- * but the slots, in which null means free. (Giacomoni, Moseley, Vachharajani: FastForward for efficient pipeline parallelism, PPoPP 2008.)
+ * <p>One sender and one receiver may use the buffer at the same time, each holding its own side's lock (see {@link Exchange}). The two
+ * threads share only the slots. A null slot is free. (Giacomoni, Moseley, Vachharajani: FastForward for efficient pipeline parallelism,
+ * PPoPP 2008.)
  */
 abstract class Buffer {
 

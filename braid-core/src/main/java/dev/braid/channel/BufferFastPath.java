@@ -62,7 +62,7 @@ final class BufferFastPath implements FastPath {
         senders.lock();
         try {
             if (exchange.isClosed() || !senders.isEmpty()) {
-                // The caller rechecks under both locks, so that a closed channel does not appear drained while a final send is in progress.
+                // The caller rechecks under both locks. Otherwise, a closed channel could appear drained while a final send is in progress.
                 // Exchange.close also prevents this by taking both locks, so no test fails if only one of the two safeguards is removed.
                 return null;
             }

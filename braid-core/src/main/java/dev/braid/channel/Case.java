@@ -5,10 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One alternative of a {@link Select}: a send, a receive, a timeout or a default, together with the function to call if it is selected.
- * Cases are immutable and can be used in any number of selects.
+ * One alternative of a {@link Select}: a send, a receive, a timeout or a default, together with the function to call if the case is
+ * selected. Cases are immutable and can be used in any number of selects.
  *
- * <p>The function runs on the selecting thread after its case has been selected, so the element has been sent or received even if the
+ * <p>The function runs on the selecting thread after the case has been selected, so the element has been sent or received even if the
  * function throws. The variants without a result have separate names, such as {@code receiveRun} for {@code receive}, because overloads
  * would be ambiguous for method references.
  *
@@ -74,7 +74,7 @@ public sealed interface Case<R extends @Nullable Object, X extends Exception> pe
 
     /**
      * Returns a timeout case, which is selected if no other case is selected within {@code timeout}. The timeout starts each time the
-     * select is called. If it is zero or negative, the select does not block.
+     * select is called. If the timeout is zero or negative, the select does not block.
      */
     static <R extends @Nullable Object, X extends Exception> Case<R, X> after(
             Duration timeout, CaseCallable<? extends R, ? extends X> function) {

@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * }</pre>
  *
- * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed. Do not close it from a
- * receiving task that fails: the failure cancels the other tasks anyway, and a sender's {@link ChannelClosedException} might be recorded
- * first and thrown in its place.
+ * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed. A receiving task that
+ * fails should not close the channel, because the failure cancels the other tasks anyway. If the task did close the channel, a sender's
+ * {@link ChannelClosedException} might be recorded first and thrown instead of the original failure.
  *
  * @param <T> the type of the elements, which are never null
  */
@@ -71,7 +71,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
 
     /**
      * Returns a channel with a bounded buffer, which is allocated up front. A send blocks only while the buffer holds {@code capacity}
-     * elements. This is faster than a {@linkplain #rendezvous() rendezvous} because it wakes threads less often.
+     * elements. A buffered channel is faster than a {@linkplain #rendezvous() rendezvous} because threads are woken less often.
      *
      * @throws IllegalArgumentException if {@code capacity} is less than 1 or greater than 2<sup>30</sup>
      */
@@ -123,12 +123,12 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      * }
      * }</pre>
      *
-     * <p>Use one sender per task. If a sender is closed while another thread is blocked in its {@code send} method, that send continues as
-     * long as the channel is open.
+     * <p>Use one sender per task. If a sender is closed while another thread is blocked in that sender's {@code send} method, the send
+     * continues as long as the channel is open.
      *
      * <p>Each task must run exactly once. A fork that is cancelled or rejected before it starts never closes its sender, so receivers
-     * outside the scope would wait forever, and a retry would find its sender closed. In these cases, close the channel after the call
-     * instead: {@code try (pages) { CRAWL.forEach(sites, site -> crawl(site, pages)); }}.
+     * outside the scope would wait forever. A retried task would find its sender already closed. In these cases, close the channel after
+     * the call instead: {@code try (pages) { CRAWL.forEach(sites, site -> crawl(site, pages)); }}.
      *
      * @throws ChannelClosedException if the channel is closed
      */
@@ -156,7 +156,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
         return new WriteOnly<>(this);
     }
 
-    /** Returns the number of buffered elements, excluding any that blocked senders are waiting to send. Does not block. */
+    /** Returns the number of buffered elements. Elements held by blocked senders are not counted. Does not block. */
     public int size() {
         return exchange.size();
     }

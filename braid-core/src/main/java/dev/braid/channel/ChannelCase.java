@@ -4,7 +4,7 @@ import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A send or receive as a case of a {@link Select}.
+ * A {@link Select} case that sends or receives an element.
  *
  * <p>The outcome of a receive is an element, or {@link Exchange#DRAINED} if the channel is drained. The outcome of a send is
  * {@link Exchange#DRAINED} if the channel is closed, and any other object if the element was sent.
@@ -28,7 +28,7 @@ sealed interface ChannelCase<R extends @Nullable Object, X extends Exception> ex
     /** Queues the entry. Called under the exchange's locks. */
     void enqueue(WaitEntry entry);
 
-    /** Removes the entry from the queue. Takes the exchange's locks itself. */
+    /** Removes the entry from the queue. This method acquires the exchange's locks. */
     void removeFromQueue(WaitEntry entry);
 
     /** Calls the user's function for the given outcome. */

@@ -4,9 +4,9 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown on an attempt to send to a closed channel or to receive from a drained one. Its {@linkplain #getCause() cause} is the exception
- * that the channel was {@linkplain Sender#close(Throwable) closed with}, if any. If the caller's context is cancelled, the operation throws
- * the context's cancellation exception instead.
+ * Thrown on an attempt to send to a closed channel or to receive from a drained one. The {@linkplain #getCause() cause} is the exception
+ * that was passed to {@link Sender#close(Throwable)}, if any. If the caller's context is cancelled, the operation throws the context's
+ * cancellation exception instead.
  */
 public final class ChannelClosedException extends RuntimeException {
 
@@ -21,7 +21,7 @@ public final class ChannelClosedException extends RuntimeException {
         try {
             return cause.toString();
         } catch (Throwable t) {
-            return cause.getClass().getName(); // a failing toString must not replace this exception and hide the cause
+            return cause.getClass().getName(); // an exception from toString must not replace this exception and hide the cause
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * first. Keeping the queue and the lock in one object lets those threads touch a single cache line, whereas an
  * {@link dev.braid.internal.host.IntrusiveList} would be a separate object.
  *
- * <p>The queue changes only while both of the channel's locks are held, so either lock is enough to check that it is empty.
+ * <p>The queue changes only while both of the channel's locks are held, so either lock is enough to check whether the queue is empty.
  */
 final class ChannelWaitQueue extends SpinLock {
 

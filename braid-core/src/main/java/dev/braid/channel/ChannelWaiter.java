@@ -8,14 +8,17 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that waits in one queue, or, for a select, in several. The first thread to claim it decides its outcome. */
+/**
+ * A thread that waits in one queue, or in several queues during a select. The first thread to claim this waiter determines the outcome of
+ * the wait.
+ */
 class ChannelWaiter {
 
     // The waiting thread changes the state from AWAKE to PARKED, and then to GAVE_UP if it abandons the wait. A thread on the other side
     // claims the waiter by changing AWAKE or PARKED to the index of a case. A single CAS decides the race between claiming and abandoning.
     // If the claim wins, the element is received exactly once. Otherwise, the element still belongs to the channel or the sender.
 
-    /** The thread has not parked yet, and checks the state before it does. */
+    /** The thread has not parked yet, and will check the state before parking. */
     private static final int AWAKE = -1;
 
     /** The thread is parked or about to park, so the thread that claims it must wake it. */
@@ -89,8 +92,8 @@ class ChannelWaiter {
      *
      * @param nanos the maximum time to wait; {@link Exchange#FOREVER} for no timeout
      * @param start the {@linkplain Exchange#startTime start} of the wait
-     * @return whether it was claimed; if not, it never will be, and {@link #throwIfStopped} distinguishes an interrupt or cancellation from
-     *     a timeout
+     * @return whether this waiter was claimed. If not, the waiter can no longer be claimed, and {@link #throwIfStopped} distinguishes an
+     *     interrupt or cancellation from a timeout
      */
     boolean await(Object blocker, long nanos, long start) {
         if (!STATE.compareAndSet(this, AWAKE, PARKED)) {

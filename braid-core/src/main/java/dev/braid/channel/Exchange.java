@@ -8,43 +8,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The core of a {@link Channel}: passes elements from senders to receivers. It has a buffer, a lock for each side, and a queue of waiting
- * threads for each side. A bounded buffer is a ring. A thread that must wait takes both locks, and on an unbuffered channel two running
- * threads can meet before taking a lock.
+ * threads for each side. A bounded buffer is a ring. A thread takes both locks before it blocks. On an unbuffered channel, two running
+ * threads can hand over an element without taking a lock.
  *
  * <p>The two locks follow Michael and Scott (Simple, fast, and practical non-blocking and blocking concurrent queue algorithms, PODC 1996).
- * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in a fixed order. That makes
- * {@code otherwise} exact, and avoids the second CAS that two selects would need to claim each other.
+ * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in a fixed order. As a result,
+ * {@code otherwise} is selected only if no other case is ready. Locking also avoids the second CAS that two selects would need to claim
+ * each other.
  *
  * <p>Kotlin and Jox use a segment queue instead (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv
- * 2211.04986). It was designed for coroutines, which switch in under 100 ns. Parking and unparking a virtual thread takes 200 to 300 ns, or
- * more if it moves to another CPU, so thread switches and cache-line transfers dominate the cost, not locks. Spinning helps before a thread
- * queues, but not afterward. A segment queue would pay off if virtual threads could stay on their carrier, or if many senders contended for
- * one channel.
+ * 2211.04986). That queue was designed for coroutines, which switch in under 100 ns. Parking and unparking a virtual thread takes 200 to
+ * 300 ns, or more if the thread moves to another CPU. The cost is therefore dominated by thread switches and cache-line transfers rather
+ * than by locks. Spinning helps before a thread queues, but not afterward. A segment queue would pay off if virtual threads could stay on
+ * their carrier, or if many senders contended for one channel.
  */
 final class Exchange {
 
     // A send or receive goes through up to three steps:
     //
     // 1. The fast path, which may spin for a while. With a buffer (BufferFastPath), a sender takes only the senders' lock and a receiver
-    //    only the receivers' lock, so both can work at the same time. This holds only while the channel is open and no thread waits on the
-    //    other side. `closed` and both queues change only under both locks, so one lock is enough to check that. A thread that is about to
-    //    wait checks again under both locks, so it cannot miss an element or a free slot. Without a buffer (RendezvousSlot), threads that
-    //    run at the same time hand over without a lock.
+    //    only the receivers' lock, so both can work at the same time. This path requires that the channel is open and that no thread is
+    //    waiting on the other side. One lock is enough to check these conditions, because `closed` and the queues change only under both
+    //    locks. A thread that is about to wait checks again under both locks, so it cannot miss an element or a free slot. Without a buffer
+    //    (RendezvousSlot), two running threads hand over an element without a lock.
     //
-    // 2. Under both locks. A thread that waits on the other side is claimed by one CAS on its state (ChannelWaiter), because it may wait in
-    //    other queues too, or be abandoning its wait. A claimed receiver gets the element directly; the element of a claimed sender goes
-    //    into the slot that this receive has freed. So waiting threads are served in FIFO order, and have nothing left to do when they wake
-    //    up. They are woken after the locks are released.
+    // 2. The slow path, under both locks. A thread that is waiting on the other side is claimed by one CAS on its state (ChannelWaiter).
+    //    The CAS is needed because that thread may also be in other queues, or may be abandoning its wait. A claimed receiver gets the
+    //    element directly. A claimed sender's element goes into the slot that the current receive has freed. Waiting threads are therefore
+    //    served in FIFO order, and have nothing left to do when they wake up. They are woken after the locks are released.
     //
-    // 3. Waiting: queued and parked, until claimed, interrupted, timed out, or cancelled by the caller's context (Cancellation).
+    // 3. Waiting. The thread queues and parks until a claim, an interrupt, a timeout or the cancellation of its context (Cancellation).
     //
-    // While a thread waits to send, the buffer is full; while a thread waits to receive, it is empty. (A select that was claimed through
-    // another channel may still be in the queue. It does not count: it cannot be claimed again.)
+    // While a thread waits to send, the buffer is full; while a thread waits to receive, the buffer is empty. (A select that was claimed
+    // through another channel may still be in the queue. Such a select cannot be claimed again, so it does not count as waiting.)
 
-    /** The {@code nanos} of a wait without a timeout. */
+    /** The {@code nanos} value that means no timeout. */
     static final long FOREVER = Long.MAX_VALUE;
 
-    /** Waits shorter than this do not spin, because spinning could use up a large part of the timeout. */
+    /** A thread does not spin if its timeout is shorter than this, because spinning could use up a large part of the timeout. */
     static final long MIN_NANOS_TO_SPIN = 100_000;
 
     /** Returned instead of an element if none is currently available. */
@@ -84,7 +85,7 @@ final class Exchange {
     /** The cause passed to the first close, if any. Written before {@link #closed}. */
     private @Nullable Throwable cause;
 
-    /** Set once, by the first close, under both locks; never cleared. */
+    /** Set under both locks when the channel is first closed. Never cleared. */
     private volatile boolean closed;
 
     /** The claimed thread to wake after the locks are released. Used only while both spin locks are held. */
@@ -337,8 +338,8 @@ final class Exchange {
     }
 
     /**
-     * Claims a waiting thread, which will then find the channel closed. If the thread must be woken, prepends its entry to the
-     * {@code toWake} list, so that closing allocates nothing. Returns the new head of the list.
+     * Claims a waiting thread, which will then find the channel closed. If the thread must be woken, this method prepends the thread's
+     * entry to the {@code toWake} list. Reusing the entry avoids allocating memory during a close. Returns the new head of the list.
      */
     private static @Nullable WaitEntry claimForClose(WaitEntry entry, @Nullable WaitEntry toWake) {
         entry.element = DRAINED;

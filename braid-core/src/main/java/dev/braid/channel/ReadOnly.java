@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** A view of a channel that can only receive. */
+/** A receive-only view of a channel. */
 record ReadOnly<T>(Channel<T> channel) implements Receiver<T> {
 
     @Override

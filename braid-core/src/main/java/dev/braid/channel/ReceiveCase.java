@@ -4,7 +4,7 @@ import dev.braid.internal.host.Spinner;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A receive as a case of a {@link Select}. */
+/** A {@link Select} case that receives an element. */
 record ReceiveCase<T, R extends @Nullable Object, X extends Exception>(
         Channel<T> channel,
         ElementFunction<? super T, ? extends R, ? extends X> function,

@@ -18,7 +18,7 @@ public sealed interface Receiver<T> extends Iterable<T> permits Channel, ReadOnl
     /**
      * Receives the next element, blocking until one is available.
      *
-     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
+     * @throws ChannelClosedException if the channel is drained; the exception carries the cause that was passed to {@code close}, if any
      * @throws InterruptedException if the thread is interrupted before or while waiting; no element is received
      */
     T receive() throws InterruptedException;
@@ -34,7 +34,7 @@ public sealed interface Receiver<T> extends Iterable<T> permits Channel, ReadOnl
     /**
      * Receives the next element if one is available immediately, and otherwise returns an empty optional. Does not block.
      *
-     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
+     * @throws ChannelClosedException if the channel is drained; the exception carries the cause that was passed to {@code close}, if any
      */
     Optional<T> tryReceive();
 
@@ -42,7 +42,7 @@ public sealed interface Receiver<T> extends Iterable<T> permits Channel, ReadOnl
      * Receives the next element, blocking for up to {@code timeout}. Returns an empty optional if the timeout elapses first.
      *
      * @param timeout the maximum time to wait; if zero or negative, this method does not wait
-     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
+     * @throws ChannelClosedException if the channel is drained; the exception carries the cause that was passed to {@code close}, if any
      * @throws InterruptedException if the thread is interrupted before or while waiting; no element is received
      */
     Optional<T> tryReceive(Duration timeout) throws InterruptedException;
@@ -60,7 +60,8 @@ public sealed interface Receiver<T> extends Iterable<T> permits Channel, ReadOnl
      * Returns an iterator that receives elements until the channel is drained.
      *
      * <p>{@code hasNext} blocks until an element is available and removes it from the channel, so no other receiver can get the element
-     * that {@code next} will return. It throws a {@link ChannelClosedException} if the channel is drained and was closed with a cause.
+     * that {@code next} will return. {@code hasNext} throws a {@link ChannelClosedException} if the channel is drained and was closed with
+     * a cause.
      *
      * <p>Unlike the other blocking methods, {@code hasNext} responds to an interrupt by throwing a {@link CancellationException} and
      * leaving the interrupt status set. No element is removed in that case.

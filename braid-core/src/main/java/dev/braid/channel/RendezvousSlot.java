@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
     // `party` is changed by CAS. A thread installs its Party before it spins. The party is removed either by that thread, if the spin is
-    // unsuccessful, or by another thread that claims it. So exactly one thread removes a party, and if it is a claiming thread, an element
-    // passes between the two threads.
+    // unsuccessful, or by another thread that claims it. Exactly one thread therefore removes each party. If a claiming thread removes it,
+    // an element passes between the two threads.
     //
     // A sender's party holds its element from the start. A claimed receiver waits for its element, which the claiming thread writes a few
-    // instructions later. Senders and receivers both spin on their own party's element rather than on `party`, because the claiming thread
-    // is about to write `party`, and spinning on that field would steal its cache line.
+    // instructions later. Senders and receivers both spin on their own party's element rather than on `party`. The claiming thread is about
+    // to write `party`, and spinning on that field would steal its cache line.
     //
-    // A party is not in a wait queue. While spinning, it checks whether threads are queued on the other side. It notices a closed channel
-    // or an interrupt only after it stops spinning.
+    // A party is not in a wait queue. While spinning, the party's thread checks whether threads are queued on the other side. The thread
+    // notices a closed channel or an interrupt only after it stops spinning.
 
     private static final VarHandle PARTY;
     private static final VarHandle ELEMENT;
@@ -37,17 +37,20 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         }
     }
 
-    /** Replaces the element of a sender that was claimed. */
+    /** The marker that replaces a sender's element once the sender has been claimed. */
     private static final Object TAKEN = new Object();
 
-    /** The number of initial checks made without pausing, because a pause takes as long as a handoff between two cores. */
+    /**
+     * The number of checks that a spinning thread makes before it starts to pause between checks. The first checks skip the pause because a
+     * pause takes as long as a handoff between two cores.
+     */
     private static final int CHECKS_WITHOUT_PAUSE = 20;
 
     private final Exchange exchange;
     private final ChannelWaitQueue senders;
     private final ChannelWaitQueue receivers;
 
-    /** Limits how often queued threads are overtaken. It is updated without a lock, so the limit is approximate. */
+    /** Limits how often queued threads are overtaken. The count is updated without a lock, so the limit is approximate. */
     private final BargingLimit bargingLimit = new BargingLimit();
 
     /** The thread that spins here, or null if the slot is free. Changed by CAS, as described above. */
@@ -65,8 +68,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         final boolean isSender;
 
         /**
-         * For a sender, this is the element to send until it is replaced by {@link #TAKEN}. For a receiver, it is null until it is set to
-         * the received element. The claiming thread writes this field once, which releases the spinning thread.
+         * For a sender, this field holds the element to send, and later {@link #TAKEN}. For a receiver, it holds null, and later the
+         * received element. The claiming thread writes this field once, and that write releases the spinning thread.
          */
         private @Nullable Object element;
 
@@ -137,7 +140,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return !waiting.isEmpty() && !bargingLimit.tryBarge();
     }
 
-    /** Claims the party in the slot if it is on the given side; null if there is none. */
+    /** Claims and returns the party in the slot. Returns null if the slot holds no party from the given side. */
     private @Nullable Party claimParty(boolean isSender) {
         Party found = party;
         return found == null ? null : claim(found, isSender);
@@ -168,7 +171,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     }
 
     /**
-     * Spins until this thread's party is claimed, the budget is spent, or threads wait in the queue. Returns whether it was claimed.
+     * Spins until this thread's party is claimed, the spin budget is spent, or the {@code waiting} queue becomes non-empty. Returns whether
+     * the party was claimed.
      *
      * @param initialElement the initial value of the party's element; any other value means that the party has been claimed
      */
@@ -187,7 +191,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return true;
     }
 
-    /** Returns the element of a claimed receiver, as soon as the claimer has written it. */
+    /** Waits until the claiming thread has delivered an element to {@code receiver}, and returns that element. */
     private static Object awaitElement(Party receiver) {
         Object element = ELEMENT.getAcquire(receiver);
         for (long spin = 0; element == null; element = ELEMENT.getAcquire(receiver)) {

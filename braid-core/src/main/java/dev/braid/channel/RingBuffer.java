@@ -16,14 +16,14 @@ final class RingBuffer extends Buffer {
      */
     private static final int MIN_CAPACITY_FOR_BATCHING = 8;
 
-    /** The next slot to write, or to read. */
+    /** The position of the next slot to write or read. */
     private static final class Index extends CacheLinePadding {
 
         int value;
 
         /**
-         * The value of this index when a thread last had to wait for a slot. Any thread on this side may write it without a lock, because a
-         * lost update affects only performance.
+         * The value of this index when a thread last had to wait for a slot. Any thread on this side may write this field without a lock,
+         * because a lost update affects only performance.
          */
         private int valueAtWait;
 
@@ -34,8 +34,8 @@ final class RingBuffer extends Buffer {
 
         /**
          * Returns the number of slots that a spinning thread initially waits for. This is normally a batch, so that the slots' cache line
-         * moves between CPUs once per batch rather than once per element. It is 1 if only one slot has been used since the previous wait,
-         * because the other thread may then be waiting for a response.
+         * moves between CPUs once per batch rather than once per element. The number is 1 if only one slot has been used since the previous
+         * wait, because the other thread may then be waiting for a response.
          */
         int slotsToAwait(int length) {
             if (length < MIN_CAPACITY_FOR_BATCHING) {
@@ -47,7 +47,9 @@ final class RingBuffer extends Buffer {
         }
     }
 
-    /** Replaces the slots of a released buffer. Never written: a channel is closed before its buffer is released. */
+    /**
+     * The placeholder array for a released buffer. Nothing is ever stored in it, because a channel is closed before its buffer is released.
+     */
     private static final @Nullable Object[] RELEASED = new Object[1];
 
     private final int capacity;

@@ -13,7 +13,7 @@ final class SegmentedBuffer extends Buffer {
 
     private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(Object[].class);
 
-    /** The next slot to write, or to read. */
+    /** The position of the next slot to write or read. */
     private static final class Cursor extends CacheLinePadding {
 
         Chunk chunk;

@@ -108,7 +108,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
      * @throws X if the function of the selected case throws it
      * @throws ChannelClosedException if the selected case sends to a closed channel, or receives from a drained channel and has no
      *     {@code whenDrained} function
-     * @throws InterruptedException if the thread is interrupted before any case is performed, or if the function throws it
+     * @throws InterruptedException if the thread is interrupted before any case is performed, or if the function throws this exception
      */
     public R select() throws X, InterruptedException {
         if (otherwise == null && Interrupts.interrupted()) {
@@ -186,7 +186,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         return after.function().call();
     }
 
-    /** Releases all locks, then wakes the thread that was claimed, if any: a select claims at most one. */
+    /** Releases all locks, then wakes the claimed thread, if any. A select claims at most one thread. */
     private void unlock() {
         ChannelWaiter toWake = null;
         for (Exchange exchange : exchanges) {

@@ -3,7 +3,7 @@ package dev.braid.channel;
 import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
-/** A send as a case of a {@link Select}. */
+/** A {@link Select} case that sends an element. */
 record SendCase<T, R extends @Nullable Object, X extends Exception>(
         Sender<T> sender, T element, CaseCallable<? extends R, ? extends X> function) implements ChannelCase<R, X> {
 

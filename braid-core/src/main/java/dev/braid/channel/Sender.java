@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * The sending side of a channel. Use it as the parameter type for code that only sends.
  *
- * <p>Elements from one thread are received in the order in which it sent them. Blocked senders are served in FIFO order, except that on an
- * unbuffered channel, new senders may barge ahead of them up to 32 times in a row.
+ * <p>Elements from one thread are received in the order in which they were sent. Blocked senders are served in FIFO order, except that on
+ * an unbuffered channel, new senders may barge ahead of them up to 32 times in a row.
  *
  * @param <T> the type of the elements, which are never null
  */
@@ -22,7 +22,7 @@ public sealed interface Sender<T> extends AutoCloseable permits Channel, Counted
     void send(T element) throws InterruptedException;
 
     /**
-     * Sends {@code element} if it can do so without blocking, and returns whether it was sent.
+     * Sends {@code element} if that is possible without blocking. Returns whether the element was sent.
      *
      * @throws ChannelClosedException if the channel is closed
      * @throws NullPointerException if {@code element} is null
@@ -40,8 +40,8 @@ public sealed interface Sender<T> extends AutoCloseable permits Channel, Counted
     boolean trySend(T element, Duration timeout) throws InterruptedException;
 
     /**
-     * Closes this sender and the channel. A sender from {@link Channel#sender()} closes the channel only if it is the last one open.
-     * Receivers still get all elements that were sent. Does nothing if already closed. Does not block.
+     * Closes this sender and the channel. A sender from {@link Channel#sender()} closes the channel only if no other such sender is still
+     * open. Receivers still get all elements that were sent. Does nothing if already closed. Does not block.
      */
     @Override
     void close();

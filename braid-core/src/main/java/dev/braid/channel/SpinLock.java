@@ -8,8 +8,8 @@ import java.lang.invoke.VarHandle;
 /**
  * A lock for critical sections of a few instructions.
  *
- * <p>The holder never waits for anything except other spin locks, so it is almost always running, and a short spin almost always gets
- * the lock. Threads yield and then park if the holder has lost its CPU, or is itself waiting for the next lock.
+ * <p>The holder never waits for anything except other spin locks, so it is almost always running. A short spin is therefore almost always
+ * enough to acquire the lock. If the holder has been descheduled or is waiting for another lock, contending threads yield and then park.
  */
 class SpinLock extends CacheLinePadding {
 
@@ -25,7 +25,7 @@ class SpinLock extends CacheLinePadding {
 
     private static final int YIELDS = 10;
 
-    /** 1 while held. Set by CAS and cleared by the holder. */
+    /** 1 while the lock is held. Set by CAS and cleared by the holder. */
     private volatile int held;
 
     final void lock() {

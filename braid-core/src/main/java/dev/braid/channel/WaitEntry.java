@@ -2,7 +2,10 @@ package dev.braid.channel;
 
 import org.jspecify.annotations.Nullable;
 
-/** An entry for a {@link ChannelWaiter} in one {@link ChannelWaitQueue}, which keeps the links. A select has an entry for each case. */
+/**
+ * An entry for a {@link ChannelWaiter} in one {@link ChannelWaitQueue}. The queue maintains the links between entries. A select has one
+ * entry for each case.
+ */
 final class WaitEntry {
 
     final ChannelWaiter waiter;

@@ -10,10 +10,10 @@
  * its elements have been received.
  *
  * <p><b>Interruption and cancellation.</b> If a thread is interrupted on entry to a blocking method or while waiting in it, the method
- * throws {@link java.lang.InterruptedException} without sending or receiving an element. Likewise, if the caller's {@code Context} is
- * cancelled without an interrupt while the method is waiting, as happens in the block of a {@code Scope}, it throws a
- * {@code CancelledException} or a {@code DeadlineExceededException}. An operation that does not need to wait succeeds even in a cancelled
- * context, unless its thread is interrupted.
+ * throws {@link java.lang.InterruptedException} without sending or receiving an element. The caller's {@code Context} can also be cancelled
+ * without an interrupt, as happens in the block of a {@code Scope}. In that case, a blocked method throws a {@code CancelledException} or a
+ * {@code DeadlineExceededException}. An operation that does not need to wait succeeds even in a cancelled context, unless its thread is
+ * interrupted.
  *
  * <p><b>Memory consistency.</b> Actions before sending an element happen-before actions after receiving it. Actions before closing a
  * channel happen-before the actions of a thread that has seen it closed.

@@ -24,12 +24,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that the callers and members of a cluster share. With it, each request and response is authenticated with HMAC-SHA256 before
- * anything in it is deserialized, and a replayed request never starts a task again. Messages are <b>not encrypted</b>. Immutable.
+ * The secret that the callers and members of a cluster share. When a secret is configured, each request and response is authenticated with
+ * HMAC-SHA256 before any of its content is deserialized. A replayed request never starts a task again. Messages are <b>not encrypted</b>.
+ * Immutable.
  *
- * <p>A secret has 32 to 4,096 bytes and must be random, because anyone who sees a message can test guesses offline. Use {@link
- * #generateText} or {@code openssl rand -hex 32}. In text, a byte order mark, surrounding whitespace and the style of line endings are
- * ignored.
+ * <p>A secret must be 32 to 4,096 bytes long and must be random, because anyone who sees a message can test guesses offline. Use {@link
+ * #generateText} or {@code openssl rand -hex 32}. If the secret is text, Braid ignores any byte order mark, surrounding whitespace and
+ * differences in line endings.
  */
 public final class ClusterSecret {
 
@@ -50,7 +51,7 @@ public final class ClusterSecret {
     }
 
     /**
-     * Returns the same secret as a file that contains {@code text}.
+     * Creates a secret from {@code text}. This is equivalent to reading a file that contains the same text.
      *
      * @throws IllegalArgumentException if the secret is too short or too long
      */
@@ -59,7 +60,7 @@ public final class ClusterSecret {
     }
 
     /**
-     * Returns the same secret as a file that contains {@code content}, which may be text or binary.
+     * Creates a secret from {@code content}, which may be text or binary. This is equivalent to reading a file with the same content.
      *
      * @throws IllegalArgumentException if the secret is too short or too long
      */
@@ -68,7 +69,7 @@ public final class ClusterSecret {
     }
 
     /**
-     * Like {@link #of(byte[])}, with the secret's origin for error messages.
+     * Like {@link #of(byte[])}, but also records the secret's origin for error messages.
      *
      * @param source a file name, a property name or the like; completes the phrase "the cluster secret in"
      */
@@ -77,7 +78,7 @@ public final class ClusterSecret {
     }
 
     /**
-     * Reads a secret from a file, once. Does not check the file's permissions.
+     * Reads a secret from a file. The file is read only once, and its permissions are not checked.
      *
      * @throws IOException if the file cannot be read, or the secret is too short or too long; the message includes the path
      */
@@ -97,26 +98,29 @@ public final class ClusterSecret {
         }
     }
 
-    /** Returns the text of a new secret, to store in a file or pass to {@link #of(String)}: 256 random bits in hexadecimal. */
+    /**
+     * Generates a new secret and returns it as text: 256 random bits in hexadecimal. Store the text in a file or pass it to
+     * {@link #of(String)}.
+     */
     public static String generateText() {
         byte[] random = new byte[MIN_BYTES];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 
-    /** Returns 32 hexadecimal digits that depend on this secret and {@code purpose}, and from which the secret cannot be computed. */
+    /** Returns 32 hexadecimal digits derived from this secret and {@code purpose}. The secret cannot be recovered from them. */
     public String deriveName(String purpose) {
         return HexFormat.of().formatHex(MessageKey.derive(bytes, "name " + Objects.requireNonNull(purpose, "purpose")), 0, 16);
     }
 
     /**
-     * Authenticates the caller's side of an engine's own messages; tasks do not need this. The member must respond through {@link
-     * #verifying} with the same {@code purpose}. Keep the returned function, because its first request to each member takes an extra round
-     * trip. It is thread-safe and blocks only if {@code send} does.
+     * Returns a function that authenticates an engine's custom messages on the caller. Task messages do not need this method. The member
+     * must respond through {@link #verifying} with the same {@code purpose}. Reuse the returned function, because its first request to each
+     * member takes an extra round trip. The function is thread-safe and blocks only if {@code send} does.
      *
      * @param send sends a request to the named member, and returns the reply
-     * @return a function like {@code send}, whose stage fails with an {@link EngineException} if the member does not have this secret. The
-     *     exception's message is worded to follow the member's name
+     * @return a function like {@code send}. The stage that it returns fails with an {@link EngineException} if the member does not have
+     *     this secret. The exception's message is worded to follow the member's name
      */
     public BiFunction<String, byte[], CompletionStage<byte[]>> signing(
             String purpose, BiFunction<String, byte[], CompletionStage<byte[]>> send) {
@@ -124,9 +128,9 @@ public final class ClusterSecret {
     }
 
     /**
-     * Authenticates the member's side of the messages from {@link #signing}. Create one function for each member, and keep it. The function
-     * passes a request to {@code handler} only if the request was signed for that member, and logs rejected requests at most once a minute.
-     * It is thread-safe and blocks only if {@code handler} does.
+     * Returns a function that a member uses to authenticate messages sent through {@link #signing}. Create one function for each member,
+     * and reuse it. The function passes a request to {@code handler} only if the request was signed for that member, and logs rejected
+     * requests at most once a minute. It is thread-safe and blocks only if {@code handler} does.
      *
      * @param handler must be idempotent, because requests may be repeated. Its responses are signed; its exceptions propagate unsigned
      */

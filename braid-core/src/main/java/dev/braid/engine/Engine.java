@@ -53,7 +53,7 @@ public abstract class Engine {
         }
     });
 
-    /** Creates an engine without a secret. It can use only members that have no secret either. */
+    /** Creates an engine without a secret. The engine can use only members that also have no secret. */
     protected Engine() {
         this(null);
     }
@@ -76,10 +76,10 @@ public abstract class Engine {
 
     /**
      * Sends a request to a member and returns the response from its {@link TaskServer}. This method must not block. The returned stage
-     * fails if the member is unreachable. It may also complete late or never, in which case Braid sends another request.
+     * fails if the member is unreachable. The stage may also complete late or never, in which case Braid sends another request.
      *
      * <p>Fail the stage with an {@link EngineException} to indicate that the member cannot run any tasks. Braid puts the member's name in
-     * front of the exception's message, so word it like "does not have Braid".
+     * front of the exception's message, so use wording such as "does not have Braid".
      */
     protected abstract CompletionStage<byte[]> send(String member, byte[] request);
 
@@ -102,8 +102,8 @@ public abstract class Engine {
     }
 
     /**
-     * Groups keys by the name of the member that currently owns their data, preserving their order. Combine this with
-     * {@link RemoteFanOut#withAffinity} to run one task per member, which reads all of that member's keys locally:
+     * Groups keys by the name of the member that currently owns their data, preserving the order of the keys. Combine this with
+     * {@link RemoteFanOut#withAffinity} to run one task per member. Each task then reads all of its member's keys locally:
      *
      * <pre>{@code
      * SUMS.on(cluster).<List<String>>withAffinity(List::getFirst).map(cluster.groupByOwner(ids), Orders::sum);

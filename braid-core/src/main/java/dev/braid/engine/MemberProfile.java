@@ -45,7 +45,7 @@ public final class MemberProfile {
 
     /**
      * Returns this profile with an additional tag, which makes the member eligible for calls that {@linkplain RemoteFanOut#withTag require
-     * it}. The member still serves calls that do not.
+     * it}. The member still serves calls that do not require the tag.
      *
      * @throws IllegalArgumentException if the tag is blank
      */

@@ -34,20 +34,20 @@ import org.jspecify.annotations.Nullable;
  * <h2>Serialization</h2>
  *
  * <p>The function, the elements and the results are serialized. Each task gets its own copy of its element, but the tasks on one member
- * share a copy of the function, so the objects that it captures must be thread-safe. The caller receives copies of the results, and shares
- * no memory with tasks. Anything that cannot be serialized is rejected with an {@link dev.braid.EngineException} that identifies the class
- * and the field, if possible before anything is sent.
+ * share a copy of the function. The objects that the function captures must therefore be thread-safe. The caller receives copies of the
+ * results, and shares no memory with tasks. Anything that cannot be serialized is rejected with an {@link dev.braid.EngineException} that
+ * identifies the class and the field. Where possible, this check happens before anything is sent.
  *
  * <p>The first failure to reach the caller is thrown, with its type and remote stack trace. An exception that cannot be transferred is
- * {@linkplain dev.braid.engine##exceptions replaced} with one that has the same message and stack trace.
+ * {@linkplain dev.braid.engine##exceptions replaced} with an exception that has the same message and stack trace.
  *
  * <h2>Policy options</h2>
  *
  * <p>The policy applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in transit. Each
- * member runs at most one task per slot for each call; without a limit, only the slots count. Retries, permits, rate limits and observers
- * are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values must be declared with
- * {@link #withScopedValue}. The state that a propagator captures must be serializable. An observer's serializable state, such as a trace
- * context, is propagated too.
+ * member runs at most one task per slot for each call. If the policy has no limit, only the slots bound concurrency. Retries, permits, rate
+ * limits and observers are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values must be
+ * declared with {@link #withScopedValue}. The state that a propagator captures must be serializable. An observer's serializable state, such
+ * as a trace context, is propagated too.
  *
  * <p>A deadline is sent as the remaining time, so clock skew does not matter. A task timeout is measured on the member.
  *
@@ -56,20 +56,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>At-least-once execution</h2>
  *
- * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
- * deserialize because a class is missing or has a different version. The task fails after three unreadable results, or after three to six
- * member crashes that it probably caused. Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
+ * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost. The same happens if the caller cannot
+ * deserialize the task's result because a class is missing or has a different version. The task fails after three unreadable results, or
+ * after three to six member crashes for which it is probably responsible. Each task still has exactly one outcome. See
+ * {@link RemoteTask#attempt()}.
  *
  * <h2>Cancellation</h2>
  *
  * <p>Cancellation propagates to the tasks on the members, and the call returns when they have finished. If a member is unreachable, the
- * call waits for at most the member timeout of 12 seconds, or {@linkplain #withJoinTimeout less}. The member itself cancels the tasks when
- * its lease expires, after 10 seconds without contact with their caller.
+ * call waits for at most the member timeout of 12 seconds, or for the {@linkplain #withJoinTimeout join timeout} if that is shorter. The
+ * member itself cancels the tasks when its lease expires, after 10 seconds without contact with the caller.
  *
- * <p>A member starts nothing once the cancellation reaches it, and <b>elements that were sent but not started are lost</b>, even with
- * {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be lost too.
+ * <p>A member starts no more of the call's tasks once the cancellation arrives, and <b>elements that were sent but not started are
+ * lost</b>, even with {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be
+ * lost too.
  *
- * <p>A task on an unreachable member {@linkplain dev.braid.engine##cancellation can outlive the call}, for example if it ignores
+ * <p>A task on an unreachable member {@linkplain dev.braid.engine##cancellation can outlive the call}, for example if the task ignores
  * cancellation.
  *
  * <h2>Further details</h2>
@@ -94,14 +96,14 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with an additional scoped value to propagate: tasks see it as it was bound, or unbound, in the caller at the time
-     * of the call. Its value must be serializable.
+     * Returns this policy with an additional scoped value to propagate. Tasks see the binding that the caller had at the time of the call,
+     * or no binding if the caller had none. The bound value must be serializable.
      *
      * <pre>{@code
      * CRAWL.on(cluster).withScopedValue(() -> Request.USER).map(urls, Crawler::fetch);
      * }</pre>
      *
-     * @param key returns the constant that holds the {@link ScopedValue}; it is called on the caller and on the members
+     * @param key returns the constant that holds the {@link ScopedValue}; this function is called on the caller and on the members
      */
     @CheckReturnValue
     public RemoteFanOut withScopedValue(ScopedValueKey key) {
@@ -128,8 +130,8 @@ public final class RemoteFanOut {
      * <p>A reservation costs one extra round trip. A waiting task queues on one member, or on two after 10 seconds, and also takes
      * resources that become free elsewhere.
      *
-     * <p>Cluster calls inside such a task cannot use resources or a shared limit, because they could deadlock: they are rejected with an
-     * {@link IllegalStateException}.
+     * <p>A task that reserves resources cannot make cluster calls that use resources or a shared limit. Such calls could deadlock, so they
+     * are rejected with an {@link IllegalStateException}.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code amount} is less than 1
      */
@@ -140,14 +142,14 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with a concurrency limit that is shared by all calls, from any caller, that use the same {@code name}. It
+     * Returns this policy with a concurrency limit that is shared by all calls, from any caller, that use the same {@code name}. This limit
      * replaces any earlier shared limit. Tasks start in arrival order whenever fewer than {@code limit} are running. Calls inside a task
      * are restricted as described in {@link #withResource}. If concurrent calls pass different limits for one name, the smaller one
      * applies, and a warning is logged. A shared limit costs one extra round trip per task.
      *
      * <p>A task counts toward the limit even before it is assigned to a member, including while it waits for resources or for the owner of
      * its key. One member keeps the count. If that member hangs, no task starts for 13 seconds. While members join or leave, or during a
-     * network partition, the limit may be exceeded until all callers agree on a member again.
+     * network partition, the limit may be exceeded until all callers agree again on which member keeps the count.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
      */
@@ -159,21 +161,22 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with data affinity: each task runs on the member that owns its key, waiting for a slot there if necessary. If the
-     * owner is drained, does not respond or cannot run the task, another member runs it. Each call first asks a drained owner whether it
-     * has resumed. Retries stay on the owner, and a task keeps its place there during its backoff.
+     * Returns this policy with data affinity: each task runs on the member that owns the task's key, waiting for a slot there if necessary.
+     * If the owner is drained, does not respond or cannot run the task, another member runs the task instead. Each call first asks a
+     * drained owner whether it has resumed. Retries stay on the owner, and a task keeps its place there during its backoff.
      *
-     * <p>The input may be sorted by key: tasks whose owner is full are deferred, and later tasks overtake them, as with
-     * {@link FanOut#withLimitPer}. If the policy has such a limit, only that limit defers tasks. Braid looks ahead through an entire
-     * collection. With iterators, {@code stream}, {@code collect} and pipelines, it looks no further than the policy's window, and in an
-     * iterator at most 32 elements per slot.
+     * <p>The input may be sorted by key: a task is deferred if the owner of its key is full, and later tasks overtake it, as with
+     * {@link FanOut#withLimitPer}. If the policy has a per-key limit, only that limit defers tasks. Braid looks ahead through an entire
+     * collection. With iterators, {@code stream}, {@code collect} and pipelines, the lookahead is limited to the policy's window. For an
+     * iterator, the lookahead is also limited to 32 elements per slot.
      *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>
      *
-     * @param key returns an element's key, or null if the task may run anywhere. It should be fast: the caller applies it once to each
-     *     element, one at a time. If it throws, or the policy has a per-key limit, it is called for each attempt
+     * @param key returns an element's key, or null if the task may run anywhere. This function should be fast, because the caller applies
+     *     it to the elements sequentially, once each. If the function throws, or the policy has a per-key limit, the function is called for
+     *     each attempt
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // an element of the wrong type fails its task
@@ -183,9 +186,9 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with a bound on the wait for cancelled tasks, so that a member that hangs does not delay {@code firstSuccess},
-     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still be running after the call has returned.</b> Tasks whose
-     * termination was not confirmed in time are logged, and their results are dropped.
+     * Returns this policy with a limit on how long a call waits for cancelled tasks. This keeps an unresponsive member from delaying
+     * {@code firstSuccess}, {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still be running after the call has
+     * returned.</b> Tasks whose termination was not confirmed in time are logged, and their results are dropped.
      *
      * @param timeout how long to wait for a task after cancelling it; zero returns immediately
      * @throws IllegalArgumentException if {@code timeout} is negative
@@ -215,7 +218,7 @@ public final class RemoteFanOut {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), List.of(), function, Forms::map);
     }
 
-    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from a stream. The run's threads read the stream. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> map(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), List.of(), function, Forms::map);
@@ -241,7 +244,7 @@ public final class RemoteFanOut {
         forEach(TaskInput.of(tasks), List.of(), consumer);
     }
 
-    /** Like {@link #forEach(Collection, RemoteConsumer)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #forEach(Collection, RemoteConsumer)}, for tasks from a stream. The run's threads read the stream. */
     public <T, X extends Exception> void forEach(Stream<? extends T> tasks, RemoteConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         forEach(TaskInput.of(tasks), List.of(), consumer);
@@ -276,7 +279,7 @@ public final class RemoteFanOut {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), List.of(), function, Forms::outcomes);
     }
 
-    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from a stream. The run's threads read the stream. */
     public <T, R extends @Nullable Object> List<Outcome<R>> outcomes(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), List.of(), function, Forms::outcomes);
@@ -304,7 +307,7 @@ public final class RemoteFanOut {
         return forms.<T, R, R>run(TaskInput.of(tasks), List.of(), function, Forms::firstSuccess);
     }
 
-    /** Like {@link #firstSuccess(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #firstSuccess(Collection, RemoteFunction)}, for tasks from a stream. The run's threads read the stream. */
     public <T, R extends @Nullable Object, X extends Exception> R firstSuccess(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, R>run(TaskInput.of(tasks), List.of(), function, Forms::firstSuccess);
@@ -332,14 +335,14 @@ public final class RemoteFanOut {
                 TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
-    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from a stream. The run's threads read the stream. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
                 TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
-    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks in a map. The results have the keys of their tasks. */
+    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks in a map. Each result is returned under its task's key. */
     public <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> quorum(
             int k, Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -362,7 +365,7 @@ public final class RemoteFanOut {
                 TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.<T, R, C>collect(plan, input, call, collector));
     }
 
-    /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from a stream. The run's threads read the stream. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
@@ -392,7 +395,7 @@ public final class RemoteFanOut {
         return forms.<T, R, Stream<R>>prepare(TaskInput.of(tasks), List.of(), function, StreamForm::stream);
     }
 
-    /** Like {@link #stream(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
+    /** Like {@link #stream(Collection, RemoteFunction)}, for tasks from a stream. The run's threads read the input stream. */
     public <T, R extends @Nullable Object> Stream<R> stream(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function) {
         return forms.<T, R, Stream<R>>prepare(TaskInput.of(tasks), List.of(), function, StreamForm::stream);
     }

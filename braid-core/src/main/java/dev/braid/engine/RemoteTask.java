@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param index the task's index within the run
  * @param attempt 1 for the first execution, and higher if the task is being rerun, for example because a member was lost or returned an
  *     unreadable result. An earlier execution may have completed all of the work, so a task with side effects should then check whether
- *     they have already been applied. Each {@linkplain dev.braid.Retry retry} is a new submission by the caller and starts again at 1
+ *     those effects have already been applied. Each {@linkplain dev.braid.Retry retry} is a new submission by the caller and starts again
+ *     at 1
  */
 public record RemoteTask(String run, long index, int attempt) {
 

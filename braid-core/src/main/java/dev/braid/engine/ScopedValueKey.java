@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.function.Supplier;
 
 /**
- * Identifies a {@link ScopedValue} across JVMs by returning the constant that holds it, as in {@code () -> Request.USER}. A scoped value
- * has no name, only an object identity, so other machines could not otherwise look it up.
+ * Identifies a {@link ScopedValue} across JVMs by returning the constant that holds it, as in {@code () -> Request.USER}. Other JVMs need
+ * this key to look up the scoped value, which has an object identity but no name.
  */
 @FunctionalInterface
 public interface ScopedValueKey extends Supplier<ScopedValue<?>>, Serializable {}

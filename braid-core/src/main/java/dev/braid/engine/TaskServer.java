@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks that callers send to a cluster member. This class is for {@link Engine} implementations; applications do not need it. It
- * is thread-safe.
+ * Runs the tasks that callers send to a cluster member. This thread-safe class is for {@link Engine} implementations; applications do not
+ * need it.
  *
  * <p><b>Tasks are code.</b> Without a {@link ClusterSecret}, anyone who can send requests to a member can run code there.
  */
@@ -65,15 +65,15 @@ public final class TaskServer implements AutoCloseable {
     }
 
     /**
-     * Handles a request without blocking. The returned stage completes with the response within about 100 ms. It never fails, so an engine
-     * that resends failed messages does not cause tasks to run again.
+     * Handles a request without blocking. The returned stage completes with the response within about 100 ms. The stage never fails, so an
+     * engine that resends failed messages does not cause tasks to run again.
      */
     public CompletionStage<byte[]> answer(byte[] request) {
         return verifier.answer(Objects.requireNonNull(request, "request"));
     }
 
     /**
-     * Stops accepting tasks and waits up to {@code timeout} for the running ones to finish. Tasks that have not started run on other
+     * Stops accepting tasks and waits up to {@code timeout} for the running ones to finish. Tasks that have not started are moved to other
      * members. Use {@link #restart} to accept tasks again.
      *
      * @throws InterruptedException if the calling thread is interrupted
@@ -83,9 +83,9 @@ public final class TaskServer implements AutoCloseable {
     }
 
     /**
-     * {@linkplain #close Closes} this server, if it is still open, and returns its replacement, with the given settings. Unlike a new
-     * server, the replacement treats the resources held by this server's cancelled tasks as in use until those tasks finish. Does not
-     * block.
+     * {@linkplain #close Closes} this server, if it is still open, and returns a replacement with the given settings. Unlike a newly
+     * constructed server, the replacement treats the resources held by this server's cancelled tasks as in use until those tasks finish.
+     * Does not block.
      *
      * @param secret the replacement's secret; null for none, even if this server has one
      */

@@ -24,13 +24,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a task's function in its attempt policies. From outermost to innermost, they are retry, hedge, permits, rate limits and timeout.
+ * Wraps a task's function in the attempt policies. From outermost to innermost, the layers are retry, hedge, permits, rate limits and
+ * timeout.
  */
 public final class AttemptLayers {
 
     private AttemptLayers() {}
 
-    /** Wraps a run's task function in all layers that its plan requires, innermost first: propagation, attempts and result tracking. */
+    /**
+     * Wraps a run's task function in all the layers that the plan requires. From innermost to outermost, the layers are propagation,
+     * attempt policies and result tracking.
+     */
     public static <T, V extends @Nullable Object> TaskFunction<? super T, ? extends V, ?> wrapAll(
             TaskFunction<? super T, ? extends V, ?> function,
             RunPlan plan,
@@ -87,7 +91,7 @@ public final class AttemptLayers {
         LimitSet limits = limitsOf(shared);
         for (PermitRequest permits : limits.permits()) {
             permits.requireNoneHeld(parent);
-            permits.requireNoneHeld(CurrentContext.node()); // the current context may differ from the parent while reading a stream
+            permits.requireNoneHeld(CurrentContext.node()); // while a stream is being read, the current context may differ from the parent
         }
         if (limits.permits().isEmpty()) {
             return new RateLayer(limits.rates(), elementOf, requester, function);

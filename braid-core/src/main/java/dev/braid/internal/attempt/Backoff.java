@@ -11,8 +11,8 @@ public sealed interface Backoff {
     /**
      * Returns the pause in nanoseconds.
      *
-     * @param retry the number of this retry, from 1
-     * @param previous the last pause, 0 if there was none
+     * @param retry the number of this retry, starting at 1
+     * @param previous the previous pause, or 0 if there was none
      */
     long nanos(int retry, long previous, RandomGenerator random);
 

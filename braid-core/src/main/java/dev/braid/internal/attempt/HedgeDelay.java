@@ -6,10 +6,11 @@ import dev.braid.internal.text.Durations;
 import java.util.Arrays;
 
 /**
- * The delay before a hedged task's second attempt starts. It is either fixed or the 95th percentile of recent latencies. Thread-safe.
+ * The delay before a hedged task's second attempt starts. The delay is either fixed or the 95th percentile of recent latencies.
+ * Thread-safe.
  *
- * <p>A {@code DurationEstimate} could supply the percentile, but it allocates two objects per sample to account for calls that were cut
- * short. This class samples only successes, so every hedged task would pay for objects that it does not need.
+ * <p>A {@code DurationEstimate} could supply the percentile, but that class allocates two objects per sample to account for calls that were
+ * cut short. Only successes are sampled here, so those allocations would be wasted on every hedged task.
  */
 public final class HedgeDelay {
 
@@ -27,7 +28,7 @@ public final class HedgeDelay {
     @GuardedBy("this")
     private long added;
 
-    /** The current delay. It is written under the lock and read without it, because a slightly stale value does no harm. */
+    /** The current delay. Writers hold the lock, but readers do not, because a slightly stale value does no harm. */
     private volatile long nanos;
 
     private HedgeDelay(long initial, int samples) {
@@ -48,7 +49,7 @@ public final class HedgeDelay {
         return nanos;
     }
 
-    /** Records the latency of a task that has just succeeded, and whose first attempt started at {@code start}. */
+    /** Records the latency of a task that has just succeeded. {@code start} is the start time of the task's first attempt. */
     void recordSuccess(Host host, long start) {
         if (latencies.length > 0) {
             add(Math.max(0, host.nanoTime() - start));

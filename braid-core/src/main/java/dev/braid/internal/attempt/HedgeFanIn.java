@@ -40,7 +40,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
 
     /**
      * The permits of the attempt that decided the task's outcome. If that outcome may cancel the outer run, the permits are held until the
-     * outer run has recorded it. Otherwise another task could acquire them and start after the first failure.
+     * outer run has recorded the outcome. Otherwise, another task could acquire the permits and start after the first failure.
      */
     @GuardedBy("this")
     private @Nullable HoldingContext held;
@@ -94,12 +94,15 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
         super.onCancelled(task, index, cause, thrown);
     }
 
-    /** Returns the permits of the attempt that decided the task's outcome, to be held until that outcome is recorded; null if none. */
+    /**
+     * Returns the permits of the attempt that decided the task's outcome, or null if there are none. The permits must be held until that
+     * outcome is recorded.
+     */
     synchronized @Nullable HoldingContext held() {
         return held;
     }
 
-    /** Returns whether any attempt has started. Valid once no attempt is running. */
+    /** Returns whether any attempt has started. The result is valid only after all attempts have finished. */
     synchronized boolean hasBegun() {
         return begun;
     }
@@ -120,7 +123,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
         return value;
     }
 
-    /** Returns the result of the slower attempt if it also succeeded and returned a different result; otherwise null. */
+    /** Returns the slower attempt's result if both attempts succeeded with different results, and null otherwise. */
     synchronized @Nullable Object slowerResult() {
         return ResultIds.areSame(slowerValue, value) ? null : slowerValue;
     }

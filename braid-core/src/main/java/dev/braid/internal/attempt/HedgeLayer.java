@@ -28,8 +28,8 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     /**
-     * Wraps the function so that the first attempt starts the hedge timer when it calls the function. The hedge delay therefore excludes
-     * the wait for permits and tokens.
+     * Returns a wrapper that starts the hedge timer when the first attempt calls {@code function}. The hedge delay therefore excludes the
+     * wait for permits and tokens.
      */
     static TaskFunction<Object, @Nullable Object, Exception> startingTimer(TaskFunction<Object, @Nullable Object, Exception> function) {
         return task -> {

@@ -24,17 +24,20 @@ public final class HedgeSource implements Source {
     private final long taskIndex;
     private final @Nullable TaskWorker hedged;
 
-    /** Claiming threads, the timer and a failed first attempt update the state with a CAS. Closing the source overwrites it. */
+    /**
+     * The current state. Claiming threads, the timer and a failed first attempt update it with a CAS. {@link #close()} sets it
+     * unconditionally.
+     */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
 
-    /** Schedules {@link #releaseSecond()}; written before the run, called by the thread of the first attempt. */
+    /** Schedules {@link #releaseSecond()}. This factory is set before the run starts, and is called on the first attempt's thread. */
     private Supplier<Timer> timerFactory = () -> () -> {};
 
-    // Written by the thread of the first attempt when its function starts, read after the run.
+    // The first attempt's thread writes these two fields when the function starts. They are read after the run.
     private @Nullable Timer timer;
     private long startedAt;
 
-    /** The worker of the first attempt; written by its thread, read by reports. */
+    /** The first attempt's worker. The worker's thread writes this field, and reports read it. */
     private volatile @Nullable Worker first;
 
     HedgeSource(Object task, long taskIndex, @Nullable TaskWorker hedged) {
@@ -84,7 +87,7 @@ public final class HedgeSource implements Source {
         return state.compareAndSet(FIRST_ALONE, SECOND_READY);
     }
 
-    /** Prevents the second attempt; returns false if it has been released or the source is closed. */
+    /** Prevents the second attempt from starting. Returns false if that attempt has already been released or the source is closed. */
     boolean cancelSecond() {
         return state.compareAndSet(FIRST_ALONE, CLOSED);
     }

@@ -3,16 +3,16 @@ package dev.braid.internal.attempt;
 import dev.braid.RetryBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The tokens of a {@link RetryBudget}: each task adds a fraction of a token, each retry takes one. Thread-safe. */
+/** The tokens of a {@link RetryBudget}: each task adds a fraction of a token, and each retry takes one. Thread-safe. */
 public final class RetryTokens {
 
-    /** One token; counted in millionths, because tasks add fractions. */
+    /** The value of one whole token. Tokens are counted in millionths, because each task adds only a fraction of a token. */
     private static final long TOKEN = 1_000_000;
 
     private final long perTask;
     private final long capacity;
 
-    /** The available tokens, in millionths; changed by any thread, starts at the capacity. */
+    /** The available tokens, in millionths. The balance starts at the capacity, and any thread may update it. */
     private final AtomicLong balance;
 
     public RetryTokens(double perTask, int capacity) {

@@ -32,13 +32,16 @@ final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
         this.outer = worker.innermostContext();
     }
 
-    /** Makes the attempt the current one. Called by the worker's thread. */
+    /** Makes this the worker's current attempt. Called on the worker's thread. */
     void begin() {
         enter(worker);
         worker.run().watch(this, Durations.nanos(timeout));
     }
 
-    /** Finishes the attempt, after which it can no longer be cancelled. Returns its context if it was cancelled, and null otherwise. */
+    /**
+     * Finishes the attempt, so that it can no longer be cancelled. Returns the attempt's context if the attempt was cancelled, and null
+     * otherwise.
+     */
     @Nullable ContextNode finish() {
         leave(worker, outer);
         ContextNode own = contextIfCreated();

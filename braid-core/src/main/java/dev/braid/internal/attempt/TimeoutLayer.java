@@ -16,16 +16,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each attempt a timeout. Exceeding it cancels only the attempt, not its run. If the timer fires after the attempt has finished, it
- * has no effect.
+ * Gives each attempt a timeout. A timeout cancels only the attempt, not the run. A timer that fires after the attempt has finished has no
+ * effect.
  *
  * <p>Braid interrupts a timed-out attempt just like a cancelled one, and cancellation is normally not a failure (guarantee P6). A timeout
- * nevertheless counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result: {@code map} cannot
- * succeed with a result missing, and a trace without an error would be misleading.
+ * nevertheless counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result. The reason is that
+ * {@code map} cannot succeed with a result missing, and a trace without an error would be misleading.
  *
- * <p>The clock decides whether an attempt that throws has timed out, because a client that was given the remaining time may give up before
- * Braid's timer fires. Its exception is then the timeout's <em>original failure</em>, which retry rules match too. An {@link Error} is
- * never treated as a client's timeout.
+ * <p>When an attempt throws, this layer reads the clock to decide whether the attempt has timed out. A client that was given the remaining
+ * time may give up before Braid's timer fires. The client's exception is then the timeout's <em>original failure</em>, which retry rules
+ * match too. An {@link Error} is never treated as a client's timeout.
  */
 public final class TimeoutLayer extends WorkerFunction {
 
@@ -85,7 +85,8 @@ public final class TimeoutLayer extends WorkerFunction {
 
     /**
      * Returns whether an attempt was cancelled by its own timeout. The cause is an {@link OutOfMemoryError} if the timeout exception could
-     * not be allocated. An enclosing task's timeout can be told apart because it is also the run's cancellation cause.
+     * not be allocated. An enclosing task's timeout is distinguishable from the attempt's own, because the enclosing timeout is also the
+     * run's cancellation cause.
      */
     private static boolean isOwnTimeout(TaskWorker worker, Throwable cause) {
         return (cause instanceof TaskTimeoutException || cause instanceof OutOfMemoryError) && cause != worker.run().context().ownCause();

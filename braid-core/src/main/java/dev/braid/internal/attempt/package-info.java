@@ -7,7 +7,7 @@
  * {@linkplain dev.braid##nesting-order API documentation} gives the reasons. A run that needs no layers calls the function directly. All
  * layers wait on the task's own thread, using a {@code Waiter}, so cancelling the task also aborts the wait.
  *
- * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
+ * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower attempt. {@code Backoff},
  * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which {@code AttemptAccess} unwraps.
  * {@code TimedAttempt} is an attempt with a timeout. Permits and rate limits are in the {@code limit} package.
  */

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's {@code onCancel} action. The action is either started or removed, whichever happens first. The action runs in a shield,
- * because it performs cleanup, and the cancelling thread may itself belong to a task that has just been interrupted. Exceptions from the
- * action are logged.
+ * A user's {@code onCancel} action. The action is either started or removed, whichever happens first. The action runs in a shield for two
+ * reasons: the action performs cleanup, and the cancelling thread may itself belong to a task that has just been interrupted. Exceptions
+ * from the action are logged.
  */
 public final class CancelAction extends CancelListener implements Context.Registration, Runnable {
 

@@ -4,9 +4,9 @@ import dev.braid.internal.host.IntrusiveList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listener that is called once, when its context is either cancelled or completed. It is registered with at most one context. The
- * listener is itself a list node, first in the context's list and then in a {@link CancelPropagation}'s, so cancellation can reach all
- * listeners without allocating.
+ * A listener that is called once, when its context is either cancelled or completed. A listener is registered with at most one context. The
+ * listener is itself a list node, which moves from the context's list to the list of a {@link CancelPropagation}. Cancellation can
+ * therefore reach all listeners without allocating.
  */
 abstract class CancelListener extends IntrusiveList.Node<CancelListener> {
 
@@ -21,6 +21,6 @@ abstract class CancelListener extends IntrusiveList.Node<CancelListener> {
     /** Called when the context is cancelled, as part of {@code propagation}. */
     abstract void cancelled(Throwable cause, CancelPropagation propagation);
 
-    /** Called when the context completes without being cancelled. Its ancestors may still be cancelled later. */
+    /** Called when the context completes without being cancelled. The context's ancestors may still be cancelled later. */
     void onContextCompleted() {}
 }

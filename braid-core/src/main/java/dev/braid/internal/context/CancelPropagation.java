@@ -29,8 +29,9 @@ public final class CancelPropagation {
     }
 
     /**
-     * Starts a propagation at {@code origin}, before its cancellation cause is set. Apart from the cause, this is the only allocation that
-     * cancellation needs, so it is retried if the heap is full. Other threads will soon free some memory, as will the cancelled tasks.
+     * Starts a propagation at {@code origin}, before that context's cancellation cause is set. Apart from the cause, the propagation is the
+     * only object that cancellation must allocate, so the allocation is retried if the heap is full. Other threads will soon free some
+     * memory, as will the cancelled tasks.
      *
      * @param actionExecutor runs the user's {@code onCancel} actions
      */
@@ -51,8 +52,8 @@ public final class CancelPropagation {
     }
 
     /**
-     * Inserts the listeners of a context that was cancelled with {@code cause} ahead of all unvisited listeners. Internal listeners, such
-     * as links to child contexts, come before user actions.
+     * Inserts a cancelled context's listeners ahead of all unvisited listeners. {@code cause} is that context's cancellation cause.
+     * Internal listeners, such as links to child contexts, come before user actions.
      */
     void addAll(IntrusiveList<CancelListener> listeners, Throwable cause) {
         CancelListener lastInternal = lastSkippedAction;

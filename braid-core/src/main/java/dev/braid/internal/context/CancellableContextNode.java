@@ -14,7 +14,8 @@ public final class CancellableContextNode extends ContextNode implements Cancell
     @Override
     public boolean cancel(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
-        applyOverdueCancellation(); // an ancestor's earlier cancellation or a deadline wins, even if it has not propagated here yet
+        // An ancestor's earlier cancellation or an expired deadline takes precedence, even if the cancellation has not propagated here yet.
+        applyOverdueCancellation();
         return super.cancel(cause);
     }
 }

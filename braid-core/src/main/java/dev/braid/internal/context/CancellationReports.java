@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes exceptions that merely report a cancellation from real failures. A cancelled task nearly always throws such a report, which
- * guarantee P2 excludes from the caller's exception.
+ * Distinguishes exceptions that merely report a cancellation from real failures. A cancelled task nearly always throws such a report. Under
+ * guarantee P2, these reports are excluded from the caller's exception.
  */
 public final class CancellationReports {
 
@@ -59,8 +59,8 @@ public final class CancellationReports {
     }
 
     /**
-     * Marks the exceptions in the cause chain of {@code thrown} that Braid provoked, so that they count as cancellation reports regardless
-     * of their messages.
+     * Marks each exception that Braid itself caused in the cause chain of {@code thrown}. Marked exceptions count as cancellation reports
+     * regardless of their messages.
      */
     public static void mark(Throwable thrown, Predicate<Throwable> isCausedByBraid) {
         for (Throwable link : withCauses(thrown, null)) {
@@ -76,7 +76,10 @@ public final class CancellationReports {
         return Arrays.stream(thrown.getSuppressed()).map(SafeText::message).anyMatch(MARK::equals);
     }
 
-    /** Returns the exception with which the JDK reported an interrupt: {@code thrown} or one of its causes. Null if there is none. */
+    /**
+     * Searches {@code thrown} and its causes for a JDK exception that reports an interrupt. Returns that exception, or null if there is
+     * none.
+     */
     public static @Nullable Throwable interruptIn(Throwable thrown) {
         if (isPlainInterrupt(thrown)) {
             return thrown;
@@ -95,10 +98,10 @@ public final class CancellationReports {
      *
      * <p>After an interrupt has closed a socket, the client's cleanup often fails with "Socket closed". That failure counts as a
      * cancellation report if it accompanies the exception that the interrupt caused. A {@code finally} block may have replaced that
-     * exception, but the JDK leaves the interrupt status set, so the status counts as evidence too. Without such evidence, other code
-     * closed the socket, which may be a bug.
+     * exception, but the JDK leaves the interrupt status set, so the status counts as evidence too. Without such evidence, the socket is
+     * assumed to have been closed by other code, which may indicate a bug.
      *
-     * @param reason the task's cancellation cause, which the search skips because it is reported anyway
+     * @param reason the task's cancellation cause; it is reported anyway, so the search skips it
      */
     public static List<Throwable> failuresIn(Throwable thrown, @Nullable Throwable reason) {
         if (Failures.holdsError(thrown, reason)) {

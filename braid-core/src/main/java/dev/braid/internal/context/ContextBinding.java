@@ -20,7 +20,10 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     /** Whether a shield is deferring an interrupt that Braid did not send; used by the bound thread only. */
     private boolean interruptTaken;
 
-    /** Unparks the thread when the context is cancelled; null until its first wait. Used by that thread only. */
+    /**
+     * The listener that unparks the bound thread when the context is cancelled. Null until the thread first waits. Used only by the bound
+     * thread.
+     */
     private Context.@Nullable Registration wakeUp;
 
     ContextBinding(ContextNode context) {
@@ -30,7 +33,8 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> function) throws X, InterruptedException {
         Shieldable shieldedTask = context.isShielding() && task != null && task.shield() ? task : null;
         Shieldable shieldedBlock = context.isShielding() && block != null && block.shield() ? block : null;
-        interruptTaken = context.isShielding() && Thread.interrupted(); // defer an external interrupt; Braid's are already deferred
+        // Defer an external interrupt. Braid's own interrupts are already deferred.
+        interruptTaken = context.isShielding() && Thread.interrupted();
         try {
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
@@ -69,7 +73,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
         return isBoundHere() ? block : null;
     }
 
-    /** Returns false in a thread that has inherited the binding. */
+    /** Returns whether the calling thread created this binding, as opposed to inheriting it. */
     private boolean isBoundHere() {
         return Thread.currentThread() == thread;
     }
@@ -89,8 +93,8 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     }
 
     /**
-     * Returns this binding, or null if its context cannot be cancelled. Also returns null in a thread that inherited the binding, because
-     * the code that started that thread is responsible for stopping it.
+     * Returns this binding, or null if its context cannot be cancelled. Also returns null in a thread that inherited the binding. Stopping
+     * such a thread is the responsibility of the code that started it.
      */
     @Override
     public @Nullable Cancellation cancellation() {

@@ -3,8 +3,8 @@ package dev.braid.internal.context;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records how a context is nested without referencing any context. An exception that is cached for hours can therefore remember which call
- * it came from without retaining a run.
+ * Records how a context is nested without referencing any context. An exception that is cached for hours can therefore identify its
+ * originating call without retaining a run.
  */
 final class ContextLineage {
 

@@ -5,9 +5,9 @@ import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links a context to its parent and to its deadline timer, so that a cancellation reaches its listeners and tasks. A context without
- * listeners or tasks has no link, and checks its parent and deadline on demand. Such a context does not need to be closed, and a long-lived
- * parent does not retain it.
+ * Links a context to its parent and to a deadline timer, so that a cancellation reaches the context's listeners and tasks. A context
+ * without listeners or tasks has no link, and checks its parent and deadline on demand. Such a context does not need to be closed, and a
+ * long-lived parent does not retain it.
  */
 public final class ContextLink extends CancelListener {
 
@@ -19,12 +19,13 @@ public final class ContextLink extends CancelListener {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
-    /** The link to the next ancestor, once the parent has completed. */
+    /** The link to the next ancestor. It replaces this link once the parent has completed. */
     @GuardedBy("this")
     private @Nullable ContextLink successor;
 
     /**
-     * Whether the link is closed. It may be closed while it is still being opened, because opening calls other objects outside the lock.
+     * Whether the link is closed. A link can be closed while it is still being opened, because {@link #open()} calls other objects without
+     * holding the lock.
      */
     @GuardedBy("this")
     private boolean closed;
@@ -45,8 +46,9 @@ public final class ContextLink extends CancelListener {
 
     /**
      * Called when an additional listener starts to rely on this link. While the chain of links is incomplete, a cancellation might not
-     * reach that listener, so the outermost cancellable context's count of cancellations in progress is raised until the chain is complete.
-     * Raising it for every new link would make all calls write to a field that all tasks read.
+     * reach that listener. This method therefore increments the in-progress count of the outermost cancellable context, and the count stays
+     * raised until the chain is complete. Incrementing the count for every new link would make all calls write to a field that all tasks
+     * read.
      */
     synchronized void share() {
         if (incomplete && !countedInProgress) {
@@ -55,7 +57,7 @@ public final class ContextLink extends CancelListener {
         }
     }
 
-    /** Records that the whole chain is open, and returns its next link. */
+    /** Records that the whole chain is open, and returns the next link in the chain. */
     synchronized @Nullable ContextLink markComplete() {
         incomplete = false;
         if (countedInProgress) {
@@ -67,8 +69,8 @@ public final class ContextLink extends CancelListener {
     }
 
     /**
-     * Links the context to its parent and timer, which may cancel the context before this method returns. The caller must have just checked
-     * for cancellation, and must not hold a lock.
+     * Links the context to its parent and timer. Either of them may cancel the context before this method returns. The caller must have
+     * just checked for cancellation, and must not hold a lock.
      *
      * @return the parent's own link, if the caller has to {@linkplain ContextTreeNode#openLinks open} it next; otherwise null
      */
@@ -94,7 +96,8 @@ public final class ContextLink extends CancelListener {
     }
 
     /**
-     * Closes the link, if non-null, and any ancestor links that were open only for it. Iterative, because contexts may be deeply nested.
+     * Closes {@code first}, if non-null, along with any ancestor links that are then no longer needed. Uses iteration, because contexts may
+     * be deeply nested.
      */
     static void close(@Nullable ContextLink first) {
         for (ContextLink next = first; next != null; ) {
@@ -128,7 +131,7 @@ public final class ContextLink extends CancelListener {
         node.cancelWithParent(propagation);
     }
 
-    /** Relinks the context to the next ancestor, because its parent has completed. */
+    /** Relinks the context to the next ancestor when the context's parent completes. */
     @Override
     void onContextCompleted() {
         try {

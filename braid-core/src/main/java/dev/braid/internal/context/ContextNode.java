@@ -20,20 +20,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A context. This class implements the public API; the superclasses implement the context tree and cancellation. */
+/**
+ * The implementation of {@link Context}. This class provides the public API; the superclasses provide the context tree and cancellation.
+ */
 public non-sealed class ContextNode extends ContextTreeNode implements Context, Cancellation, ContextSupplier {
 
     private final @Nullable ContextNode enclosingContext;
     private final boolean shielding;
     private final ContextPropagators propagators;
 
-    /** The innermost enclosing context that holds a resource, such as permits, while it waits for this context's code to finish. */
+    /** The innermost enclosing context whose code holds a resource, such as permits, while waiting for this context's code to finish. */
     private final @Nullable HoldingContext enclosingHolder;
 
-    /** Created when an exception first needs it; written under this object's lock. */
+    /** This context's lineage, created lazily when an exception needs it. Written under this object's lock. */
     private volatile @Nullable ContextLineage lineage;
 
-    /** Creates a context that nothing cancels, on the given host. */
+    /** Creates a root context on the given host. The context can never be cancelled. */
     public ContextNode(Host host) {
         this(null, null, host, NO_DEADLINE, false, ContextPropagators.NONE);
     }
@@ -43,7 +45,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         this(parent, parent.deadlineNanos(), parent.shielding);
     }
 
-    /** Creates a child; {@code deadline} is its own or its parent's, whichever is sooner. */
+    /** Creates a child context. {@code deadline} is the earlier of the child's own deadline and the parent's deadline. */
     public ContextNode(ContextNode parent, long deadline, boolean shielding) {
         this(parent, deadline, shielding, parent.propagators);
     }
@@ -79,7 +81,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /**
      * Returns the enclosing context, or null if there is none. This is normally the parent. Shields and detached contexts have no parent,
-     * so they return the context that they were derived from. The relationship only describes nesting, and does not propagate cancellation.
+     * so this method returns the context from which they were derived. The relationship only describes nesting, and does not propagate
+     * cancellation.
      */
     public final @Nullable ContextNode enclosingContext() {
         return enclosingContext;
@@ -94,7 +97,10 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return node != null;
     }
 
-    /** Returns the context that set this context's deadline: this one, or an enclosing one. There must be a deadline. */
+    /**
+     * Returns the context that set this context's deadline, which is either this context or an enclosing context. This context must have a
+     * deadline.
+     */
     public final ContextNode deadlineOwner() {
         ContextNode node = this;
         while (node.enclosingContext != null && node.inheritsDeadline()) {
@@ -104,8 +110,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns the context of the outer call, which is the {@linkplain #deadlineOwner owner} of the enclosing context's deadline. Returns
-     * null if there is no such deadline, except that a task's context overrides this method to return its run's context in that case.
+     * Returns the outer call's context, that is, the {@linkplain #deadlineOwner owner} of the enclosing context's deadline. Returns null if
+     * there is no such deadline. A task's context overrides this method to return the run's context instead of null.
      */
     public @Nullable ContextNode enclosingCall() {
         return enclosingContext == null || enclosingContext.deadlineNanos() == NO_DEADLINE ? null : enclosingContext.deadlineOwner();
@@ -136,7 +142,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         }
     }
 
-    /** Returns whether this context is detached, meaning that no enclosing code waits for the code that runs in it. */
+    /** Returns whether this context is detached. No enclosing code waits for the code in a detached context. */
     final boolean isDetached() {
         return hasNoParent() && !shielding;
     }
@@ -191,7 +197,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /**
      * Returns whether {@code thrown} merely reports the cancellation that is recorded in this context. A task that polls its context may
-     * throw such an exception before it is interrupted.
+     * throw such an exception before the interrupt arrives.
      */
     public final boolean isCauseOf(Throwable thrown) {
         Throwable reason = ownCause();
@@ -206,8 +212,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /**
      * Returns whether {@code thrown}, which a task has just thrown, counts as a result of the deadline (guarantee P6). A client that was
-     * given the remaining time may fail before the cancellation reaches its task. A task that has exceeded its own timeout has failed
-     * regardless.
+     * given the remaining time may fail before the cancellation reaches the task. However, a task that exceeds its own timeout always
+     * counts as failed.
      */
     public final boolean isOverdue(Throwable thrown) {
         return !(thrown instanceof TaskTimeoutException) && hasExpired();

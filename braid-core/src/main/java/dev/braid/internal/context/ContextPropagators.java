@@ -12,22 +12,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The propagators that a context carries ({@link dev.braid.Context#withPropagator}). A run applies them in the same way as its policy's
- * propagators. This class applies them to shields and detached contexts, where their exceptions are only logged, because cleanup must run
- * regardless.
+ * propagators. This class applies the context's propagators to shields and detached contexts. In those contexts, an exception from a
+ * propagator is only logged, because cleanup must run regardless.
  */
 public final class ContextPropagators {
 
     public static final ContextPropagators NONE = new ContextPropagators(List.of(), List.of());
 
     /**
-     * Whether any context has ever had a propagator. Most programs use none, and this flag saves them a scoped value lookup on every
-     * submission.
+     * Whether any context has ever had a propagator. Most programs use none, and this flag saves those programs a scoped value lookup on
+     * every submission.
      */
     private static volatile boolean inUse;
 
     private final List<Propagator> propagators;
 
-    /** The state that the propagators captured for the innermost shield or detached context, whose children all share this list. */
+    /**
+     * The state that the propagators captured for the innermost shield or detached context. All children of that context share this list.
+     */
     private final List<Propagator.Snapshot> detachedState;
 
     private ContextPropagators(List<Propagator> propagators, List<Propagator.Snapshot> detachedState) {
@@ -68,8 +70,9 @@ public final class ContextPropagators {
     }
 
     /**
-     * Returns the instance whose detached state the calling thread needs in order to enter this context, or null if it needs none. A thread
-     * with its own propagators keeps its own state, because a stored context must not give one request the credentials of another.
+     * Returns the instance whose detached state must be installed when the calling thread enters this context. Returns null if no state
+     * needs to be installed. A thread with its own propagators keeps its own state, because a stored context must not leak one request's
+     * credentials to another request.
      */
     @Nullable ContextPropagators stateOnEntry() {
         if (this == NONE || detachedState.isEmpty()) {

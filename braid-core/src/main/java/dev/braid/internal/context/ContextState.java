@@ -47,8 +47,8 @@ abstract class ContextState {
     private volatile int inProgress;
 
     /**
-     * Whether this context is linked to its parent. If it is, an ancestor's cancellation counts as in progress until it has reached this
-     * context. Written before any code runs in this context.
+     * Whether this context is linked to its parent. If so, an ancestor's cancellation counts as in progress until that cancellation reaches
+     * this context. This field is written before any code runs in this context.
      */
     private volatile boolean linked;
 
@@ -65,7 +65,7 @@ abstract class ContextState {
         this.top = parent == null || parent.parent == null ? this : parent.top;
     }
 
-    /** Returns whether {@code node} can be cancelled. A context without a parent cannot. */
+    /** Returns whether {@code node} can be cancelled. Only contexts that have a parent are cancellable. */
     public static boolean isCancellable(@Nullable ContextState node) {
         return node != null && node.parent != null;
     }
@@ -74,7 +74,7 @@ abstract class ContextState {
         return isCancellable(parent);
     }
 
-    /** Returns whether this context has no ancestor that could cancel it: it is detached, a shield, or a root. */
+    /** Returns whether this context has no ancestor that could cancel it. That is true of detached contexts, shields and roots. */
     final boolean hasNoParent() {
         return parent == null;
     }
@@ -144,8 +144,9 @@ abstract class ContextState {
     }
 
     /**
-     * Cancels this context if its deadline has passed or an ancestor was cancelled, whichever came first. Nothing else cancels an unlinked
-     * context, and for a linked context the timer or the cancelling thread may be late.
+     * Cancels this context if its deadline has passed or an ancestor was cancelled. The earlier event determines the cause. This method is
+     * the only way that either event reaches an unlinked context. A linked context also needs the check, because the timer or the
+     * cancelling thread may be late.
      */
     public final void applyOverdueCancellation() {
         // Checking this context's deadline is enough, because no ancestor has an earlier deadline.
@@ -242,7 +243,7 @@ abstract class ContextState {
         return end;
     }
 
-    /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
+    /** Cancels this context and its descendants. Returns false if this context is already cancelled or completed. */
     abstract boolean cancel(ContextEnd newEnd, Executor actionExecutor);
 
     final void setLinked() {
@@ -259,8 +260,7 @@ abstract class ContextState {
     }
 
     /**
-     * Returns the cause with which this context is cancelled after an ancestor's deadline has cancelled its parent with
-     * {@code parentCause}.
+     * Returns this context's cancellation cause when an ancestor's deadline passes. {@code parentCause} is the parent's cancellation cause.
      */
     protected Throwable inheritedDeadlineCause(Throwable parentCause) {
         return parentCause;

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels a context and its descendants, and calls its listeners. A context is linked to its parent and to a deadline timer
- * ({@link ContextLink}) only while it has listeners, or while tasks run in it.
+ * Cancels a context and its descendants, and calls their listeners. A context is linked to its parent and to a deadline timer
+ * ({@link ContextLink}) only while the context has listeners or running tasks.
  */
 public abstract class ContextTreeNode extends ContextState {
 
@@ -41,7 +41,7 @@ public abstract class ContextTreeNode extends ContextState {
 
     // Cancelling
 
-    /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
+    /** Cancels this context and its descendants. Returns false if this context is already cancelled or completed. */
     public boolean cancel(Throwable reason) {
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
@@ -101,7 +101,7 @@ public abstract class ContextTreeNode extends ContextState {
         return true;
     }
 
-    /** Called once, by the thread that cancelled this context, before any listener. Does not throw. */
+    /** The cancelling thread calls this method once, before it calls any listener. Does not throw. */
     protected void cancelled() {}
 
     // Listening
@@ -118,7 +118,7 @@ public abstract class ContextTreeNode extends ContextState {
 
     /**
      * Registers an internal action that runs when the deadline cancels this context. The action must be quick and must not throw. Unlike a
-     * listener, it starts no timer, so it runs only if other code is still using the context at the deadline.
+     * listener, the action starts no timer, so it runs only if other code is still using the context at the deadline.
      */
     public final synchronized void watchExpiry(Runnable action) {
         if (expiryWatchers == null) {
@@ -190,7 +190,10 @@ public abstract class ContextTreeNode extends ContextState {
         ContextLink.close(unregister(listener));
     }
 
-    /** Removes the listener. If the link was open only for this listener, returns it for the caller to close; otherwise returns null. */
+    /**
+     * Removes the listener. If the link was open only for this listener, returns the link, which the caller must close. Otherwise, returns
+     * null.
+     */
     final @Nullable ContextLink unregister(CancelListener listener) {
         synchronized (this) {
             if (listeners != null) {
@@ -210,8 +213,8 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Links this context to its parent and to its deadline timer until {@link #complete()}, with or without listeners. Cancels it at once
-     * if the parent is cancelled or the deadline has passed.
+     * Links this context to its parent and to a deadline timer. The link stays open until {@link #complete()} is called, even if there are
+     * no listeners. If the parent is already cancelled or the deadline has passed, this context is cancelled immediately.
      */
     public final void link() {
         if (causeOrNull() != null || !needsLink()) {
@@ -231,8 +234,8 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Completes this context when its run or task finishes, and closes the link. If it has not been cancelled by then, it never will be:
-     * its listeners are dropped, and its remaining children are relinked to the next ancestor.
+     * Completes this context when its run or task finishes, and closes the link. A context that has not been cancelled by then can no
+     * longer be cancelled. Its listeners are dropped, and its remaining children are relinked to the next ancestor.
      */
     public final void complete() {
         IntrusiveList<CancelListener> remaining = null;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentContext {
 
     /**
-     * The binding of each thread that runs in a context. Its value is always a {@link ThreadContext}. A worker thread binds it once for all
-     * its tasks, and the value returns the current task's context.
+     * The scoped value that holds the {@link ThreadContext} of each thread that runs in a context. A worker thread binds this scoped value
+     * once for all its tasks, and the worker's {@code ThreadContext} returns the current task's context.
      */
     public static final ScopedValue<Cancellation.Caller> BINDING = Cancellation.CALLER;
 

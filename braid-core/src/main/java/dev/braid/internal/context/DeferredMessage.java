@@ -12,14 +12,14 @@ public interface DeferredMessage {
     }
 
     /**
-     * Formats the message with the names that are known so far. Runs no user code: an {@code onCancel} action or a sibling task may read
-     * the message while the cancelled task still holds a lock that its name function needs.
+     * Formats the message with the names that are known so far. This method runs no user code, because an {@code onCancel} action or a
+     * sibling task may read the message while the cancelled task still holds a lock that the task's name function needs.
      */
     String text();
 
     /**
-     * Computes the names of the tasks in the message, and releases their input elements. This runs user code, so it is called only after
-     * those tasks have finished.
+     * Computes the names of the tasks in the message, and releases their input elements. This method runs user code, so it is called only
+     * after those tasks have finished.
      */
     default void resolveNames() {}
 }

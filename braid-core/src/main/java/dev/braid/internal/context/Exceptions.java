@@ -38,8 +38,8 @@ public final class Exceptions {
         }
     }
 
-    // Deadlines. All exceptions for the same deadline share a token that identifies it. They include the cancellation causes of the
-    // deadline's context and of its descendants, and the copies of those causes that are thrown.
+    // Deadlines. All exceptions for the same deadline share an identifying token. These exceptions include the cancellation causes of the
+    // context that owns the deadline and of its descendants. They also include the copies that are made when a cause is thrown.
 
     /** Creates the cause with which a context is cancelled when its own deadline passes. */
     public static DeadlineExceededException deadlineExceeded(DeadlineProgress progress) {
@@ -77,8 +77,8 @@ public final class Exceptions {
     }
 
     /**
-     * Records the exception that an overdue attempt threw before Braid cancelled it. If that exception is a nested call's timeout and has
-     * an original failure itself, records that failure instead.
+     * Records the exception that an overdue attempt threw before being cancelled. If that exception is a nested call's timeout with its own
+     * original failure, the nested original failure is recorded instead.
      */
     public static void setOriginalFailure(TaskTimeoutException timeout, Throwable failure) {
         ExceptionAccess.TASK_TIMEOUT.get().setOriginalFailure(timeout, Objects.requireNonNullElse(originalFailureOf(failure), failure));
@@ -97,13 +97,13 @@ public final class Exceptions {
         return thrown instanceof TaskTimeoutException timeout ? ExceptionAccess.TASK_TIMEOUT.get().messageOf(timeout) : null;
     }
 
-    /** Returns whether two exceptions have the same message. Avoids formatting a deferred message that they share. */
+    /** Returns whether two exceptions have the same message. If they share a deferred message, the message is not formatted. */
     public static boolean haveSameMessage(Throwable one, Throwable other) {
         DeferredMessage deferred = deferredMessageOf(one);
         return (deferred != null && deferred == deferredMessageOf(other)) || Objects.equals(one.getMessage(), other.getMessage());
     }
 
-    /** Gives {@code copy} the stack trace, cause and suppressed exceptions of {@code original}, and returns it. */
+    /** Gives {@code copy} the stack trace, cause and suppressed exceptions of {@code original}, and returns {@code copy}. */
     public static Throwable withDetailsOf(Throwable original, Throwable copy) {
         copy.setStackTrace(original.getStackTrace());
         if (original.getCause() != null) {
@@ -115,13 +115,15 @@ public final class Exceptions {
         return copy;
     }
 
-    // Wrappers for exceptions that must not be thrown as they are
+    // Wrappers for exceptions that must not be thrown directly
 
     public static FanOutException fanOutException(String message, Throwable cause) {
         return ExceptionAccess.FAN_OUT.get().apply(message, cause);
     }
 
-    /** Wraps an {@link InterruptedException} that Braid did not cause, and that must not be mistaken for an interrupt of the caller. */
+    /**
+     * Wraps an {@link InterruptedException} that Braid did not cause, so that the exception is not mistaken for an interrupt of the caller.
+     */
     public static FanOutException foreignInterrupt(String subject, Throwable interrupt) {
         return fanOutException(subject + " threw an InterruptedException although Braid did not interrupt it", interrupt);
     }
@@ -133,7 +135,10 @@ public final class Exceptions {
                 : fanOutException(SafeText.of(thrown), thrown);
     }
 
-    /** Throws the exception unchanged, checked or not. Never returns; it has a result type so that callers can throw it. */
+    /**
+     * Throws the exception unchanged, even if it is checked. This method never returns. The return type only lets callers write
+     * {@code throw sneakyThrow(e)}.
+     */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public static <X extends Throwable> X sneakyThrow(Throwable thrown) throws X {
         throw (X) thrown;

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 /** Collects all but the first of a run's failures, and adds them as suppressed exceptions to the exception that the run throws. */
 public final class Failures {
 
-    /** The maximum number of suppressed exceptions per exception, including any that it already had. */
+    /**
+     * The maximum number of suppressed exceptions per exception. Suppressed exceptions that were already present count toward this limit.
+     */
     public static final int MAX_SUPPRESSED = 16;
 
     static final int MAX_VISITED = 10_000;
 
     /**
-     * A copy-on-write list, replaced under the lock. It is initially null, because most runs have no failures and should neither allocate
-     * nor lock.
+     * A copy-on-write list, replaced under the lock. The list is initially null, because most runs have no failures and should neither
+     * allocate nor lock.
      */
     private volatile @Nullable List<Throwable> laterFailures;
 
@@ -79,8 +81,8 @@ public final class Failures {
     }
 
     /**
-     * Adds {@code other} as a suppressed exception if possible. Calls no overridable method while holding the monitor, because unrelated
-     * runs that throw the same instance share that monitor.
+     * Adds {@code other} as a suppressed exception if possible. Calls no overridable method while holding the monitor of {@code thrown},
+     * because unrelated runs that throw the same instance share that monitor.
      */
     private static boolean trySuppress(Throwable thrown, Throwable other) {
         synchronized (thrown) { // the monitor that addSuppressed itself takes
@@ -97,7 +99,7 @@ public final class Failures {
         }
     }
 
-    /** Returns whether {@code to} is {@code from}, or is found by following its causes and suppressed exceptions. */
+    /** Returns whether {@code to} is the same as {@code from}, or is reachable from it through causes and suppressed exceptions. */
     private static boolean reaches(Throwable from, Throwable to) {
         if (SafeText.cause(from) == null && from.getSuppressed().length == 0) {
             return from == to;
@@ -106,14 +108,16 @@ public final class Failures {
         return reached.contains(to) || reached.size() > MAX_VISITED; // a graph that is too large to search counts as a cycle
     }
 
-    /** Returns whether {@code thrown} is an error, or has one among its causes and suppressed exceptions, skipping {@code except}. */
+    /**
+     * Returns whether {@code thrown}, or any of its causes and suppressed exceptions, is an {@link Error}. The search skips {@code except}.
+     */
     public static boolean holdsError(Throwable thrown, @Nullable Throwable except) {
         return reachable(thrown, except).stream().anyMatch(Error.class::isInstance);
     }
 
     /**
-     * Logs each exception in {@code thrown} that {@linkplain #holdsError contains an error}. Used when the call throws no exception in
-     * which the errors could be suppressed.
+     * Logs each exception in {@code thrown} that {@linkplain #holdsError contains an error}. Used when the call throws no exception that
+     * could carry the errors as suppressed exceptions.
      */
     public static void logErrors(String run, List<Throwable> thrown, @Nullable Throwable except) {
         for (Throwable each : thrown) {
@@ -124,8 +128,9 @@ public final class Failures {
     }
 
     /**
-     * Returns {@code from} and all exceptions reachable through causes and suppressed exceptions, without entering {@code except}. Stops
-     * after {@value #MAX_VISITED}, because a {@code getCause()} that creates a new exception on each call forms an infinite chain.
+     * Returns {@code from} and all exceptions reachable through causes and suppressed exceptions. The search skips {@code except}. It stops
+     * after {@value #MAX_VISITED} exceptions, because a {@code getCause()} that creates a new exception on each call forms an infinite
+     * chain.
      */
     static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
         Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));

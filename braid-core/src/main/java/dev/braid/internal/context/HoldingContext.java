@@ -1,6 +1,6 @@
 package dev.braid.internal.context;
 
-/** The context of code that holds a resource for which other code waits. Nested code can look it up to avoid a deadlock. */
+/** The context of code that holds a resource needed by other code. Nested code can look up this context to avoid a deadlock. */
 public abstract class HoldingContext extends ContextNode {
 
     public HoldingContext(ContextNode parent) {

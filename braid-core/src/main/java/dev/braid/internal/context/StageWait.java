@@ -26,7 +26,7 @@ public final class StageWait {
             if (future.state() != Future.State.SUCCESS) {
                 throw cancelled;
             }
-            // The result won the race. It may hold a resource, so the caller must get it.
+            // The future completed before it could be cancelled. The result may hold a resource, so the result must reach the caller.
             if (cancelled instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }

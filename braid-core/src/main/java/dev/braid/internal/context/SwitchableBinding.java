@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a loop alternate between its own context and an enclosing one. Calling {@code Context.call} for each element instead would make a
- * publisher three times slower. Used by one thread, which must be in a context.
+ * publisher three times slower. An instance is confined to one thread, and that thread must be running in a context.
  */
 public final class SwitchableBinding implements ThreadContext {
 
@@ -15,7 +15,10 @@ public final class SwitchableBinding implements ThreadContext {
     private final ThreadContext enclosing;
     private boolean isSwitched;
 
-    /** Creates a binding that can switch to {@code enclosing}, which the current thread has entered before its current context. */
+    /**
+     * Creates a binding that can switch to {@code enclosing}. The calling thread must have entered {@code enclosing} before entering its
+     * current context.
+     */
     public SwitchableBinding(ThreadContext enclosing) {
         this.enclosing = enclosing;
     }

@@ -23,7 +23,7 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     /** Describes where the awaited work is running, if the thread's stack trace does not show that; written before the wait. */
     private @Nullable Supplier<String> place;
 
-    /** Whether the wait is over; written by the signaling thread before it unparks the waiting one. */
+    /** Whether the wait is over. The signaling thread sets this flag before unparking the waiting thread. */
     private volatile boolean signaled;
 
     /** The exception that {@link #await()} throws, if the wait has failed; written before {@link #signaled}. */
@@ -33,12 +33,12 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
         this(CurrentContext.node());
     }
 
-    /** Creates a waiter that is aborted by the cancellation of {@code context} rather than of the current context. */
+    /** Creates a waiter that responds to the cancellation of {@code context} instead of the current context. */
     public Waiter(ContextNode context) {
         this.context = context;
     }
 
-    /** Sets the location that reports show instead of the waiting method, such as {@code at 10.0.0.5:5701}. */
+    /** Sets a location, such as {@code at 10.0.0.5:5701}, that reports display instead of the blocked method. */
     public void setPlace(Supplier<String> description) {
         place = description;
     }
@@ -80,8 +80,8 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     }
 
     /**
-     * Like {@link #await()}, for a signal that comes from tasks. A test host that runs tasks on the caller's thread runs them during this
-     * call.
+     * Like {@link #await()}, for a signal that comes from tasks. If a test host runs tasks on the caller's thread, the tasks run during
+     * this call.
      */
     public void awaitTasks() throws InterruptedException {
         await(host()::parkForTasks);

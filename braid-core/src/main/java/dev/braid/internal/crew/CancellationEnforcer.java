@@ -7,19 +7,22 @@ import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors cancelled tasks until they finish. If a task keeps running after consuming its interrupt, the enforcer interrupts it again. A
- * task that outlasts the grace period is reported once.
+ * Monitors cancelled tasks until they finish. If a task keeps running after consuming its interrupt, the enforcer interrupts the task
+ * again. A task that outlasts the grace period is reported once.
  *
- * <p><b>Cleanup time.</b> A task usually consumes its interrupt in order to clean up, and the next interrupt would cut that short. So the
- * enforcer checks, at increasing intervals, until the task has consumed the interrupt, and leaves it alone for the cleanup time from then
- * on. That time restarts when the task leaves a shield, or a nested run that it had to wait for. Counting from the cancellation is not
- * enough: a task may be busy for a long time before it notices.
+ * <p><b>Cleanup time.</b> A task usually consumes its interrupt in order to clean up, and the next interrupt would cut the cleanup short.
+ * The enforcer therefore polls at increasing intervals until the task has consumed the interrupt. It then sends no further interrupt until
+ * the cleanup time has elapsed. The cleanup time restarts when the task leaves a shield or finishes waiting for a nested run. Counting from
+ * the cancellation is not enough: a task may be busy for a long time before noticing the interrupt.
  */
 final class CancellationEnforcer implements Runnable {
 
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
-    /** The approximate CPU time that an interrupted task needs to finish. An earlier check would only compete with the tasks. */
+    /**
+     * The approximate CPU time that an interrupted task needs to finish. Checking before the tasks have had this much time would only take
+     * CPU time away from them.
+     */
     private static final long NANOS_TO_FINISH = 5_000;
 
     private final Crew crew;
@@ -62,7 +65,7 @@ final class CancellationEnforcer implements Runnable {
         return lacksTimer;
     }
 
-    /** Called by the thread that joins the crew, at intervals, while there is no timer. */
+    /** The thread that joins the crew calls this method periodically while there is no timer. */
     synchronized void checkInPlaceOfTimer() {
         if (lacksTimer) {
             run();
@@ -91,7 +94,7 @@ final class CancellationEnforcer implements Runnable {
         }
     }
 
-    /** Interrupts or reports the task of one worker if that is due; returns the time until the next check. */
+    /** Interrupts or reports a worker's task if either action is due. Returns the time until the next check. */
     private long checkWorker(Worker worker, long now) {
         CancelledTask cancelledTask = worker.recordIfCancelled();
         if (cancelledTask == null) {

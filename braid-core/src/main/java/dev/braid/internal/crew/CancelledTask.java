@@ -11,7 +11,10 @@ final class CancelledTask {
     long checkAt;
     boolean reported;
 
-    /** Whether the task's cleanup time is running; set by the enforcer, cleared by the task's thread when the time restarts. */
+    /**
+     * Whether the task's cleanup time has started. The enforcer sets this flag, and the task's thread clears it to restart the cleanup
+     * time.
+     */
     volatile boolean cleaning;
 
     CancelledTask(long epoch, long cancelledAt) {

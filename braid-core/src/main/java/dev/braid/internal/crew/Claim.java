@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** The result of a claim. */
+/** The result of a worker's attempt to claim a task. */
 public enum Claim {
 
     /** The worker has a task. */
@@ -12,6 +12,6 @@ public enum Claim {
      */
     NOT_NOW,
 
-    /** No task, now or ever. */
+    /** No more tasks will ever be available. */
     NONE
 }
