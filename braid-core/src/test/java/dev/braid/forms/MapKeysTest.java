@@ -71,7 +71,7 @@ class MapKeysTest {
         return form == Form.OUTCOMES ? new Outcome.Success<>(result) : result;
     }
 
-    /** Runs the form, and asserts that the result map has the input's keys in the same order, each mapped to its task's result. */
+    /** Runs the form, and asserts that the result map has the input's keys in the same order. Each key must map to its task's result. */
     private <K, T> Map<K, ?> run(Map<K, T> tasks) throws InterruptedException {
         Map<K, ?> results = form.run(tasks);
         assertThat(results).hasSize(tasks.size());
@@ -102,8 +102,8 @@ class MapKeysTest {
     }
 
     @Test
-    @SuppressWarnings("IdentityHashMapUsage") // used on purpose, as users do
-    void the_results_of_an_identity_map_are_looked_up_by_identity() throws InterruptedException {
+    @SuppressWarnings("IdentityHashMapUsage") // used on purpose, because users pass such maps too
+    void result_lookup_uses_identity_if_the_input_is_an_identity_map() throws InterruptedException {
         Map<Node, Integer> tasks = new IdentityHashMap<>(Map.of(new Node("x"), 1, new Node("y"), 2));
         tasks.put(new Node("x"), 3);
 
@@ -162,7 +162,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_results_of_a_sorted_map_are_looked_up_with_its_comparator() throws InterruptedException {
+    void result_lookup_uses_the_comparator_of_a_sorted_input_map() throws InterruptedException {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {2}, 2);
         tasks.put(new byte[] {1}, 1);
@@ -201,7 +201,7 @@ class MapKeysTest {
     }
 
     @Test
-    void changing_the_map_afterwards_does_not_change_the_results() throws InterruptedException {
+    void changing_the_input_map_after_the_call_does_not_change_the_results() throws InterruptedException {
         for (Map<String, Integer> tasks : List.of(
                 new TreeMap<>(Map.of("a", 1)), new HashMap<>(Map.of("a", 1)), new Headers(Map.of("a", 1)))) {
             Map<String, ?> results = run(tasks);
@@ -214,7 +214,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_key_of_a_failed_task_does_not_map_to_the_result_of_an_equal_task() throws IOException, InterruptedException {
+    void the_key_of_a_failed_task_has_no_result_even_if_an_equal_task_succeeded() throws IOException, InterruptedException {
         Map<Long, Integer> ports = Collections.unmodifiableMap(new TreeMap<>(Map.of(1L, 80, 2L, 80, 3L, 81)));
         var refused = new AtomicBoolean();
 
@@ -283,7 +283,7 @@ class MapKeysTest {
     }
 
     @Test
-    void a_lookup_throws_if_it_cannot_tell_which_input_key_was_meant() throws InterruptedException {
+    void result_lookup_throws_if_the_matching_input_key_is_ambiguous() throws InterruptedException {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {1}, 1);
         tasks.put(new byte[] {2}, 1);
@@ -295,7 +295,7 @@ class MapKeysTest {
     }
 
     @Test
-    void the_results_are_serializable_for_any_map_of_tasks() throws Exception {
+    void the_result_map_is_serializable_even_for_a_third_party_input_map() throws Exception {
         Map<String, String> results = FanOut.limit(1).map(new Headers(Map.of("a", 1)), task -> "result of " + task);
         var bytes = new ByteArrayOutputStream();
         new ObjectOutputStream(bytes).writeObject(results);

@@ -62,7 +62,7 @@ class NestedRunsTest {
     }
 
     @Test
-    void P2_the_failure_of_a_nested_run_is_thrown_unchanged_and_cancels_all_others() {
+    void P2_a_failure_in_a_nested_run_is_thrown_unchanged_and_cancels_all_other_tasks() {
         var failure = new IOException("disk on fire");
         var there = new CountDownLatch(8);
         var running = new AtomicInteger();

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * A primitive class token matches boxed values. This matters in Kotlin, where {@code Long::class.java} is {@code long.class}, which has no
- * instances.
+ * A primitive class token matches boxed values. This matters in Kotlin, where {@code Long::class.java} is {@code long.class}. No object is
+ * an instance of that class.
  */
 class PrimitiveClassTest {
 
@@ -27,7 +27,7 @@ class PrimitiveClassTest {
     }
 
     @Test
-    void discarded_ids_and_unstarted_elements_reach_their_actions() {
+    void handlingDiscarded_and_handlingUnstarted_match_boxed_values_against_a_primitive_class() {
         List<Long> undone = new ArrayList<>();
         List<Integer> requeued = new ArrayList<>();
         FanOut inserts = FanOut.limit(1).handlingDiscarded(long.class, undone::add).handlingUnstarted(int.class, requeued::add);

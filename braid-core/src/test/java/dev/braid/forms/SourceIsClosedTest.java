@@ -27,7 +27,7 @@ class SourceIsClosedTest {
     }
 
     @Test
-    void a_stream_of_tasks_is_closed_once_after_all_have_run() throws InterruptedException {
+    void a_stream_of_tasks_is_closed_exactly_once_after_all_tasks_have_run() throws InterruptedException {
         FanOut.limit(2).forEach(tasks(), task -> assertThat(closed).hasValue(0));
 
         assertThat(closed).hasValue(1);
@@ -44,7 +44,7 @@ class SourceIsClosedTest {
     }
 
     @Test
-    void a_stream_of_tasks_is_closed_when_the_call_is_cancelled_before_it_starts() {
+    void a_stream_of_tasks_is_closed_if_the_call_is_cancelled_before_starting() {
         CancellableContext parent = Context.current().withCancel();
         parent.cancel();
 
@@ -59,7 +59,7 @@ class SourceIsClosedTest {
     }
 
     @Test
-    void a_result_stream_closes_its_input_when_it_is_exhausted_or_closed_unread() {
+    void exhausting_a_result_stream_or_closing_it_unread_closes_the_input_stream() {
         FanOut.limit(2).stream(tasks(), task -> task).forEach(result -> assertThat(closed).hasValue(0));
         assertThat(closed).hasValue(1);
 

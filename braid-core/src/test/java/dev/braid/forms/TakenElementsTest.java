@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every element that a run has taken from an iterator is passed to a task, even if the run stops early, so that the task can requeue it.
+ * Every element that a run has taken from an iterator is passed to a task, even if the run stops early. This lets the task requeue the
+ * element.
  */
 class TakenElementsTest {
 

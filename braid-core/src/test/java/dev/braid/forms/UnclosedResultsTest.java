@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code closingDiscarded()} closes connections that were already open when their call failed or another task won the race. Without it, 20
- * calls to ten hosts, one of which is down, leak 65 to 110 connections.
+ * {@code closingDiscarded()} closes connections that were already open when their call failed or another task won the race. Without this
+ * option, 20 calls to ten hosts leak 65 to 110 connections if one host is down.
  */
 class UnclosedResultsTest {
 

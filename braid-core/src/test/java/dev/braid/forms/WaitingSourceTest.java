@@ -8,8 +8,9 @@ import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 /**
- * A thread that blocks in an iterator may have reserved a whole batch of tasks. Spare workers must not treat those as available work.
- * Otherwise, each would start a successor, find no task and exit, creating about a million threads in three seconds.
+ * A thread that blocks in an iterator may have reserved a whole batch of tasks. Spare workers must not treat the reserved tasks as
+ * available work. Otherwise, each spare worker would start a successor, find no task and exit, creating about a million threads in three
+ * seconds.
  */
 class WaitingSourceTest {
 
@@ -26,8 +27,8 @@ class WaitingSourceTest {
     }
 
     /**
-     * Yields many short tasks and then stalls in {@code hasNext}. It stalls by starting and joining a series of threads, which gives the
-     * run's own threads a chance to execute.
+     * An iterator that returns many short tasks and then stalls in {@code hasNext}. To stall, the iterator starts and joins a series of
+     * threads. This gives the run's own threads a chance to execute.
      */
     private static final class ShortTasksThenWait implements Iterator<Integer> {
         private int next;

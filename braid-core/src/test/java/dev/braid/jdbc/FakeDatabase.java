@@ -20,7 +20,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake driver and server with one connection, running in virtual time. The last word of a statement's SQL is its duration in
+ * A fake driver and server with one connection, running in virtual time. The last word of a statement's SQL is the statement's duration in
  * milliseconds. As with a socket on a virtual thread, an interrupt during a call closes the connection. Events are recorded in the
  * simulation's notes.
  */
@@ -134,7 +134,7 @@ final class FakeDatabase {
         return self[0];
     }
 
-    /** Like a real cancel request, this hits whatever is running when it arrives. */
+    /** Like a real cancel request, this cancels whichever statement is running when the request arrives. */
     private boolean cancel() throws SQLException {
         pass(cancelMillis, () -> false);
         if (cancelFails) {

@@ -207,7 +207,8 @@ class StatementCancellationTest {
                 }
             });
 
-            // The cleanup time is measured from the interrupt if the task consumed it, and otherwise from the start of the statement.
+            // If the task consumed the interrupt, the cleanup time is measured from the interrupt. Otherwise, the cleanup time is measured
+            // from the start of the statement.
             int end = how == Noticed.BY_CONSUMING_THE_INTERRUPT ? 12 : 20;
             assertThat(simulation.notes())
                     .endsWith("audit done at 6", "unlock done at 10", "aborted at " + end, "delete cancelled at " + end,
@@ -216,7 +217,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_finally_block_gets_its_own_cleanup_time_after_a_statement_that_started_while_interrupted() {
+    void a_finally_block_gets_its_own_cleanup_time_after_a_statement_that_started_with_an_interrupt_pending() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
@@ -294,7 +295,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_late_cancel_request_neither_hides_the_result_nor_hits_the_next_statement() {
+    void a_late_cancel_request_neither_hides_the_result_nor_cancels_the_next_statement() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.cancelMillis = 3000;
@@ -424,7 +425,7 @@ class StatementCancellationTest {
      * can pass this test.
      */
     @Test
-    void a_loop_that_swallows_exceptions_keeps_being_rejected_but_a_finally_block_can_run_the_same_sql() {
+    void sql_in_a_loop_that_swallows_exceptions_keeps_failing_but_the_same_sql_runs_in_a_finally_block() {
         inManySchedules(simulation -> {
             Statement statement = new FakeDatabase(simulation).wrapped().getConnection().createStatement();
 
@@ -522,7 +523,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void closing_a_handle_does_not_roll_back_a_transaction_that_it_only_joined() {
+    void closing_a_connection_handle_does_not_roll_back_a_transaction_that_was_started_elsewhere() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.autoCommit = false;
@@ -559,7 +560,7 @@ class StatementCancellationTest {
     }
 
     @Test
-    void a_cursor_with_fast_fetches_stops_after_the_rows_of_its_first_fetch() {
+    void cancellation_stops_a_cursor_with_fast_fetches_after_its_first_batch_of_rows() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.fetchSize = 4;
@@ -704,7 +705,7 @@ class StatementCancellationTest {
     // Borrowing a connection
 
     @Test
-    void a_wait_for_the_pool_is_interrupted() {
+    void a_task_that_is_waiting_for_a_pooled_connection_is_interrupted() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.pool.drainPermits();
@@ -755,7 +756,7 @@ class StatementCancellationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3})
-    void a_lazy_connection_waits_for_its_pool_only_as_long_as_an_eager_one(int startSecond) {
+    void a_lazy_connection_waits_no_longer_for_the_pool_than_an_eager_connection_does(int startSecond) {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
             database.pool.drainPermits();

@@ -121,7 +121,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void an_attempt_may_weigh_up_to_the_maximum_pool_size() throws InterruptedException {
+    void the_weight_of_an_attempt_may_be_as_large_as_the_maximum_pool_size() throws InterruptedException {
         assertThat(calls.withPermits(permits.weighing(MAX_PERMITS)).map(List.of(1, 2), task -> permits.inUse()))
                 .containsExactly(MAX_PERMITS, MAX_PERMITS);
         assertThatThrownBy(() -> permits.weighing(MAX_PERMITS + 1))
@@ -129,7 +129,7 @@ class AdaptivePermitsTest {
     }
 
     @Test
-    void invalid_sizes_are_rejected_with_their_value() {
+    void invalid_sizes_are_rejected_and_shown_in_the_message() {
         assertThatThrownBy(() -> Permits.adaptive(0, 5))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Permits.adaptive(0, 5): the minimum must be at least 1 and must not exceed the maximum");

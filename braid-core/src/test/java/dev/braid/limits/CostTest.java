@@ -37,7 +37,7 @@ class CostTest {
     }
 
     @Test
-    void a_task_that_costs_more_than_the_pool_runs_alone() {
+    void a_task_whose_cost_exceeds_the_pool_size_runs_alone() {
         assertStarts(policy -> policy.withPermits(Permits.of(10).weighing(VALUE)), List.of(1, 25, 1), 0, 1, 2);
         assertStarts(policy -> policy.withPermits(Permits.of(10).weighing(_ -> Long.MAX_VALUE)), List.of(1, 1), 0, 1);
     }

@@ -81,7 +81,7 @@ class GoodputTest {
     }
 
     @Test
-    void a_call_still_finishes_if_its_concurrency_limit_makes_it_queue_repeatedly() {
+    void calls_still_finish_if_their_concurrency_limit_forces_them_to_queue_repeatedly() {
         FanOut policy = Limit.PERMITS.newPolicy().withLimit(2);
 
         assertGoodput(TIGHT_DEADLINE_TARGET, CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ServiceTime.CONSTANT), this::serve));
@@ -129,7 +129,7 @@ class GoodputTest {
     }
 
     @Test
-    void overload_protection_allows_time_for_all_tokens_of_a_call_even_if_its_tasks_are_instant() {
+    void overload_protection_allows_a_call_time_to_acquire_all_its_tokens_even_if_the_tasks_take_no_time() {
         FanOut policy = Limit.RATE.newPolicy();
 
         assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, "task"), _ -> {}));

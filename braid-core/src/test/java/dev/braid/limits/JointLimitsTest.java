@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An attempt that releases its permits to wait for another limit neither hangs nor starves, and stays subject to the queue bound. */
+/**
+ * An attempt may release its permits to wait for another limit. Such an attempt neither hangs nor starves, and remains subject to the queue
+ * bound.
+ */
 class JointLimitsTest {
 
     private static final FanOut ALL = FanOut.unlimited();
@@ -105,7 +108,7 @@ class JointLimitsTest {
             startAt(simulation, 0, () -> batch.forEach(nCopies(100, ofMillis(100)), Context::sleep));
             sleep(5);
             ALL.withPermits(pool).forEach(nCopies(10, 30), Simulation::sleep);
-            sleep(10); // gives the ten attempts delayed by the stall time to get their tokens
+            sleep(10); // wait until the ten attempts that the stall delayed have received their tokens
 
             for (int i = 0; i < 40; i++) {
                 Context.sleep(ofMillis(1_010));
@@ -186,7 +189,7 @@ class JointLimitsTest {
     }
 
     @Test
-    void a_command_may_wait_to_reacquire_its_permits_but_a_submitted_task_is_rejected() {
+    void a_task_passed_to_execute_may_wait_to_reacquire_permits_but_a_task_passed_to_submit_is_rejected() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(2).withMaxWaiting(0);
 

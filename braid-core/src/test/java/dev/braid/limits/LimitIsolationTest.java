@@ -60,7 +60,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void a_paused_rate_does_not_block_the_pool_even_if_its_users_fill_the_queue() {
+    void a_paused_rate_limit_does_not_block_the_pool_even_if_rate_limited_attempts_fill_the_queue() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1).withMaxWaiting(3);
             Rate rate = Rate.of(1, ofSeconds(1));
@@ -81,7 +81,7 @@ class LimitIsolationTest {
     }
 
     @Test
-    void an_exhausted_pool_does_not_block_the_rate_and_causes_no_burst_afterward() {
+    void an_exhausted_pool_neither_blocks_other_users_of_the_rate_limit_nor_causes_a_later_burst() {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(3);
             Rate rate = Rate.of(1, ofSeconds(2));

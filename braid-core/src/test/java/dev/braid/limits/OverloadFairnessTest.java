@@ -69,7 +69,7 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void a_skipped_attempt_times_out_at_its_deadline_and_is_counted() {
+    void a_skipped_attempt_times_out_at_its_deadline_and_is_included_in_the_skipped_count() {
         withSchedule(0, simulation -> {
             var neverStarted = new AtomicLong();
             Traffic.send(simulation, 400, () -> {
@@ -88,7 +88,7 @@ class OverloadFairnessTest {
     }
 
     @Test
-    void waiters_are_served_in_arrival_order_before_an_overload_and_again_five_seconds_after_it() {
+    void waiters_are_served_in_arrival_order_before_an_overload_and_five_seconds_after_the_overload_ends() {
         withSchedule(0, simulation -> {
             assertThat(firstServed()).isEqualTo("hurried");
             Traffic.send(simulation, 400, () -> work(calls, 100));
@@ -189,8 +189,8 @@ class OverloadFairnessTest {
     }
 
     /**
-     * Releases a single permit while two calls wait for it, and returns the name of the call that gets it. The "hurried" call arrived
-     * first, but has only 50 ms left. Both calls finish in time.
+     * Releases a single permit while two calls are waiting, and returns the name of the call that gets the permit. The "hurried" call
+     * arrived first, but has only 50 ms left. Both calls finish in time.
      */
     private String firstServed() throws InterruptedException {
         List<String> served = new ArrayList<>();

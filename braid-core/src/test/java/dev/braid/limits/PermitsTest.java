@@ -196,7 +196,7 @@ class PermitsTest {
     }
 
     @Test
-    void P4_interrupting_the_first_waiter_lets_the_next_waiter_acquire_its_permits() throws InterruptedException {
+    void P4_interrupting_the_first_waiter_lets_the_next_waiter_acquire_permits() throws InterruptedException {
         Permits permits = Permits.of(2);
         var end = new CountDownLatch(0);
 
@@ -426,7 +426,7 @@ class PermitsTest {
     }
 
     @Test
-    void P4_an_attempt_that_needs_more_permits_than_the_shrunken_pool_has_runs_alone() throws InterruptedException {
+    void P4_an_attempt_runs_alone_if_its_weight_exceeds_the_reduced_pool_size() throws InterruptedException {
         Permits permits = Permits.of(5);
         var end = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -579,7 +579,7 @@ class PermitsTest {
     // Invalid input
 
     @Test
-    void invalid_numbers_and_names_are_rejected_with_their_value() {
+    void invalid_numbers_and_names_are_rejected_and_shown_in_the_message() {
         Permits permits = Permits.of(4);
         for (int wrong : new int[] {0, -1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> Permits.of(wrong))

@@ -27,7 +27,7 @@ class RatePauseTest {
 
     @ParameterizedTest
     @MethodSource("rates")
-    void attempts_resume_at_the_average_rate_and_may_burst_again_after_an_idle_period(Rate rate) {
+    void after_a_pause_attempts_resume_at_the_average_rate_and_may_burst_again_after_an_idle_period(Rate rate) {
         inManySchedules(simulation -> {
             rate.pause(ofSeconds(30));
 
@@ -68,7 +68,7 @@ class RatePauseTest {
 
     @ParameterizedTest
     @MethodSource("rates")
-    void the_longest_of_overlapping_pauses_applies_even_to_zero_cost_attempts(Rate rate) {
+    void if_pauses_overlap_the_longest_pause_applies_even_to_zero_cost_attempts(Rate rate) {
         inManySchedules(simulation -> {
             IntStream.of(10, 30, 20, 0, -5).forEach(seconds -> rate.pause(ofSeconds(seconds)));
 

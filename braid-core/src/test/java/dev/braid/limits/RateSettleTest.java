@@ -28,7 +28,7 @@ class RateSettleTest {
             simulation.runConcurrently(() -> rate.weighing(_ -> estimate).run(() -> {
                 sleep(2);
                 rate.settle(actual);
-                rate.settle(actual); // settle() takes the total cost, so repeating it has no effect
+                rate.settle(actual); // settle() takes the total cost, so repeating the call has no effect
             }));
             sleep(1);
 

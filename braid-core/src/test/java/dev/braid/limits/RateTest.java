@@ -397,7 +397,7 @@ class RateTest {
     }
 
     @Test
-    void invalid_permits_bursts_and_periods_are_rejected_with_their_value() {
+    void invalid_permits_bursts_and_periods_are_rejected_and_shown_in_the_message() {
         for (int wrong : new int[] {0, -1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> Rate.of(wrong, ofSeconds(1)))
                     .hasMessage("Rate.of(" + wrong + ", PT1S): there must be at least 1 permit");

@@ -86,7 +86,7 @@ class SlidingWindowRateTest {
     }
 
     @Test
-    void a_quota_of_17_in_30_seconds_allows_17_at_once_and_17_more_30_seconds_later() {
+    void a_quota_of_17_per_30_seconds_admits_17_attempts_at_once_and_17_more_after_30_seconds() {
         Rate quota = Rate.slidingWindow(17, ofSeconds(30));
 
         Simulation.withSchedule(0, simulation -> {

@@ -26,7 +26,7 @@ class StartedRequestPriorityTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_started_request_displaces_a_new_request_only_if_that_request_has_a_queue_bound_and_a_deadline(Newcomer newcomer) {
+    void a_started_request_displaces_only_new_requests_that_have_a_queue_bound_and_a_deadline(Newcomer newcomer) {
         inManySchedules(simulation -> {
             Permits pool = Permits.of(1);
             Permits bounded = pool.withMaxWaiting(1);

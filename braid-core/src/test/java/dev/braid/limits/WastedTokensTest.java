@@ -14,12 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rate limit must not withhold tokens that waiting attempts could use. The tasks model LLM prompts, whose cost is their size. */
+/**
+ * A rate limit must not withhold tokens that waiting attempts could use. The tasks model LLM prompts, and the cost of a prompt is its size.
+ */
 class WastedTokensTest {
 
     @ParameterizedTest(name = "timeout of {0} s")
     @CsvSource({"30, 1", "90, 60"})
-    void small_prompts_overtake_a_large_prompt_only_if_it_cannot_start_before_its_deadline(int timeout, long smallStartsAt) {
+    void small_prompts_overtake_a_large_prompt_only_if_the_large_prompt_cannot_start_before_its_deadline(int timeout, long smallStartsAt) {
         inManySchedules(simulation -> {
             FanOut prompts = FanOut.unlimited().withRate(Rate.slidingWindow(100, ofSeconds(60)).weighing(Integer::longValue));
             prompts.forEach(List.of(40), _ -> {});

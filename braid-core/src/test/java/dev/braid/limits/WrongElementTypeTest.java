@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * A key or cost function that expects the wrong element type fails every task. A policy that tolerates failures would hide this mistake, so
- * Braid logs it.
+ * Braid logs the mismatch.
  */
 class WrongElementTypeTest {
 

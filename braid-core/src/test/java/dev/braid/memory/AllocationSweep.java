@@ -26,8 +26,8 @@ final class AllocationSweep {
     private static final int WARM_UP = 10;
 
     /**
-     * A class that the warmup may miss, so it is initialized explicitly. Braid uses it only when a task exceeds its time slice, which can
-     * happen at any time on a busy machine.
+     * A class that is initialized explicitly, because the warmup may miss it. Braid uses the class only when a task exceeds its time slice.
+     * On a busy machine, that can happen at any time.
      */
     private static final String LAZILY_LOADED_CLASS = "dev.braid.internal.host.CarrierTurns";
 
@@ -42,7 +42,7 @@ final class AllocationSweep {
     private final Callable<?> call;
     private final Callable<?> findLeftovers;
 
-    /** The class of the exception that the call throws when no allocation fails; null if it returns. */
+    /** The class of the exception that the call throws when no allocation fails; null if the call returns normally. */
     private @Nullable Class<?> expectedFailure;
 
     AllocationSweep(Enum<?> what) throws ReflectiveOperationException {
@@ -85,7 +85,7 @@ final class AllocationSweep {
         return null;
     }
 
-    /** Runs the call on a new thread, and returns its exception, or null if it completes normally. */
+    /** Runs the call on a new thread. Returns the exception that the call throws, or null if the call completes normally. */
     private @Nullable Throwable callAndCatch() throws InterruptedException {
         var result = new FutureTask<>(call::call);
         Thread caller = Thread.ofPlatform().daemon().name("caller").start(result);

@@ -10,14 +10,14 @@ public final class Allocations {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     /**
-     * The 1-based index of the first allocation to fail, or {@code Integer.MAX_VALUE} if none should. Allocations keep failing up to
-     * {@link #until}, exclusive. The test writes this field while no call is running.
+     * The 1-based index of the first allocation to fail, or {@code Integer.MAX_VALUE} if no allocation should fail. Allocations keep
+     * failing up to {@link #until}, exclusive. The test writes this field while no call is running.
      */
     private static volatile int from = Integer.MAX_VALUE;
 
     private static volatile int until = Integer.MAX_VALUE;
 
-    /** The one instance that all failing allocations throw, as the JVM does when it has no memory for a new one. */
+    /** The error that all failing allocations throw. The JVM likewise reuses one instance when it has no memory for a new error. */
     private static volatile OutOfMemoryError error = new OutOfMemoryError();
 
     /** The stack trace of the first failed allocation, written by the allocating thread. */

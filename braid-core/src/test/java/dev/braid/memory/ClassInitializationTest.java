@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A class whose static initializer runs out of memory stays unusable until the JVM exits. The first failure in a process may well be an
- * {@link OutOfMemoryError}, so the classes that handle it must be initialized in advance.
+ * {@link OutOfMemoryError}, so the classes that handle failures must be initialized in advance.
  */
 @Tag("slow")
 class ClassInitializationTest {
@@ -43,7 +43,7 @@ class ClassInitializationTest {
         }
     }
 
-    /** A separate class, so that its initialization marks the start of the second call in the log. */
+    /** This is a separate class so that its initialization appears in the log and marks the start of the second call. */
     private static final class FirstFailure {
 
         private final CountDownLatch started = new CountDownLatch(1);

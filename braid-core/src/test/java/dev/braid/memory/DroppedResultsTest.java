@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A thread that runs out of memory drops the results of its call before it cancels anything. This test leaves a little of the heap free,
+ * A thread that runs out of memory drops the call's results before cancelling anything. This test leaves a little of the heap free,
  * because the JDK may lose a virtual thread when the heap is completely full.
  */
 @Tag("slow")

@@ -92,7 +92,9 @@ class FirstFailureTest {
         }
     }
 
-    /** Runs a job twice, and prints a line each time it returns. The second time, the program's own data fills the heap. */
+    /**
+     * Runs a job twice, and prints a line each time the job returns. During the second execution, the program's own data fills the heap.
+     */
     static final class Program {
 
         private static final long HANG_NANOS = 3_000_000_000L;

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks, in a separate JVM with a small heap, that a run that exhausts the heap fails, releases its permits and lets the JVM exit. */
+/**
+ * Checks that a run fails, releases its permits and lets the JVM exit after exhausting the heap. Each scenario runs in a separate JVM with
+ * a small heap.
+ */
 @Tag("slow")
 class FullHeapTest {
 

@@ -55,7 +55,7 @@ class HedgeDelayTest {
 
     /** If the clock is set back, a task's negative latency is recorded as 0 ns. */
     @Test
-    void the_95th_percentile_is_never_negative_and_recovers() throws Exception {
+    void the_95th_percentile_is_never_negative_and_recovers_after_the_clock_is_set_back() throws Exception {
         Hedge hedge = Hedge.afterP95(ofSeconds(30));
         FanOut policy = FanOut.limit(1).withHedge(hedge);
 

@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A completed run is never cancelled afterward. Contexts derived from its context can still be cancelled by an ancestor. */
+/** A completed run is never cancelled afterward. Contexts derived from the run's context can still be cancelled by an ancestor. */
 class ContextCompletionTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -172,7 +172,7 @@ class ContextCompletionTest {
     }
 
     @Test
-    void P9_contexts_derived_from_a_completed_run_keep_its_deadline() throws InterruptedException {
+    void P9_contexts_derived_from_a_completed_run_keep_the_run_deadline() throws InterruptedException {
         List<Context> children = new ArrayList<>();
         host.call(() -> {
             FanOut.limit(1).withTimeout(SECOND).forEach(List.of(1, 2), task -> {

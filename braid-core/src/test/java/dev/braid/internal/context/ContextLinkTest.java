@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A context is linked to its parent and to a timer only while it has listeners, because a server's root context outlives millions of
- * children.
+ * A context is linked to its parent and to a timer only while the context has listeners. This matters because a server's root context
+ * outlives millions of children.
  */
 class ContextLinkTest {
 
@@ -69,7 +69,7 @@ class ContextLinkTest {
     }
 
     @Test
-    void linking_a_request_does_not_write_the_counter_that_all_requests_read() {
+    void linking_a_request_context_does_not_write_to_the_shared_inProgress_counter() {
         var request = new CancellableContextNode(parent);
 
         ContextLink unopened = request.register(new CancelCallback(request, () -> {}));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ContextNodeTest {
 
     @Test
-    void a_child_or_shield_is_enclosed_by_the_context_it_was_derived_from() {
+    void the_enclosing_context_of_a_child_or_shield_is_the_context_that_created_it() {
         ContextNode outer = (ContextNode) Context.current().withCancel();
 
         assertThat(((ContextNode) outer.withCancel()).enclosingContext()).isSameAs(outer);

@@ -26,7 +26,7 @@ class WaiterTest {
         }
     }
 
-    /** Yielding the carrier also parks the thread, so it could consume the single unpark that the signal sends. */
+    /** Yielding the carrier also parks the thread, so yielding could consume the single unpark that the signal sends. */
     @Test
     void P4_a_signal_that_arrives_while_the_task_yields_is_not_lost() throws Exception {
         var host = new ManualHost() {

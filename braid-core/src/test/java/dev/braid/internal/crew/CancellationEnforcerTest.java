@@ -129,9 +129,9 @@ class CancellationEnforcerTest {
         assertThat(interrupts).containsExactly("not interrupted", "interrupted");
     }
 
-    /** A busy task may not notice its interrupt until long after it was cancelled. */
+    /** A busy task may not notice its interrupt until long after the cancellation. */
     @Test
-    void P5_the_cleanup_time_of_a_busy_task_starts_when_it_notices_its_interrupt() {
+    void P5_the_cleanup_time_starts_when_a_busy_task_notices_its_interrupt() {
         List<String> interrupts = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withCleanUpTime(ofSeconds(30));
 

@@ -26,7 +26,7 @@ class CrewTest {
      * worker because A still counts toward the limit. A must therefore start a worker when it leaves.
      */
     @Test
-    void P4_a_leaving_worker_starts_another_if_new_work_has_arrived() throws InterruptedException {
+    void P4_a_departing_worker_starts_a_replacement_if_new_work_has_arrived() throws InterruptedException {
         var work = new DeferredClaimWork();
         var crew = Crews.of(
                 work,
@@ -249,7 +249,7 @@ class CrewTest {
 
     /**
      * The limit allows four workers. The first worker has claimed tasks 0 and 1 but not yet assigned them, so the fourth worker must wait
-     * and steal task 1. If it claimed task 4 instead, task 0 could wait forever for task 1.
+     * and steal task 1. If the fourth worker claimed task 4 instead, task 0 could wait forever for task 1.
      */
     @Test
     void P8_at_the_limit_a_worker_waits_to_steal_a_reserved_task_instead_of_claiming_a_new_one() throws InterruptedException {
@@ -304,7 +304,7 @@ class CrewTest {
         assertThat(crew.isClosed()).isTrue();
     }
 
-    /** The caller need not wait until there is a carrier for the first worker. */
+    /** The caller does not have to wait for the first worker to get a carrier. */
     @Test
     void P4_cancellation_closes_a_crew_whose_first_thread_has_not_run_yet() {
         var crew = Crews.of(new DeferredClaimWork(), Crews.settings(task -> new Thread(), 1));
@@ -348,7 +348,7 @@ class CrewTest {
             if (next.compareAndSet(0, maxTasks)) {
                 worker.claimer().crew.ensureWorkers();
                 awaitOrFail(fourThreads);
-                // Let the other workers claim what they can, until each is blocked either in its task or waiting for this claim.
+                // Let the other workers claim what they can, until each worker is either blocked in its task or waiting for this claim.
                 threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(CrewTest::awaitParked);
                 worker.assign(0, maxTasks);
                 return Claim.TASK;
@@ -416,7 +416,10 @@ class CrewTest {
         }
     }
 
-    /** Three tasks. The second claim returns {@code NOT_NOW}, and its worker does not leave the crew until the second task is running. */
+    /**
+     * Three tasks. The second claim returns {@code NOT_NOW}, and the worker that made that claim does not leave the crew until the second
+     * task is running.
+     */
     private static final class DeferredClaimWork extends NoWork {
 
         private final AtomicInteger claims = new AtomicInteger();
@@ -481,8 +484,8 @@ class CrewTest {
     }
 
     /**
-     * Waits until {@code thread} is parked, with or without a timeout. The caller parks between checks, so that {@code thread} can use its
-     * carrier.
+     * Waits until {@code thread} is parked, with or without a timeout. The caller parks between checks, so that {@code thread} can use the
+     * caller's carrier.
      */
     private static void awaitParked(Thread thread) {
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {

@@ -8,7 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.ThreadFactory;
 
-/** Test helpers that create crews and their settings, and access their private state. */
+/** Test helpers that create crews and their settings, and give access to a crew's private state. */
 public final class Crews {
 
     /** The number of tasks between clock readings, chosen so large that a worker never reads the clock. */
@@ -35,8 +35,8 @@ public final class Crews {
     }
 
     /**
-     * Pins the batch size of the calling thread's {@code loop}, and stops its periodic clock readings. Both normally adapt to real time,
-     * which would make runs impossible to reproduce.
+     * Pins the batch size of the calling thread's {@code loop}, and stops its periodic clock readings. The batch size and the reading
+     * interval normally adapt to real time, which would make runs impossible to reproduce.
      */
     static void pinBatchSize(WorkerLoop loop, int batchSize) {
         TimeSlice slice = (TimeSlice) SLICE.get(loop);
@@ -50,7 +50,7 @@ public final class Crews {
         }
     }
 
-    /** Makes {@code loop} yield its carrier after its current task, which must not be its first. */
+    /** Makes {@code loop} yield its carrier after the current task. The current task must not be the loop's first task. */
     static void yieldAfterTask(WorkerLoop loop) {
         var slice = new TimeSlice();
         slice.recordReading(System.nanoTime() - 2 * TimeSlice.NANOS);
@@ -62,7 +62,7 @@ public final class Crews {
         return new Crew(work, work, settings, new Roster());
     }
 
-    /** Creates a crew on {@code host} that has nothing to do. */
+    /** Creates an idle crew on {@code host}. */
     public static Crew idle(Host host) {
         return of(new NoWork(), settings(host, Thread::new, 1));
     }

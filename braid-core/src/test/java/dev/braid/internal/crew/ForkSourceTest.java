@@ -67,8 +67,8 @@ class ForkSourceTest {
     }
 
     /**
-     * The last worker wakes the owner only when it leaves, so that the owner need not wait a second time. Dropping the last task wakes the
-     * owner directly, because no worker leaves in that case.
+     * The last worker wakes the owner only when leaving the crew, so that the owner need not wait a second time. Dropping the last task
+     * wakes the owner directly, because no worker leaves in that case.
      */
     @Test
     void P4_the_owner_is_woken_when_all_workers_have_left_or_the_last_task_was_dropped() throws Exception {

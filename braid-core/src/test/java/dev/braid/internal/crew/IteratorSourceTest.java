@@ -14,7 +14,7 @@ class IteratorSourceTest {
     private final BareWorker worker = new BareWorker();
 
     @Test
-    void tasks_are_claimed_in_order_and_the_size_is_known_at_the_end() throws Throwable {
+    void tasks_are_claimed_in_order_and_the_size_is_known_once_the_iterator_is_exhausted() throws Throwable {
         var source = new IteratorSource(List.of("a", "b").iterator());
 
         assertThat(source.available()).isEqualTo(Long.MAX_VALUE);
@@ -68,7 +68,10 @@ class IteratorSourceTest {
         assertThat(source[0].claimed()).isZero();
     }
 
-    /** While one worker is using the iterator, a second worker's claim returns without a task, and the source reports none available. */
+    /**
+     * While one worker is using the iterator, a second worker's claim returns without a task, and the source reports that no tasks are
+     * available.
+     */
     @Test
     void P4_a_worker_does_not_wait_while_another_reads_the_iterator() throws Throwable {
         var claims = new Claim[1];

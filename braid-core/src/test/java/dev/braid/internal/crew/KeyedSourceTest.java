@@ -128,7 +128,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void P3_a_task_is_not_claimed_if_the_source_closes_while_its_key_is_being_computed() throws Throwable {
+    void P3_a_task_is_not_claimed_if_the_source_closes_while_the_key_function_is_running() throws Throwable {
         var source = new KeyedSource[1];
         source[0] = new KeyedSource(new ListSource(List.of("a1", "b1")), task -> {
             source[0].close();
@@ -178,7 +178,7 @@ class KeyedSourceTest {
     }
 
     @Test
-    void a_task_whose_key_function_throws_is_claimed_with_the_failure_and_takes_no_slot() throws Throwable {
+    void a_task_whose_key_function_throws_carries_the_exception_and_takes_no_slot() throws Throwable {
         var failure = new IllegalStateException("no key");
         var source = new KeyedSource(new ListSource(List.of("a1", "?", "a2")), task -> {
             if (task.equals("?")) {

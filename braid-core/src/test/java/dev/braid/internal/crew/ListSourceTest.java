@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link ListSource} with sizes on both sides of the threshold above which it pads its counter. */
+/** Tests {@link ListSource} with sizes below and above the threshold for padding its counter. */
 class ListSourceTest {
 
     private final BareWorker worker = new BareWorker();

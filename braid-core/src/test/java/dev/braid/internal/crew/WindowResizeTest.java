@@ -25,7 +25,7 @@ class WindowResizeTest {
         assertThat(window.size()).isEqualTo(4);
     }
 
-    /** A larger window would read further ahead in an iterator, and those elements are lost if the reader stops early. */
+    /** With a larger window, the run would read more elements ahead from an iterator. Those elements are lost if the reader stops early. */
     @Test
     void P8_the_window_does_not_grow_in_a_run_without_batches() {
         Crew crew = Crews.of(new NoWork(), new CrewSettings(host, host.threads(""), 2, false, true, false, true, 1));

@@ -17,7 +17,7 @@ class WorkerTest {
      * report would be lost.
      */
     @Test
-    void P5_a_task_counts_as_running_and_cancelled_while_it_is_interrupted_again() {
+    void P5_a_task_counts_as_running_and_cancelled_during_a_repeated_interrupt() {
         var worker = new BareWorker();
         List<Boolean> lateDuringInterrupt = new ArrayList<>();
         worker.attach(new Thread() {
@@ -128,7 +128,7 @@ class WorkerTest {
         assertThat(worker.cancelledTask(worker.epoch())).isNull();
     }
 
-    /** The cancellation of an attempt that timed out may arrive when the next attempt is already running. */
+    /** A timed-out attempt's cancellation may arrive when the next attempt is already running. */
     @Test
     void P5_cancelling_an_attempt_that_has_already_finished_has_no_effect() {
         var worker = runningWorker();
@@ -145,7 +145,7 @@ class WorkerTest {
         assertThat(worker.index()).as("index of the next task").isEqualTo(8);
     }
 
-    /** If the state became RUNNING before the interrupt flag is cleared, an interrupt in between would be lost. */
+    /** If the state became RUNNING before the interrupt flag was cleared, an interrupt in between would be lost. */
     @Test
     void P5_a_cancellation_that_races_with_the_start_of_the_next_attempt_is_not_lost() {
         for (int round = 0; round < 2_000; round++) {
@@ -238,7 +238,7 @@ class WorkerTest {
 
     /**
      * A canceller writes the state twice. If its second write overwrote a batch that was assigned in between, the tasks would be lost and
-     * remain reserved, and the crew would keep starting workers for them until it closed.
+     * remain reserved. The crew would then keep starting workers for those tasks until the crew closed.
      */
     @Test
     void P5_a_batch_that_is_assigned_during_cancellation_is_not_lost() throws InterruptedException {

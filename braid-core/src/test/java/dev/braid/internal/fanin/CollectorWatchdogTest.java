@@ -10,8 +10,8 @@ import java.util.stream.Collector;
 import org.junit.jupiter.api.Test;
 
 /**
- * On a busy machine, the thread that passes results to the collector may stall at any point. The slot that is lent meanwhile must always be
- * taken back. Otherwise a fifth task could run under {@code limit(4)}.
+ * On a busy machine, the thread that passes results to the collector may stall at any point. A slot that is lent during the stall must
+ * always be taken back. Otherwise a fifth task could run under {@code limit(4)}.
  */
 class CollectorWatchdogTest {
 

@@ -12,7 +12,7 @@ class CarrierTurnsTest {
 
     private final CarrierTurns turns = new CarrierTurns(HOUR_NANOS);
 
-    /** The head of the line, which stays there until the test removes it. */
+    /** The turn at the head of the line. This turn stays at the head until the test removes it. */
     private final CarrierTurns.Turn first = new CarrierTurns.Turn();
 
     /** Starts threads that wait for their turn. */
@@ -56,7 +56,7 @@ class CarrierTurnsTest {
         join(threads);
     }
 
-    /** The first thread in line may need a carrier that is held by a pinned thread behind it. */
+    /** The first thread in line may need a carrier that is held by a pinned thread further back in the line. */
     @Test
     void P4_a_thread_stops_waiting_if_the_first_in_line_is_stuck() throws InterruptedException {
         var impatient = new CarrierTurns(1);

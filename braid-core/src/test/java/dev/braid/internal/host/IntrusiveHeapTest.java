@@ -27,7 +27,7 @@ class IntrusiveHeapTest {
     });
 
     @Test
-    void the_smallest_node_is_first_after_each_change_and_a_change_takes_logarithmic_time() {
+    void each_update_takes_logarithmic_time_and_keeps_the_smallest_node_first() {
         var random = new Random(1);
         List<KeyedNode> nodes = IntStream.range(0, 1_024).mapToObj(KeyedNode::new).toList();
         var expected = new TreeSet<Integer>();

@@ -47,7 +47,7 @@ class PlatformDelegateTest {
     }
 
     @Test
-    void at_most_256_threads_are_idle_and_other_calls_still_get_a_thread() {
+    void at_most_256_idle_threads_are_kept_but_every_call_gets_a_thread() {
         List<PlatformDelegate> delegates = Stream.generate(() -> new PlatformDelegate("test", () -> true)).limit(260).toList();
         try {
             List<Thread> threads = delegates.stream().map(PlatformDelegateTest::threadOfCall).toList();

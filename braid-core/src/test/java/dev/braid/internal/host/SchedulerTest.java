@@ -76,7 +76,7 @@ class SchedulerTest {
     }
 
     @Test
-    void quick_actions_share_one_thread_however_many_are_waiting() throws InterruptedException {
+    void quick_actions_share_one_thread_even_if_many_actions_are_waiting() throws InterruptedException {
         scheduler.schedule(0, () -> {
             for (int i = 1; i <= 2_000; i++) {
                 scheduler.schedule(0, this::quick);
@@ -104,7 +104,7 @@ class SchedulerTest {
     }
 
     @Test
-    void an_action_cannot_affect_the_next_by_throwing_or_by_renaming_or_interrupting_its_thread() {
+    void an_action_that_throws_after_renaming_and_interrupting_its_thread_does_not_affect_the_next_action() {
         var seen = new CompletableFuture<String>();
 
         scheduler.schedule(0, () -> {

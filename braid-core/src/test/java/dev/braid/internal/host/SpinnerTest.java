@@ -54,7 +54,7 @@ class SpinnerTest {
     }
 
     @Test
-    void after_a_thousand_successes_one_wait_parks_to_free_its_carrier() throws Exception {
+    void after_a_thousand_successful_spins_one_wait_skips_spinning_to_free_the_carrier() throws Exception {
         for (int i = 0; i < 1_000; i++) {
             assertThat(spinner.spinUntil(() -> true, 0)).isTrue();
         }

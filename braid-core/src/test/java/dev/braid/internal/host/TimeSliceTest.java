@@ -23,8 +23,8 @@ class TimeSliceTest {
     }
 
     /**
-     * If time spent yielding counted, a worker that waited a long time for a carrier would yield again after its next task, and its run
-     * could get far less than a fair share of CPU time.
+     * If time spent yielding counted, a worker that waited a long time for a carrier would yield again after its next task. The worker's
+     * run could then get far less than a fair share of CPU time.
      */
     @Test
     void time_spent_yielding_does_not_count_toward_the_next_slice() {
@@ -97,7 +97,7 @@ class TimeSliceTest {
         return slice.batchSize();
     }
 
-    /** Returns the number of tasks in each of the next {@code strides} strides, each of which takes {@code nanosEach}. */
+    /** Returns the number of tasks in each of the next {@code strides} strides. Each stride takes {@code nanosEach} nanoseconds. */
     private List<Integer> strideLengths(long nanosEach, int strides) {
         List<Integer> lengths = new ArrayList<>();
         for (int i = 0; i < strides; i++) {

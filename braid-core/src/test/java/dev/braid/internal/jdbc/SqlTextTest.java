@@ -107,7 +107,7 @@ class SqlTextTest {
     }
 
     @Test
-    void a_batch_is_ordinary_if_all_its_entries_are() {
+    void a_batch_is_ordinary_if_all_its_entries_are_ordinary() {
         assertThat(new SqlText("insert").append("update").isOrdinary()).isTrue();
         assertThat(new SqlText("insert").append("commit").append("update").isOrdinary()).isFalse();
     }

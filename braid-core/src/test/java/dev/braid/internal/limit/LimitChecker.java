@@ -29,14 +29,14 @@ import java.util.Random;
 import java.util.SequencedMap;
 
 /**
- * Runs a {@link LimitProgram} in virtual time, and checks its limits whenever no thread can run. Needs no locks, because virtual time runs
- * one thread at a time.
+ * Runs a {@link LimitProgram} in virtual time, and checks the program's limits whenever no thread can run. Needs no locks, because virtual
+ * time runs one thread at a time.
  */
 final class LimitChecker {
 
     /**
-     * The wait that counts as starvation. Batches run until all other users have finished, so a starved attempt eventually exceeds any
-     * threshold.
+     * The waiting time that counts as starvation. Batches run until all other users have finished, so a starved attempt eventually exceeds
+     * any threshold.
      */
     private static final Duration STARVED = Duration.ofHours(2);
 
@@ -105,7 +105,7 @@ final class LimitChecker {
         }
     }
 
-    /** Runs a user's workers. They are cancelled by losing a race rather than by a deadline, which the limits could anticipate. */
+    /** Runs a user's workers. They are cancelled by losing a race. A deadline is not used, because the limits could anticipate it. */
     private void runUser(LimitUser user) throws InterruptedException {
         Context.sleep(ofMillis(user.startAt()));
         FanOut.unlimited().firstSuccess(user.cancelAfter() == NONE ? List.of(NONE) : List.of(NONE, user.cancelAfter()), millis -> {

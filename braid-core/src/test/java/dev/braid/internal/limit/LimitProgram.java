@@ -23,13 +23,13 @@ record LimitProgram(List<PoolSpec> pools, List<RateSpec> rates, List<LimitUser> 
     /**
      * What one attempt does.
      *
-     * @param weights the permits that it needs, by pool index
-     * @param costs the tokens that it needs, by rate index
-     * @param nested a call that it makes while it holds its permits, and that needs only newer pools
+     * @param weights the permits that the attempt needs, by pool index
+     * @param costs the tokens that the attempt needs, by rate index
+     * @param nested a call that the attempt makes while holding its permits; the nested call needs only newer pools
      */
     record LimitedCall(Map<Integer, Integer> weights, Map<Integer, Integer> costs, int timeout, int millis, @Nullable LimitedCall nested) {}
 
-    /** Workers that each repeat a call. If {@code attempts} is {@link #NONE}, they are a batch that outlasts all other users. */
+    /** Workers that each repeat a call. If {@code attempts} is {@link #NONE}, the workers form a batch that outlasts all other users. */
     record LimitUser(int startAt, int workers, int attempts, int cancelAfter, LimitedCall call) {}
 
     sealed interface LimitChange {

@@ -13,7 +13,7 @@ class PoolLanesTest {
     private final ContextNode context = new ContextNode(new VirtualTimeHost(0));
     private int lookups;
 
-    /** Stands in for the rate of one host, and counts how often the pool looks up its lane. */
+    /** Stands in for one host's rate limit, and counts how often the pool looks up that host's lane. */
     private final class HostKey {
 
         @Override

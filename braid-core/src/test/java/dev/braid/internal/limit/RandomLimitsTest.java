@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
  *
  * <p>A program has up to four pools and four rates, and uses weights, queue bounds, resizing, pauses, timeouts, cancellation and nesting in
  * creation order. Some users are batches that run until all other users have finished, so starvation is permanent and can be detected.
- * Whenever no thread can run, the test checks that no attempt waits while all of its limits are free, that {@code waiting()} counts every
- * waiter, and that the bounds hold.
+ * Whenever no thread can run, the test checks three conditions: no attempt waits while all of its limits are free, {@code waiting()} counts
+ * every waiter, and the bounds hold.
  *
  * <pre>
  *   -Dbraid.property.tries=100000    more programs

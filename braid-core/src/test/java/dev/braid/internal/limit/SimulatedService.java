@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Simulates a service that processes a fixed number of attempts concurrently and queues the rest, along with clients that saturate an
+ * Simulates a service that processes a fixed number of attempts concurrently and queues the rest. Also simulates clients that saturate an
  * {@link AdaptiveLimit}. One unit of simulated time is the initial mean duration of an attempt.
  */
 final class SimulatedService {
@@ -56,7 +56,7 @@ final class SimulatedService {
     /**
      * Measurements of the service over an interval.
      *
-     * @param use the fraction of its capacity that was used
+     * @param use the fraction of the service's capacity that was used
      * @param meanLimit the mean limit, sampled whenever an attempt finishes
      */
     record ServiceMeasurement(double use, double meanLimit) {}

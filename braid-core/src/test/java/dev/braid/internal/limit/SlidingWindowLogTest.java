@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the log with random arrivals, both at capacities where each attempt has its own entry and at larger capacities where entries are
- * shared.
+ * Tests the log with random arrivals at various capacities. At small capacities, each attempt has its own entry. At larger capacities,
+ * attempts share entries.
  */
 class SlidingWindowLogTest {
 

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An observer that blocks does not harm a run. The tests call the watchdog's check themselves instead of waiting for its timer. */
+/**
+ * An observer that blocks does not harm a run. The tests call the watchdog's check themselves instead of waiting for the watchdog's timer.
+ */
 class ObserverWatchdogTest {
 
     @RegisterExtension
@@ -237,7 +239,9 @@ class ObserverWatchdogTest {
 
     // The watchdog itself survives broken observers
 
-    /** Starts a thread that blocks in a call to {@code observer} until it is interrupted. The call is monitored by {@code watchdog}. */
+    /**
+     * Starts a thread that blocks in a call to {@code observer} until the thread is interrupted. The call is monitored by {@code watchdog}.
+     */
     private Thread startBlocked(ObserverWatchdog watchdog, Observer observer) throws InterruptedException {
         var caller = new ObserverCaller(new GuardedObserver[] {new GuardedObserver(observer)}, "crawl");
         watchdog.add(caller);
@@ -292,7 +296,7 @@ class ObserverWatchdogTest {
     }
 
     /**
-     * An observer's toString() may need a lock that its blocked call is using. Logging then blocks too, and must not stall the timer
+     * An observer's toString() may need a lock held by the observer's blocked call. Logging then blocks too, and must not stall the timer
      * thread.
      */
     @Test

@@ -42,7 +42,8 @@ class StuckTaskTest {
     private final CountDownLatch observerMayReturn = new CountDownLatch(1);
 
     /**
-     * Whether the task may finish; written by the test. The task spins until then, so its thread can be WAITING only after it has finished.
+     * The test sets this flag to let the task finish. The task spins until then, so its thread can be WAITING only after the task has
+     * finished.
      */
     private volatile boolean mayEnd;
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** P11: tasks see only the values that the policy propagates, as they were when the call was made. */
+/** P11: tasks see only the values that the policy propagates. The values are captured when the call is made. */
 class ContextSnapshotTest {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
@@ -171,7 +171,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_a_thread_local_without_a_value_is_removed_for_each_task() throws InterruptedException {
+    void P11_a_thread_local_that_is_unset_in_the_caller_is_cleared_for_each_task() throws InterruptedException {
         FanOut policy = ONE.withPropagator(Propagator.of(LOCAL));
 
         List<String> values = policy.map(List.of(1, 2, 3), task -> {

@@ -247,7 +247,7 @@ class InitializerDeadlockTest {
             Support.LOGGED.await();
         }
 
-        /** Since JDK 26, a thread that waits for a class keeps its carrier only if it uses reflection. */
+        /** Since JDK 26, a thread that waits for class initialization pins its carrier only if the thread uses reflection. */
         private static Object usePool() {
             return Runtime.version().feature() >= 26 ? Support.initialize(Pool.class) : Pool.GREETING;
         }

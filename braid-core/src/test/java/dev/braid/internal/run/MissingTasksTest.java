@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run counts its tasks before it returns a result, in case it has stopped without recording why. */
+/** A run counts its tasks before returning a result, in case the run has stopped without recording a cause. */
 class MissingTasksTest {
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.RecordingState;
 import org.junit.jupiter.api.Test;
 
-/** Tests which instrumentation a run pays for, with and without a Flight Recorder recording. */
+/** Tests which instrumentation is active in a run, with and without a Flight Recorder recording. */
 class RecordedRunTest {
 
     private static final FanOut CRAWL = FanOut.limit(1).withName("crawl");

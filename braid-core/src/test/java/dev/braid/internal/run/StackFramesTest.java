@@ -74,7 +74,7 @@ class StackFramesTest {
     private static final CountDownLatch INITIALIZING = new CountDownLatch(1);
     private static final CountDownLatch MAY_END = new CountDownLatch(1);
 
-    /** A class whose initializer blocks until the test releases it. */
+    /** A class whose static initializer blocks until the test lets the initializer finish. */
     private static final class SlowClass {
 
         static {

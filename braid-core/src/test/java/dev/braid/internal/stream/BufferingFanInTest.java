@@ -11,7 +11,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a parked reader is woken. While the reader is parked, results arrive one at a time until a result wakes it. */
+/** Tests when a parked reader is woken. While the reader is parked, results arrive one at a time until one of them wakes the reader. */
 class BufferingFanInTest {
 
     @Test
@@ -72,7 +72,7 @@ class BufferingFanInTest {
     }
 
     @Test
-    void a_batch_that_was_cut_short_does_not_shorten_later_ones() throws Exception {
+    void a_batch_that_was_cut_short_does_not_shorten_later_batches() throws Exception {
         Run run = batchCutShortBy(cut -> cut.results.onNoTask());
         run.afterResult = _ -> {};
 

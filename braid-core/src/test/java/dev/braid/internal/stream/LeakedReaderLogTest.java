@@ -61,7 +61,7 @@ class LeakedReaderLogTest {
     }
 
     @Test
-    void names_that_differ_for_each_run_do_not_flood_the_log() {
+    void using_a_different_name_for_each_run_does_not_flood_the_log() {
         for (int i = 0; i < 1000; i++) {
             lose(1, "crawl " + i);
         }

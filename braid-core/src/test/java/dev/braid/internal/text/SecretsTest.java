@@ -48,7 +48,7 @@ class SecretsTest {
             postgres://ada.king:8/madeUp@db/orders => postgres://***@db/orders
             https://ada:madeUp@git.example/tools@v1 => https://git.example/tools@v1
             """)
-    void a_password_is_removed_from_a_url_whatever_characters_it_contains(String url, String shown) {
+    void a_password_with_arbitrary_characters_is_removed_from_a_url(String url, String shown) {
         assertThat(NAMES.brief(url)).isEqualTo(shown);
         assertThat(TaskNames.VERBATIM.brief(url)).isEqualTo(shown);
     }

@@ -42,7 +42,7 @@ class ObserverThrottleTest {
     }
 
     @Test
-    void P8_an_unlimited_run_does_not_replace_the_threads_that_an_observer_holds_back() {
+    void P8_an_unlimited_run_does_not_replace_threads_that_are_throttled_by_an_observer() {
         Simulation.withSchedule(0, simulation -> {
             var observer = new SlowObserver(simulation, ObserverThrottle::holdBackRun);
 

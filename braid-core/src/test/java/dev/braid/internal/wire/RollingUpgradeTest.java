@@ -120,7 +120,10 @@ public class RollingUpgradeTest {
         assertThat(startDeadlines).containsExactly(Command.Begin.ANY_TIME);
     }
 
-    /** Runs two callers: one holds all resources while the other waits for them. They specify different sizes for the same shared limit. */
+    /**
+     * Runs two callers: one holds all resources while the other waits for them. The callers specify different sizes for the same shared
+     * limit.
+     */
     private void contend(int requestCut, int responseCut) throws Exception {
         try {
             var holder = new TruncatingEngine(requestCut, responseCut);
