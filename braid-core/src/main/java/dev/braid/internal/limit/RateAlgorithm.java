@@ -1,8 +1,8 @@
 package dev.braid.internal.limit;
 
 /**
- * Counts the tokens of a {@link dev.braid.Rate}. An attempt is charged tokens when it starts, and they are replenished over time. A charge
- * may exceed the available tokens; the debt then delays later attempts. Not thread-safe.
+ * Counts the tokens of a {@link dev.braid.Rate}. An attempt is charged tokens when it starts, and the tokens are replenished over time. A
+ * charge may exceed the available tokens; the debt then delays later attempts. Not thread-safe.
  */
 public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
 
@@ -10,7 +10,7 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     @FunctionalInterface
     interface Charge {
 
-        /** Refunds some of the tokens before they would be replenished. */
+        /** Refunds some of the tokens now, ahead of their scheduled replenishment. */
         void refund(long now, long tokens);
     }
 
@@ -20,7 +20,7 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Returns a new bucket with the same average rate and capacity. */
     TokenBucket newBucket();
 
-    /** Returns the most tokens that can be available at once. */
+    /** Returns the maximum number of tokens that can be available at once. */
     int capacity();
 
     /** Returns the average interval between two tokens. */
@@ -32,14 +32,14 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Charges {@code tokens}, which must be at least 1. */
     Charge charge(long now, long tokens);
 
-    /** Identifies the charge that has just been made, for {@link #outstanding}. */
+    /** Returns a mark that identifies the charge just made. Pass the mark to {@link #outstanding}. */
     long mark(long now);
 
     /** Returns a lower bound on how many of a charge's {@code tokens} have not been replenished yet. */
     long outstanding(long now, long mark, long tokens);
 
     /**
-     * Returns whether a charge is still queued behind earlier charges for replenishment, so that changing its time would have no effect.
+     * Returns whether earlier charges have yet to be replenished. If so, moving the given charge to the current time would have no effect.
      */
     default boolean isQueued(long now, long mark, long tokens) {
         return false;

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt's claim on the tokens of one rate limit. Confined to the attempt's thread until the attempt starts, and then used by any
- * thread.
+ * One attempt's claim on the tokens of one rate limit. Confined to the attempt's thread until the attempt starts. After that, any thread
+ * may use the claim.
  */
 final class RateClaim {
 
@@ -23,10 +23,10 @@ final class RateClaim {
     private @Nullable Charge charge;
     private long mark;
 
-    /** The tokens that the attempt may still refund; 0 once it has settled or finished. */
+    /** The number of tokens that the attempt may still refund; 0 once the attempt has settled its cost or finished. */
     private long unsettled;
 
-    /** The pause that was in effect, or being recovered from, when the charge was made; null if none. */
+    /** The limiter's pause at the time of the charge; null if the limiter was neither paused nor recovering from a pause. */
     private @Nullable RatePause countedBy;
 
     /** Whether the attempt has paused the rate limit, which indicates that the service rejected the attempt. */
@@ -39,7 +39,7 @@ final class RateClaim {
     private long checkedAt;
     private long expectedWait;
 
-    /** Cancels the reservation if the attempt waits too long for another rate. */
+    /** Cancels the reservation if the attempt waits too long for another rate limit. */
     private @Nullable Timer lease;
 
     private long leaseNanos;
@@ -66,7 +66,7 @@ final class RateClaim {
         return cost > 0 ? limiter : limiter.algorithm();
     }
 
-    /** Returns 0 if this rate lets the attempt start now, and otherwise an estimate of the wait. */
+    /** Returns 0 if this rate limit lets the attempt start now. Otherwise, returns the estimated wait time. */
     long check(long ticket) {
         checkedAt = limiter.now(host);
         expectedWait = limiter.expectedWait(checkedAt, cost, ticket, entry);
@@ -99,14 +99,14 @@ final class RateClaim {
         }
     }
 
-    /** Moves the charge to the current time if it was made before {@code threshold}. */
+    /** If the charge was made before {@code threshold}, moves the charge to the current time. */
     void postponeIfBefore(long threshold) {
         if (cost > 0 && checkedAt - threshold < 0) {
             limiter.postpone(host, checkedAt, cost);
         }
     }
 
-    /** Waits for a reservation. Throws as {@code Waiter.await()} does. */
+    /** Waits for a reservation. Throws the same exceptions as {@code Waiter.await()}. */
     void await(QueueEntry next, long ticket) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));
@@ -124,7 +124,7 @@ final class RateClaim {
         }
     }
 
-    /** Limits how long the attempt keeps its reservation, if it has one, while it waits for {@code bottleneck}. */
+    /** Limits how long the attempt may keep an existing reservation while waiting for {@code bottleneck}. */
     void startLease(RateClaim bottleneck) {
         QueueEntry reservation = entry;
         if (reservation == null || lease != null) {
@@ -139,7 +139,8 @@ final class RateClaim {
     }
 
     /**
-     * Like {@link #startLease}, but used while the attempt waits for permits. This lease costs the rate's other users at most one token.
+     * Like {@link #startLease}, but used while the attempt waits for permits. Other users of the rate limit lose at most one token to this
+     * lease.
      */
     void startShortLease() {
         if (entry != null && lease == null) {

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hands out the tokens of one {@link dev.braid.Rate}, in {@link WaitQueue} order. Thread-safe.
  *
- * <p>A single timer serves the first waiting thread. If each thread computed its own wait when it arrived, a cancelled thread would leave
- * its tokens unused. A served thread is granted a reservation, and is charged only when it runs and starts its attempt; see
- * {@link RateAcquisition}.
+ * <p>A single timer serves the first waiting thread. If each thread computed its own wait on arrival, a cancelled thread would leave
+ * its tokens unused. Serving a thread grants it a reservation. The tokens are not charged until the thread wakes up and starts its attempt;
+ * see {@link RateAcquisition}.
  */
 public final class RateLimiter {
 
@@ -34,14 +34,15 @@ public final class RateLimiter {
     private final WaitQueue waiting = new WaitQueue(overload);
 
     /**
-     * The waiting entries whose tokens cannot be available before their deadlines. Accumulating tokens for them would only block other
-     * entries.
+     * The waiting entries that cannot get enough tokens before their deadlines. Accumulating tokens for these entries would only block the
+     * others.
      */
     @GuardedBy("this")
     private final WaitLine unreachable = new WaitLine();
 
     /**
-     * The number of tokens that running attempts may still refund. The limiter anticipates refunds only after it has received at least one.
+     * The number of tokens that running attempts may still refund. The limiter does not anticipate refunds until it has received its first
+     * refund.
      */
     @GuardedBy("this")
     private long unsettled;
@@ -118,7 +119,9 @@ public final class RateLimiter {
         return nanosFor(algorithm.capacity());
     }
 
-    /** Returns the current time on {@code clock}. If the host has changed since the last call, first makes all tokens available. */
+    /**
+     * Returns the current time on {@code clock}. If the host has changed since the last call, this method also makes all tokens available.
+     */
     synchronized long now(Host clock) {
         long now = clock.nanoTime();
         if (host != clock) {
@@ -132,8 +135,8 @@ public final class RateLimiter {
     // Starting an attempt
 
     /**
-     * Returns 0 if an attempt may start now, and otherwise an estimate of its wait. {@code last} is its previous entry in this limiter's
-     * queue, if any.
+     * Returns 0 if an attempt may start now. Otherwise, returns the estimated wait time. {@code last} is the attempt's previous entry in
+     * this limiter's queue, if any.
      */
     synchronized long expectedWait(long now, long cost, long ticket, @Nullable QueueEntry last) {
         if (cost == 0) {
@@ -178,7 +181,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Returns the pause that is in progress, or from which the rate is recovering; null if there is none. */
+    /** Returns the current pause, or null if the rate limit is neither paused nor recovering from a pause. */
     synchronized @Nullable RatePause currentPause() {
         return pause;
     }
@@ -190,7 +193,7 @@ public final class RateLimiter {
 
     // Waiting
 
-    /** Queues {@code entry}, whose waiter is signaled once it has a reservation. */
+    /** Queues {@code entry}. Its waiter is signaled once the entry has been granted a reservation. */
     synchronized void enqueue(QueueEntry entry, long ticket) {
         waiting.add(entry, ticket);
         if (waiting.main().first() == entry) {
@@ -212,7 +215,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Called when the attempt of {@code reservation} has found that it must wait for another rate. */
+    /** Called when the attempt that holds {@code reservation} finds that it must wait for another rate limit. */
     synchronized void onBlockedElsewhere(QueueEntry reservation) {
         if (checking == reservation) {
             checking = null;
@@ -282,7 +285,7 @@ public final class RateLimiter {
         entry.waiter.signal();
     }
 
-    /** Returns how many reserved tokens are unavailable to an attempt with this rank; 0 if it is older than all reservations. */
+    /** Returns how many reserved tokens are unavailable to an attempt with this rank; 0 if the attempt is older than all reservations. */
     @GuardedBy("this")
     private long reservedBefore(long rank) {
         if (isCheckingBefore(rank)) {

@@ -4,8 +4,8 @@ import dev.braid.internal.limit.RateAlgorithm.Charge;
 
 /**
  * A pause of a rate limit, and the recovery period after it. Tokens accumulate during the pause, and would all be spent in one burst when
- * it ends. To prevent that, attempts must also take tokens from a second bucket, which starts with a single token. Recovery is complete
- * once that bucket is full. Not thread-safe.
+ * the pause ends. To prevent that, attempts must also take tokens from a second bucket, which starts with a single token. Recovery is
+ * complete once that bucket is full. Not thread-safe.
  */
 final class RatePause {
 
@@ -25,15 +25,15 @@ final class RatePause {
         return Math.max(0, end - now);
     }
 
-    /** Returns the time until {@code tokens} may be used; during the pause, the time until it ends. */
+    /** Returns the time until {@code tokens} may be used. During the pause, returns the time until the pause ends. */
     long nanosUntil(long now, long tokens) {
         return nanosLeft(now) > 0 ? nanosLeft(now) : pace.nanosUntil(now, tokens);
     }
 
     /**
-     * Credits a refund from an attempt that started before the pause and was accepted, because the service has released those tokens too. A
-     * rejected attempt's refund must not be credited: the service never charged those tokens, so the next attempt would be rejected as
-     * well.
+     * Credits a refund from an attempt that started before the pause and was accepted by the service. In that case, the service has
+     * released the tokens too. A rejected attempt's refund must not be credited: the service never charged those tokens, so the next
+     * attempt would be rejected as well.
      */
     void credit(long now, long tokens) {
         pace.refund(now + nanosLeft(now), tokens);

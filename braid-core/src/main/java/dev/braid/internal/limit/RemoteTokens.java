@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The tokens of an attempt that starts on another machine, possibly long after it was charged. A late attempt <em>renews</em> its tokens:
- * it refunds any that have not been replenished yet, and acquires new tokens ahead of the queue, because it has already queued once. Used
- * by one thread at a time.
+ * The tokens of an attempt that starts on another machine, possibly long after the tokens were charged. A late attempt <em>renews</em> its
+ * tokens: it refunds any that have not been replenished yet, and acquires new tokens ahead of the queue, having already waited in line
+ * once. An instance is used by one thread at a time.
  *
  * <p>A <em>quota</em> is a rate limit that takes {@link #QUOTA_NANOS} or longer to refill. An attempt keeps a quota's tokens while they are
- * still outstanding, and only corrects the time of the charge. If it refunded them, another call could take them, and the attempt might
- * wait for an hour.
+ * still outstanding, and only corrects the time of the charge. If the tokens were refunded, another call could take them, and the attempt
+ * might wait for an hour.
  */
 public final class RemoteTokens {
 
@@ -22,8 +22,8 @@ public final class RemoteTokens {
     private static final long MAX_ENCLOSING_REFILL_NANOS = 60_000_000_000L;
 
     /**
-     * The approximate time to send a task. Rates of one token per such interval or faster need no tracking, because even a member's longest
-     * queue then holds at most 20 ms worth of tokens.
+     * The approximate time to send a task. A rate limit that allows at least one token in this interval needs no tracking. At such a rate,
+     * even the longest queue on a member holds at most 20 ms worth of tokens.
      */
     private static final long SEND_NANOS = 10_000;
 
@@ -56,8 +56,8 @@ public final class RemoteTokens {
     }
 
     /**
-     * Takes over the tokens of a local task that makes a remote call. They may have been meant for other work, so this excludes rate limits
-     * that a burst can exhaust for more than a minute. Returns an empty result if no rate limit remains.
+     * Takes over the tokens of a local task that makes a remote call. The tokens may have been meant for other work, so this method
+     * excludes rate limits that a burst can exhaust for more than a minute. Returns an empty result if no rate limit remains.
      */
     public static Optional<RemoteTokens> ofEnclosingTask(AttemptTokens tokens, ContextNode context) {
         RateClaim[] claims = Stream.of(claimsOf(tokens))
@@ -100,7 +100,7 @@ public final class RemoteTokens {
         }
     }
 
-    /** Records that the function may have started, so that a rerun needs tokens of its own. */
+    /** Records that the function may have started. A rerun will therefore need new tokens. */
     public void spend() {
         for (RateClaim claim : claims) {
             claim.spend();
@@ -109,8 +109,8 @@ public final class RemoteTokens {
     }
 
     /**
-     * Moves a delayed attempt's charges in quotas and sliding windows to the current time. Otherwise, even a short delay would let a whole
-     * burst overlap with the next burst.
+     * Moves a delayed attempt's charges to the current time, for quotas and sliding windows only. Without this correction, even a short
+     * delay would let a whole burst overlap with the next burst.
      */
     public void postpone() {
         for (RateClaim claim : claims) {
@@ -129,7 +129,7 @@ public final class RemoteTokens {
         return isComplete;
     }
 
-    /** Renews the tokens, waiting if necessary. Throws as {@link Waiter#await()} does. */
+    /** Renews the tokens, waiting if necessary. Throws the same exceptions as {@link Waiter#await()}. */
     public void renew() throws InterruptedException {
         RateAcquisition renewal = startRenewal();
         try {

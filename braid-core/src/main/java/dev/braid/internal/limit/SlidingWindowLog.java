@@ -8,10 +8,11 @@ import java.util.Objects;
  * A sliding window log. Each token is replenished one period after it was charged, so no window of that length contains more tokens than
  * the capacity.
  *
- * <p>To bound the log's size, successive small charges share an entry, which has the timestamp of the latest charge. Their tokens are thus
- * replenished late rather than early, and at most {@code permits / MAX_ENTRIES} tokens are late at a time.
+ * <p>To bound the log's size, successive small charges share an entry, which has the timestamp of the latest charge. The tokens of the
+ * earlier charges are thus replenished late rather than early, and at most {@code permits / MAX_ENTRIES} tokens are late at a time.
  *
- * <p>Tokens that do not fit into the window become a debt. The debt replaces entries as they expire, and so counts toward the next period.
+ * <p>Tokens that do not fit into the window become a debt. As entries expire, the debt takes their place in the log, so it counts toward
+ * the next period.
  */
 public final class SlidingWindowLog implements RateAlgorithm {
 
@@ -155,10 +156,10 @@ public final class SlidingWindowLog implements RateAlgorithm {
             subtract(oldest, oldest.tokens);
             logDebt(oldest.chargedAt + period);
         }
-        logDebt(now); // in case an earlier call had no memory for an entry
+        logDebt(now); // in case an earlier call ran out of memory while allocating an entry
     }
 
-    /** Moves as much of the debt into the log as fits, and returns how much that was. */
+    /** Moves as much of the debt as will fit into the log, and returns the number of tokens moved. */
     private int logDebt(long at) {
         int fitting = (int) Math.min(debt, permits - logged);
         if (fitting > 0) {

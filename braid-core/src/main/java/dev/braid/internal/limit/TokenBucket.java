@@ -11,12 +11,12 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     private final int burst;
 
     /**
-     * The number of tokens that have not been replenished, which exceeds the burst size if there is a debt. Stored as a count, because the
-     * time to replenish them all could overflow a long.
+     * The number of tokens that have not been replenished. This number exceeds the burst size if there is a debt. Stored as a count,
+     * because the time to replenish all the tokens could overflow a long.
      */
     private long used;
 
-    /** How many tokens were ever charged. May overflow. */
+    /** The total number of tokens charged so far. May overflow. */
     private long charged;
 
     /** The time at which the next token will be replenished. If the bucket is full, this is the time of the last replenishment. */
@@ -147,7 +147,7 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
         remainder = Math.floorMod(remainder + intervals * period - nanos * permits, permits); // the overflows cancel out
     }
 
-    /** Returns the length of this many intervals after {@link #returnAt}. */
+    /** Returns the total duration of the given number of intervals, starting at {@link #returnAt}. */
     private long nanosOfIntervals(long intervals) {
         return multiplyAddDivide(intervals, period, remainder, permits);
     }

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A line of waiting attempts, which are served in order of position. <em>Hopeless</em> attempts, which are not expected to meet their
- * deadlines, are served after all others, latest deadline first. They are kept in a separate list, so that each is examined only once. Does
- * not allocate. Not thread-safe.
+ * deadlines, are served after all others, latest deadline first. Hopeless attempts are kept in a separate list, so that each is examined
+ * only once. Does not allocate. Not thread-safe.
  */
 final class WaitLine {
 
@@ -34,7 +34,7 @@ final class WaitLine {
         return inOrder.isEmpty() ? hopeless.last() : inOrder.first();
     }
 
-    /** Inserts {@code entry} at its sorted position in this line, first removing it from its current line, if any. */
+    /** Removes {@code entry} from its current line, if any, and inserts the entry into this line in sorted order. */
     void place(QueueEntry entry) {
         if (entry.line != null) {
             entry.line.remove(entry);

@@ -3,9 +3,9 @@ package dev.braid.internal.limit;
 import java.util.Objects;
 
 /**
- * The attempts that wait for a pool or a rate. They are served in arrival order, except for those that {@link OverloadControl} promotes
- * or considers hopeless. The pool or rate limiter may also move entries from the main line to a side line, where they do not block other
- * entries. Not thread-safe.
+ * The attempts that are waiting for a pool or a rate limit. They are served in arrival order, except for those that {@link OverloadControl}
+ * promotes or considers hopeless. The pool or rate limiter may also move entries from the main line to a side line, where they do not block
+ * other entries. Not thread-safe.
  */
 final class WaitQueue {
 
@@ -30,7 +30,7 @@ final class WaitQueue {
         return size;
     }
 
-    /** Returns how many attempts have left the queue unserved after a later attempt overtook them. */
+    /** Returns the number of attempts that were overtaken by a later attempt and then left the queue without being served. */
     long skipped() {
         return skipped;
     }
@@ -59,10 +59,10 @@ final class WaitQueue {
     }
 
     /**
-     * Chooses the first entry of a line to be served next, and leaves it in the queue. Called as soon as any capacity is free. The entry
-     * stays selected while it waits for enough permits or tokens, because otherwise small attempts would starve a large one.
+     * Chooses the first entry of a line to be served next, but leaves the entry in the queue. Called as soon as any capacity is free. The
+     * entry stays selected while it waits for enough permits or tokens, because otherwise small attempts would starve a large one.
      *
-     * @return false if the order has changed instead, so that the caller has to look for the first entry again
+     * @return false if no entry was selected because the order has changed; the caller must then look up the first entry again
      */
     boolean trySelect(QueueEntry first) {
         WaitLine line = Objects.requireNonNull(first.line);

@@ -24,13 +24,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's session with one caller. It executes the caller's commands, and tracks its tasks and reservations.
+ * A member's session with one caller. The session executes the caller's commands and tracks the caller's tasks and reservations.
  *
- * <p><b>The lease.</b> While a caller has tasks on this member, it sends a new request after each response. The lease expires
- * {@link #LEASE_NANOS} after the last response that the caller is known to have received. Its tasks are then cancelled, and no new ones
- * start. The caller waits longer than that before it considers this member lost, so by then the tasks have been cancelled. Measuring from
- * the arrival of a request would not be safe: the request may have been queued while the member was paused, or the network may be dropping
- * only the responses.
+ * <p><b>The lease.</b> While a caller has tasks on this member, the caller sends a new request after each response. The lease expires
+ * {@link #LEASE_NANOS} after the last response that the caller is known to have received. The caller's tasks are then cancelled, and no new
+ * ones start. The caller waits longer than the lease period before it considers this member lost, so by then the tasks have been cancelled.
+ * Measuring from the arrival of a request would not be safe: the request may have been queued while the member was paused, or the network
+ * may be dropping only the responses.
  *
  * <p>The session outlives its lease. A caller that was only paused receives the results that were ready, and resends the other tasks.
  */
@@ -53,14 +53,14 @@ final class CallerSession {
     private final Inbox<Command> commands = new Inbox<>(Command.class);
     private final Map<Integer, MemberRun> runs = new HashMap<>();
     private final List<Runnable> responses = new ArrayList<>(); // sent after the lock is released
-    private final Set<String> conflicts = new HashSet<>(); // the shared limits that the caller was warned about
+    private final Set<String> conflicts = new HashSet<>(); // names of the shared limits that have already triggered a warning
 
-    // These fields are guarded by this. The responder is the only object that is called with that lock held.
+    // These fields are guarded by this object's lock. While holding that lock, the session calls no object other than the responder.
     private final Map<Long, MemberTask> tasks = new HashMap<>(); // unfinished tasks
     private final Map<Long, Reservation> reservations = new HashMap<>(); // reservations not yet assigned to a task
-    private @Nullable Timer lease; // null if there are no tasks or reservations, or they have been cancelled
+    private @Nullable Timer lease; // null if there are no tasks or reservations, or if all of them have been cancelled
 
-    /** When the lease expires; written while synchronized on this. */
+    /** The lease's expiration time; written under this object's lock. */
     private volatile long leaseEnd;
 
     /** Whether a run has closed since the last request; written by the last thread of that run. */
@@ -109,8 +109,8 @@ final class CallerSession {
     }
 
     /**
-     * Runs {@code action} with the {@link #order} lock held. Any responses that it triggers are sent after the lock is released, because
-     * the engine may call back synchronously.
+     * Runs {@code action} with the {@link #order} lock held. Any responses that the action triggers are sent after the lock is released,
+     * because the engine may call back synchronously.
      */
     private <V> V inOrder(Supplier<V> action) {
         V result;
@@ -179,7 +179,7 @@ final class CallerSession {
     }
 
     /**
-     * Returns whether the run's large results may be dropped. Returns false if the run has ended, because its {@code End} command has
+     * Returns whether the run's large results may be dropped. Returns false if the run has ended, because the run's {@code End} command has
      * already dropped the unwanted results.
      */
     private boolean dropsResults(int run) {
@@ -189,7 +189,7 @@ final class CallerSession {
 
     private void begin(Command.Begin begin) {
         Reservation resources = begin.reservation() == 0 ? null : takeReservation(begin.reservation());
-        boolean lacksResources = begin.reservation() != 0 && resources == null; // the reservation expired with an earlier lease
+        boolean lacksResources = begin.reservation() != 0 && resources == null; // the reservation was lost when an earlier lease expired
         MemberRun run = runs.get(begin.run());
         if (run == null || member.isDraining() || lacksResources || isExpiredAt(host.nanoTime())) {
             release(resources);
@@ -257,12 +257,12 @@ final class CallerSession {
 
     // Events
 
-    /** Reports an event other than a task completion to the caller. */
+    /** Reports an event to the caller. Not used for task completions. */
     void report(Event event) {
         send(responder.report(event));
     }
 
-    /** Called when a task has finished or will not run. Releases its resources, and reports {@code event} to the caller. */
+    /** Called when a task has finished or will not run. Releases the task's resources and reports {@code event} to the caller. */
     void onEnded(MemberTask task, Event event) {
         release(task.resources());
         synchronized (this) {
@@ -358,7 +358,7 @@ final class CallerSession {
         return !live.isEmpty();
     }
 
-    /** Cancels all tasks and discards their runs, without a request from the caller. */
+    /** Cancels all tasks and discards their runs on the member's own initiative, rather than at the caller's request. */
     void close(String reason) {
         inOrder(() -> {
             boolean hadRuns = cancelWork(reason);

@@ -4,7 +4,7 @@ import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.wire.Payload;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of a member's run: reports each task's outcome to the caller, which decides what a failure means. */
+/** The fan-in for a run on a member. It reports each task's outcome to the caller, and the caller decides how to handle failures. */
 final class MemberFanIn extends FanIn<Payload, @Nullable Object> {
 
     private final MemberRun run;

@@ -42,14 +42,14 @@ public final class MemberNode {
     /** The failure response. It is preallocated, because it is needed when the heap is full. */
     private final byte[] failed = Response.FAILED.toBytes();
 
-    /** The newest session of each caller. Guarded by this. */
+    /** The newest session of each caller. Guarded by this object's lock. */
     private final Map<Long, CallerSession> sessions = new HashMap<>();
 
     /** The time of the last sweep for idle sessions. */
     @GuardedBy("this")
     private long lastSweep = host.nanoTime();
 
-    /** The number of unfinished tasks across all callers, which responses report as this member's load; written by the sessions. */
+    /** The number of unfinished tasks across all callers; written by the sessions. Responses report this number as the member's load. */
     private final AtomicInteger taskCount = new AtomicInteger();
 
     /** Whether new tasks are refused; written by the thread that drains or closes the member. */
@@ -133,7 +133,7 @@ public final class MemberNode {
         }
     }
 
-    /** Returns the response for a request that could not be answered. */
+    /** Returns the failure response for a request that could not be processed. */
     byte[] onFailure(OutOfMemoryError error) {
         BraidLog.log(Level.WARNING, "ran out of memory while responding to a caller's request", error);
         return failed;
@@ -144,7 +144,7 @@ public final class MemberNode {
     }
 
     /**
-     * Returns the request's session, creating it on first contact. Returns null if the session is unknown, because this member has
+     * Returns the request's session, creating it on first contact. Returns null if the session is unknown. That happens if this member has
      * restarted, has discarded the session, or has a newer session with the same caller.
      */
     private @Nullable CallerSession session(Request request) {
@@ -186,7 +186,7 @@ public final class MemberNode {
         }
     }
 
-    /** Cancels all tasks. Their callers run them elsewhere. Does not block. */
+    /** Cancels all tasks, leaving the callers to rerun them elsewhere. Does not block. */
     public void close() {
         draining = true;
         sessions().forEach(session -> session.close("the member was closed"));

@@ -35,8 +35,8 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a caller's run that executes on this member. It wraps a local run whose concurrency limit is the member's slot count, and
- * acts as that run's {@link Source}, supplying tasks as they arrive. It uses no threads while it has no tasks.
+ * The part of a caller's run that executes on this member. This class wraps a local run whose concurrency limit is the member's slot count.
+ * This class is also the local run's {@link Source}, supplying tasks as they arrive. No threads are used while there are no tasks.
  */
 final class MemberRun implements Source {
 
@@ -54,11 +54,12 @@ final class MemberRun implements Source {
     @GuardedBy("this")
     private final Deque<MemberTask> queue = new ArrayDeque<>();
 
-    /** When a task was last claimed, or added to the empty queue. */
+    /** The last time that a task was claimed or the queue became non-empty. */
     @GuardedBy("this")
     private long lastProgress;
 
-    // Written under the lock, read without it: the size of the queue, the number of claims, and whether new tasks are rejected.
+    // The size of the queue, the number of claims, and whether new tasks are rejected. These fields are written under the lock but read
+    // without locking.
     private volatile int waiting;
     private volatile long claimed;
     private volatile boolean closed;
@@ -66,13 +67,13 @@ final class MemberRun implements Source {
     /** Whether the caller has closed the run, and so will not rerun its tasks elsewhere; written before the run is cancelled. */
     private volatile boolean endedByCaller;
 
-    /** Whether the caller wants large results even after it has cancelled their tasks; written before the first task is added. */
+    /** Whether the caller wants large results even from tasks that it has cancelled; written before the first task is added. */
     private volatile boolean keepsResults;
 
-    /** Whether this member has cancelled the run, so that its task outcomes are meaningless; written before the run is cancelled. */
+    /** Whether this member has cancelled the run, making the task outcomes meaningless; written before the run is cancelled. */
     private volatile boolean abandoned;
 
-    /** Whether the function cannot be deserialized on this member; written by a task before it cancels the run. */
+    /** Whether deserializing the function failed on this member. A task sets this flag before cancelling the run. */
     private volatile boolean refused;
 
     /** Whether all threads have left the run; written by the last one to leave. */
@@ -183,7 +184,7 @@ final class MemberRun implements Source {
         run.closeIfDone();
     }
 
-    /** Cancels the run without a request from the caller. */
+    /** Cancels the run on the member's own initiative, rather than at the caller's request. */
     void abandon(String reason) {
         abandoned = true;
         run.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled on this member: ", reason));
@@ -236,7 +237,7 @@ final class MemberRun implements Source {
         Callable<@Nullable Object> call = function.prepare(task);
         Host host = session.member().host();
         long start = host.nanoTime();
-        if (session.isExpiredAt(start)) { // after this member was paused, this thread may run before the lease timer fires
+        if (session.isExpiredAt(start)) { // when the member resumes from a pause, this thread may run before the lease timer fires
             throw new ExpiredException();
         }
         task.setBegun();
@@ -250,7 +251,7 @@ final class MemberRun implements Source {
         return ObjectCodec.writeResult(task::name, result);
     }
 
-    /** Thrown instead of starting a task after the lease has expired. */
+    /** Thrown to prevent a task from starting after the lease has expired. */
     private static final class ExpiredException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -285,8 +286,8 @@ final class MemberRun implements Source {
     }
 
     /**
-     * Reports that this member cannot run any task of this run, and returns its tasks to the caller. Several tasks may detect this
-     * concurrently; the caller uses the first report.
+     * Reports that this member cannot execute any of the run's tasks, and hands the tasks back to the caller. Several tasks may detect the
+     * problem concurrently; the caller uses the first report.
      */
     private void refuse(Throwable reason) {
         refused = true;
@@ -311,7 +312,7 @@ final class MemberRun implements Source {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
+        VarHandle.fullFence(); // required by Source, so that any thread that closes the source later sees this worker's phase
         synchronized (this) {
             MemberTask next = queue.poll();
             if (next != null) {

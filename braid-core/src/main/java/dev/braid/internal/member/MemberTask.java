@@ -25,7 +25,10 @@ public final class MemberTask extends CancellableTask {
      */
     private volatile boolean cancelled;
 
-    /** Whether the function was called; written by the task's thread. Other threads read it only before the task has a thread. */
+    /**
+     * Whether the function was called; written by the task's thread. Other threads read this field only before the task is assigned a
+     * thread.
+     */
     private boolean begun;
 
     /** How long the function took; used by the task's thread. */
@@ -60,7 +63,7 @@ public final class MemberTask extends CancellableTask {
         return begin.index();
     }
 
-    /** Returns how many members have started this task, this one included. */
+    /** Returns how many members have started this task, including the current member. */
     public int attempt() {
         return begin.attempt();
     }

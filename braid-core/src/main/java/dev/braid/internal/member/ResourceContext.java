@@ -4,8 +4,8 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.HoldingContext;
 
 /**
- * The context that encloses a run's tasks on a member when resources or shared permits are held, either by those tasks or by an outer task
- * that is waiting for them.
+ * The context that encloses a run's tasks on a member when resources or shared permits are held. The holder is either the tasks themselves
+ * or an outer task that is waiting for them to finish.
  */
 public final class ResourceContext extends HoldingContext {
 
@@ -17,7 +17,7 @@ public final class ResourceContext extends HoldingContext {
     }
 
     /**
-     * Describes the enclosing run that holds resources while it waits for the code in {@code context}. The description names both the run
+     * Describes the enclosing run that holds resources while waiting for the code in {@code context}. The description names both the run
      * and the resources, and is empty if there is no such run.
      */
     public static String enclosingHolder(ContextNode context) {
@@ -29,7 +29,7 @@ public final class ResourceContext extends HoldingContext {
         return "";
     }
 
-    /** Does nothing: the session releases the resources of a task. */
+    /** Does nothing, because the session is responsible for releasing a task's resources. */
     @Override
     public void release() {}
 }

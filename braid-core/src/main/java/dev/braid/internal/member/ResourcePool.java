@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Manages the reservations of all callers on one member. Reservations are granted in arrival order: a queued reservation blocks later ones
- * that need the same resource, so that small reservations cannot starve it. If holders specify different totals for a resource, the
- * smallest applies. Thread-safe.
+ * Manages the reservations of all callers on one member. Reservations are granted in arrival order: a queued reservation blocks later
+ * reservations that need the same resource. This keeps small reservations from starving a large one. If holders specify different totals
+ * for a resource, the smallest applies. Thread-safe.
  */
 final class ResourcePool {
 
@@ -44,13 +44,13 @@ final class ResourcePool {
     @GuardedBy("this")
     private final Map<String, Map<Long, Long>> held = new HashMap<>();
 
-    /** Queues a reservation. Returns an action that reports any resulting grants, and must be run with no lock held. */
+    /** Queues a reservation. Returns an action that reports any resulting grants. The action must be run with no lock held. */
     synchronized Runnable add(Reservation reservation) {
         waiting.add(reservation);
         return grantWaiting();
     }
 
-    /** Queues a reservation that later ones may overtake. Like {@link #add}, returns an action that reports the grants. */
+    /** Queues a reservation that later reservations may overtake. Like {@link #add}, returns an action that reports the grants. */
     synchronized Runnable addStandby(Reservation reservation) {
         standby.add(reservation);
         return add(reservation);
@@ -77,7 +77,7 @@ final class ResourcePool {
         return grantWaiting();
     }
 
-    /** Returns the total that a current holder specified for the same resource, if it differs from the total in {@code need}. */
+    /** Returns the total that a current holder specified for the same resource, if that total differs from the total in {@code need}. */
     synchronized Optional<Long> conflictingTotal(Need need) {
         return held.getOrDefault(need.name(), Map.of()).keySet().stream().filter(total -> total != need.total()).findAny();
     }

@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers events to one caller in the responses to its requests (long polling).
+ * Delivers events to one caller by long polling: the events are sent in the responses to the caller's requests.
  *
- * <p>A request is held until the caller has nothing left to wait for, or until shortly after a task finishes, so that one response can
- * report several completions. Only the newest request is held, so a caller can send commands at any time, and needs at most two outstanding
- * requests.
+ * <p>A request is held until the caller has nothing left to wait for, or until shortly after a task finishes. The short delay lets one
+ * response report several completions. Only the newest request is held, so a caller can send commands at any time, and needs at most two
+ * outstanding requests.
  *
  * <p>Methods return an action that sends the responses that are due. The action must be run with no lock held, because the engine may call
  * back synchronously.
@@ -25,10 +25,10 @@ final class Responder {
 
     private static final Runnable NOTHING = () -> {};
 
-    /** The maximum time for which a request is held before it is answered. */
+    /** The maximum time to hold a request before answering it. */
     static final long HOLD_NANOS = 100_000_000;
 
-    /** How long a response is delayed after a task finishes, so that it can include further completions. */
+    /** How long to delay a response after a task finishes, so that the response can include further completions. */
     private static final long FLUSH_NANOS = 2_000_000;
 
     /** Replaces {@link #FLUSH_NANOS} when so many tasks are queued here that the caller does not need to send more soon. */
@@ -37,7 +37,7 @@ final class Responder {
     private final MemberNode member;
     private final long token;
 
-    // All guarded by this.
+    // These fields are guarded by this object's lock.
     private final Outbox events = new Outbox();
     private boolean hasUrgent; // whether an unsent event must be sent without a batching delay
     private boolean hasAddedEnd; // whether a task completion was added since the caller last acknowledged all events
@@ -101,7 +101,10 @@ final class Responder {
         hasAddedEnd = true;
     }
 
-    /** Drops the large results of tasks that the caller has cancelled, so that the caller does not have to wait for their transfer. */
+    /**
+     * Drops the large results of tasks that the caller has cancelled, so that the caller does not have to wait for those results to be
+     * transferred.
+     */
     synchronized void dropLargeResults(Predicate<Event.Returned> isCancelled) {
         for (Message dropped : events.withdraw(event -> event instanceof Event.Returned returned && isCancelled.test(returned))) {
             events.addExpress(new Event.Unfinished(((Event.Returned) dropped).task(), true));

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A run's function on a member. It is deserialized lazily by the first task, because user classes may be slow to load. */
+/** A run's function on a member. The function is deserialized lazily by the first task, because user classes may be slow to load. */
 final class RunFunction {
 
     /**
@@ -37,7 +37,7 @@ final class RunFunction {
         }
     }
 
-    /** Thrown instead of starting a task after its start deadline. */
+    /** Thrown to prevent a task from starting after its start deadline. */
     static final class LateException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -47,7 +47,7 @@ final class RunFunction {
         }
     }
 
-    /** The deserialized function, and the propagated context that all of its tasks run in. */
+    /** The deserialized function, and the propagated context for all of the run's tasks. */
     private record Loaded(TaskFunction<Object, @Nullable Object, Exception> function, ContextSnapshot context) {}
 
     /** The state that the caller's observers captured for a task, in serialized and deserialized form. */
@@ -80,8 +80,8 @@ final class RunFunction {
     /** Returns a callable that applies the function to the element of {@code task}, with the caller's propagated context installed. */
     Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, LateException, InterruptedException {
         Loaded known = load();
-        // Check the start deadline after loading the function, because tasks pile up during loading. Check it before reading the element,
-        // because otherwise an element that is slow to deserialize would always miss the deadline.
+        // Check the start deadline after loading the function, because tasks pile up during loading. However, check before reading the
+        // element, because otherwise an element that is slow to deserialize would always miss the deadline.
         if (task.hasMissedStartDeadline(member.host())) {
             throw new LateException();
         }
@@ -136,7 +136,7 @@ final class RunFunction {
         }
     }
 
-    @SuppressWarnings("unchecked") // the caller sends a function that matches its elements
+    @SuppressWarnings("unchecked") // the caller sends a function that matches the element type
     private static TaskFunction<Object, @Nullable Object, Exception> typed(Object function) {
         if (function instanceof TaskConsumer<?, ?> consumer) {
             return task -> {

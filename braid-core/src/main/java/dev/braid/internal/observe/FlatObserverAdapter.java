@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Forwards the events of one run to an observer that overrides the flat methods of {@link Observer}, such as {@code runStarted}. The start
- * is reported by a separate call, {@link #begin}, so that an observer that throws from it still receives the other events.
+ * is reported by a separate call, {@link #begin}. That way, an observer that throws during that call still receives the other events.
  */
 public record FlatObserverAdapter(Observer observer, Run run) implements Observer.OfRun {
 

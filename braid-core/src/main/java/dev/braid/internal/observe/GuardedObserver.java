@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps an observer that was added to a policy. Only the observer's first failure is logged, no matter how many runs use it. The observer
- * is disabled once it has blocked.
+ * Wraps an observer that was added to a policy. Only the observer's first failure is logged, no matter how many runs use the observer. An
+ * observer that blocks is permanently disabled.
  */
 public final class GuardedObserver {
 
@@ -19,7 +19,7 @@ public final class GuardedObserver {
     private final boolean recorder;
     private final AtomicBoolean reported = new AtomicBoolean();
 
-    /** Whether the observer must not be called any more; set by the watchdog, read before each call. */
+    /** Whether the observer must no longer be called; set by the watchdog, read before each call. */
     private volatile boolean disabled;
 
     public GuardedObserver(Observer observer) {

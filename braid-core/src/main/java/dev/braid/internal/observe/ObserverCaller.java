@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the observers of one run or task, one call at a time. Their exceptions are logged and not rethrown, and the
+ * Calls the observers of one run or task, one call at a time. Exceptions from observers are logged and not rethrown, and the
  * {@link ObserverWatchdog} detects any call that does not return.
  */
 public class ObserverCaller {
 
-    // `state` holds the sequence number n of the current call, or IDLE between calls. The calling thread moves it IDLE → n → IDLE. The
-    // watchdog moves it n → INTERRUPTING, interrupts the thread, and then sets INTERRUPTED, so the interrupt can hit only the intended
-    // call. If the calling thread finds that n was replaced, it waits for INTERRUPTED, which takes only a few instructions. It then clears
-    // its interrupt status, unless the status was already set before the watchdog's interrupt.
+    // `state` holds the sequence number n of the current call, or IDLE between calls. The calling thread makes the transitions IDLE → n →
+    // IDLE. The watchdog makes the transition n → INTERRUPTING, interrupts the thread, and then sets INTERRUPTED, so the interrupt can hit
+    // only the intended call. If the calling thread finds that n was replaced, it waits for INTERRUPTED. The wait lasts only a few
+    // instructions. The calling thread then clears its interrupt status, unless the status was already set before the watchdog's interrupt.
     private static final long IDLE = 0;
     private static final long INTERRUPTING = -1;
     private static final long INTERRUPTED = -2;
@@ -43,8 +43,8 @@ public class ObserverCaller {
     private @Nullable Thread callingThread;
 
     /**
-     * Whether the thread's interrupt status was already set when the watchdog interrupted it. The watchdog writes this before setting
-     * INTERRUPTED, and the thread reads it after seeing INTERRUPTED.
+     * Whether the thread's interrupt status was already set before the watchdog's interrupt. The watchdog writes this field before setting
+     * INTERRUPTED, and the thread reads the field after seeing INTERRUPTED.
      */
     private boolean interruptedBefore;
 
@@ -69,14 +69,17 @@ public class ObserverCaller {
         }
     }
 
-    /** Runs {@code event}, which calls the observer at {@code index}, unless that observer is disabled. */
+    /** Runs {@code event} unless the observer at {@code index} is disabled. {@code event} makes the actual call to that observer. */
     final void callIfEnabled(int index, Runnable event) {
         if (!observers[index].isDisabled()) {
             callAlways(index, event);
         }
     }
 
-    /** Like {@link #callIfEnabled}, but also calls a disabled observer, which must still restore any thread state that it has set. */
+    /**
+     * Like {@link #callIfEnabled}, but calls the observer even if it is disabled. A disabled observer must still restore any thread state
+     * that it has set.
+     */
     final void callAlways(int index, Runnable event) {
         call(index, "", Boolean.TRUE, () -> {
             event.run();
@@ -134,7 +137,7 @@ public class ObserverCaller {
     }
 
     /**
-     * Runs {@code calls} with this object registered with the watchdog. Needed for calls that the watchdog cannot reach through their run.
+     * Runs {@code calls} while this object is registered with the watchdog. Needed for calls that the watchdog cannot find through a run.
      */
     final void runWatched(Runnable calls) {
         ObserverWatchdog.INSTANCE.add(this);

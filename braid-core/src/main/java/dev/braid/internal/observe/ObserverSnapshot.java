@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a policy's observers captured on one thread, for installing on other threads. It is needed because pipeline stages start
- * on threads that lack the state of the pipeline's caller. Immutable, and shared between threads.
+ * The state that a policy's observers captured on one thread, to be installed on other threads. A snapshot is needed because pipeline
+ * stages start on threads that lack the state of the pipeline's caller. Immutable, and shared between threads.
  */
 public final class ObserverSnapshot {
 
@@ -49,7 +49,7 @@ public final class ObserverSnapshot {
         return snapshots.stream().filter(snapshot -> snapshot != Snapshot.NOTHING).toList();
     }
 
-    /** Calls {@code block}, which invokes the observer at {@code index}, with that observer's captured state installed. */
+    /** Installs the captured state of the observer at {@code index} for the duration of {@code block}. The block invokes that observer. */
     <V> V callObserver(int index, Callable<V> block) throws Exception {
         if (index >= snapshots.size()) {
             return block.call();

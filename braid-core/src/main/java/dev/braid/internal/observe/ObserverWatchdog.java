@@ -50,7 +50,7 @@ public final class ObserverWatchdog {
         }
     }
 
-    /** Returns the progress of the thread's observer call, or 0 if it reports none. */
+    /** Returns the progress of the thread's observer call, or 0 if the call does not report progress. */
     static long progressOf(Thread thread) {
         LongSupplier progress = PROGRESS.get(thread);
         return progress == null ? 0 : progress.getAsLong();

@@ -30,7 +30,7 @@ public final class RunObservation extends ObserverCaller {
     private final Run run;
     private final boolean observesTasks;
 
-    /** Whether observers see this as a run. False for the nested run of a hedged task, whose tasks are reported as attempts. */
+    /** Whether this run is reported to observers as a run. False for a hedge's nested run, whose tasks are reported as attempts. */
     private final boolean isReportedAsRun;
 
     /** Each observer's listener for this run; null until the run starts. */
@@ -56,9 +56,10 @@ public final class RunObservation extends ObserverCaller {
     }
 
     /**
-     * Returns the observation of a run that is about to start; null if neither an observer nor the Flight Recorder needs it.
+     * Returns the observation of a run that is about to start; null if neither an observer nor the Flight Recorder needs the run's events.
      *
-     * @param snapshot the state that observers have captured, possibly on another thread; it is installed while the run's start is reported
+     * @param snapshot the state that observers have captured, possibly on another thread; the state is installed while the run's start is
+     *     reported
      */
     public static @Nullable RunObservation of(
             List<GuardedObserver> observers, String name, OptionalInt limit, OptionalLong tasks, ObserverSnapshot snapshot) {
@@ -92,12 +93,12 @@ public final class RunObservation extends ObserverCaller {
         return observesTasks;
     }
 
-    /** Returns a recorder for the run's Flight Recorder task events; null if its tasks are not being recorded. */
+    /** Returns a recorder for the run's Flight Recorder task events; null if tasks are not being recorded. */
     public @Nullable TaskRecorder taskRecorder() {
         return isReportedAsRun && Flight.recordsTasks() ? new TaskRecorder(run) : null;
     }
 
-    /** Returns the run ID that observers see, or a new ID if this run is not reported to them as a run. */
+    /** Returns the run ID that observers see, or a new ID if observers do not see this run as a separate run. */
     public long id() {
         return isReportedAsRun ? run.id() : nextId();
     }
@@ -171,8 +172,8 @@ public final class RunObservation extends ObserverCaller {
     }
 
     /**
-     * Reports an event that several threads may report concurrently. Each call uses its own {@link ObserverCaller}, so the threads do not
-     * wait for each other.
+     * Reports an event. Several threads may call this method concurrently. Each call uses its own {@link ObserverCaller}, so the threads do
+     * not wait for each other.
      *
      * @param except the observers to skip; they are matched by the wrapped {@link Observer}, so they may come from another policy
      */

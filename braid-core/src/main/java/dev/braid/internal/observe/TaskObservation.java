@@ -32,7 +32,7 @@ public final class TaskObservation extends ObserverCaller {
     /** The outcome of the current attempt; null until the attempt finishes. */
     private @Nullable Outcome<?> attemptOutcome;
 
-    /** Null unless the task returns a result that its retry rule has rejected. */
+    /** Non-null only if the task returns a result that the retry rule has rejected. */
     private @Nullable RetriesExhaustedException exhaustion;
 
     private final StuckReporter stuckReporter;
@@ -90,9 +90,9 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Reports that the task has finished. If there are several observers, the thread state that they install around the task's function is
-     * installed again for these calls, so that a metric can find the current span for its exemplar. Observers that install state are called
-     * first. That way a lazily created span has already ended when the metric is recorded, and is not created just for the exemplar.
+     * Reports that the task has finished. If there are several observers, the thread state that was installed around the task's function is
+     * installed again for these calls. This lets a metric find the current span to use as an exemplar. Observers that install state are
+     * called first. That way a lazily created span has already ended when the metric is recorded, and is not created just for the exemplar.
      */
     public void ended(Outcome<?> outcome, Duration elapsed) {
         endAttempt();
@@ -131,7 +131,7 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Reports that the task is still running after being cancelled. Called on a thread that observers may block.
+     * Reports that the task is still running after being cancelled. Called on a thread where observers are allowed to block.
      *
      * @param isLate returns whether the task is still running
      * @param late the time since the task was cancelled
@@ -145,7 +145,8 @@ public final class TaskObservation extends ObserverCaller {
         stuckReporter.end();
     }
 
-    // Attempts. They run sequentially, except that the two attempts of a hedged task run as the tasks of a nested run.
+    // Attempts. A task's attempts run sequentially, unless the task is hedged. The two attempts of a hedge run as the tasks of a nested
+    // run.
 
     public void attemptStarted(int number) {
         Attempt attempt = new Attempt(number, false);
@@ -173,7 +174,7 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Returns the observation of a hedge's nested run, which reports its tasks as attempts of this task.
+     * Returns the observation of a hedge's nested run. The nested run's tasks are reported as attempts of this task.
      *
      * @param number the number of the attempt that is hedged
      * @param delay the time after which the second attempt starts
@@ -237,7 +238,7 @@ public final class TaskObservation extends ObserverCaller {
 
     // Calling the function
 
-    /** Calls the function with the thread state that the observers set. */
+    /** Calls the function with the observers' thread state installed. */
     public <R extends @Nullable Object> R call(TaskCallable<? extends R, ?> function) throws Exception {
         Restore[] restores = enter();
         try {

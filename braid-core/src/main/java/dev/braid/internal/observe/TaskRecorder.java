@@ -7,8 +7,9 @@ import dev.braid.internal.flight.TaskEvent;
 import dev.braid.internal.text.SafeText;
 
 /**
- * Records the tasks of one run as Flight Recorder events. It is not an observer, because nearly all tasks are shorter than the event
- * threshold, and the overhead for them must be small. Use this class only if {@link Flight} reports that tasks are being recorded.
+ * Records the tasks of one run as Flight Recorder events. This class is not an observer, in order to keep the overhead low for tasks that
+ * are shorter than the event threshold. Nearly all tasks are that short. Use this class only if {@link Flight} reports that tasks are being
+ * recorded.
  */
 public final class TaskRecorder {
 
@@ -23,7 +24,7 @@ public final class TaskRecorder {
         return TaskEvent.start(waitedNanos);
     }
 
-    /** Stops timing a task, and records it if it exceeded the event threshold. */
+    /** Stops timing a task, and records the event if the task's duration exceeded the event threshold. */
     public void end(Object begun, long index, Outcome<?> outcome) {
         TaskEvent event = (TaskEvent) begun;
         if (!event.finish()) {

@@ -8,8 +8,8 @@ public final class BoxedTypes {
     private BoxedTypes() {}
 
     /**
-     * Returns the wrapper of a primitive class, or else the class itself. No value is an instance of {@code long.class}, yet that is what
-     * {@code Long::class.java} means in Kotlin.
+     * Returns the wrapper class if {@code type} is primitive, and otherwise {@code type} itself. This is needed because Kotlin's
+     * {@code Long::class.java} evaluates to {@code long.class}, which has no instances.
      */
     @SuppressWarnings("unchecked") // long.class is a Class<Long>
     public static <T> Class<T> of(Class<T> type) {

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the actions of a policy for objects that would be lost: results that no caller gets ({@link dev.braid.FanOut#handlingDiscarded}),
- * and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). The actions run in a shield, like {@code onCancel} actions,
- * because the calling task may have been cancelled. Their exceptions are logged.
+ * Calls a policy's actions for objects that would otherwise be lost: results that no caller receives
+ * ({@link dev.braid.FanOut#handlingDiscarded}), and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). The actions run
+ * in a shield, like {@code onCancel} actions, because the calling task may have been cancelled. Exceptions from the actions are logged.
  */
 public final class DiscardHandler {
 
@@ -22,14 +22,14 @@ public final class DiscardHandler {
     static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
 
     /**
-     * The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, it only releases a resource and never undoes a
-     * side effect.
+     * The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, this action only releases a resource and never
+     * undoes a side effect.
      */
     public static final TaskConsumer<AutoCloseable, Exception> CLOSE = AutoCloseable::close;
 
     public static final DiscardHandler CLOSING = NONE.with(AutoCloseable.class, CLOSE);
 
-    /** Describes the handled objects in messages. */
+    /** The phrase that messages use for the handled objects. */
     private final String objects;
 
     private final List<Rule> rules;
@@ -50,7 +50,7 @@ public final class DiscardHandler {
         return new DiscardHandler(objects, List.copyOf(all));
     }
 
-    /** Returns a handler that applies these actions, and falls back to {@code other} for results that they do not match. */
+    /** Returns a handler that tries this handler's actions first, and falls back to {@code other} if no action matches the result. */
     public DiscardHandler and(DiscardHandler other) {
         if (other == this || other == NONE) {
             return this;
@@ -72,7 +72,7 @@ public final class DiscardHandler {
                 objects, rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action)).toList());
     }
 
-    /** Returns whether the policy has {@link dev.braid.FanOut#closingDiscarded()}. */
+    /** Returns whether the policy uses {@link dev.braid.FanOut#closingDiscarded()}. */
     public boolean closes() {
         return this != NONE && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
     }
@@ -103,7 +103,7 @@ public final class DiscardHandler {
         } catch (Throwable thrown) {
             BraidLog.log(Level.WARNING, "a handler for " + objects + " failed", thrown);
             if (thrown instanceof InterruptedException) {
-                Thread.currentThread().interrupt(); // the interrupt did not come from Braid, whose interrupts the shield defers
+                Thread.currentThread().interrupt(); // the interrupt did not come from Braid, because the shield defers Braid's interrupts
             }
         }
     }

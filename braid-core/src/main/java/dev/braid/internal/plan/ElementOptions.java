@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The options whose functions receive the user's elements.
  *
  * @param unstartedHandler the actions for elements whose tasks never started
- * @param elementOf finds the element in a task of the run, such as the value in a map's entry; returns null if the task has none
+ * @param elementOf extracts the element from a task, such as the value from a map entry; returns null if the task has no element
  */
 public record ElementOptions(
         @Nullable KeyLimit limitPerKey,
@@ -23,7 +23,7 @@ public record ElementOptions(
         return limit == null ? NONE : NONE.withLimitPerKey(limit);
     }
 
-    /** Returns a copy of these options for a run whose tasks wrap the elements, which {@code elementOf} extracts. */
+    /** Returns a copy of these options for a run whose tasks wrap the elements. {@code elementOf} extracts the element from a task. */
     public ElementOptions withElementExtractor(Function<Object, ? extends @Nullable Object> elementOf) {
         return this == NONE ? NONE : new ElementOptions(limitPerKey, unstartedHandler, elementOf);
     }
@@ -32,7 +32,7 @@ public record ElementOptions(
         return unstartedHandler != DiscardHandler.NONE_FOR_TASKS;
     }
 
-    /** Returns a source of the same tasks that enforces the per-key limit and defers at most {@code window} tasks. */
+    /** Wraps {@code tasks} in a source that enforces the per-key limit and defers at most {@code window} tasks. */
     public Source limit(Source tasks, long window) {
         if (limitPerKey == null) {
             return tasks;

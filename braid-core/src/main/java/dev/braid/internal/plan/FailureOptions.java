@@ -16,7 +16,7 @@ public record FailureOptions(@Nullable Tolerance tolerance, boolean partialOnDea
     /** Tolerates no failure, and returns partial results at the deadline. */
     public static final FailureOptions PARTIAL_ON_DEADLINE = new FailureOptions(null, true);
 
-    /** Returns these options with the given tolerance, unless one is already set. */
+    /** Returns these options with the given tolerance, unless a tolerance is already set. */
     public FailureOptions orTolerance(Tolerance byDefault) {
         return tolerance == null ? withTolerance(byDefault) : this;
     }

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits how many tasks with equal keys run concurrently.
  *
- * <p>A policy has at most one such limit, because with two (say, per host and per tenant) a task would wait in two queues. A null key means
- * no limit rather than an error, so that a program that mixes local and remote tasks need not invent keys for the local ones.
+ * <p>A policy has at most one such limit, because with two (say, per host and per tenant) a task would wait in two queues. A null key is
+ * not an error; it exempts the task from the limit. That way, a program that mixes local and remote tasks need not invent keys for the
+ * local tasks.
  */
 public sealed interface KeyLimit {
 

@@ -27,7 +27,7 @@ public record LimitOptions(int limit, int window, int unlimitedWindow) {
         return limit != UNLIMITED;
     }
 
-    /** Returns these options with the given window size, unless one is already set. */
+    /** Returns these options with the given window size, unless a window size is already set. */
     public LimitOptions orWindow(int size) {
         return window == DEFAULT_WINDOW ? withWindow(size) : this;
     }

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The implementation of {@link FanOut}: checks the arguments of each option, and stores the option in its group. */
+/** The implementation of {@link FanOut}. It validates each option's arguments and stores the option in the appropriate option group. */
 public final class Policy implements FanOut {
 
     private static final Policy DEFAULT = new Policy(RunPlan.DEFAULTS);
@@ -43,7 +43,7 @@ public final class Policy implements FanOut {
         return DEFAULT.limitedTo(method, limit);
     }
 
-    /** Returns a plan with all options of a policy. */
+    /** Returns a plan that contains all of the policy's options. */
     public static RunPlan planOf(TaskForms policy) {
         return ((Policy) policy).plan; // Policy is the only implementation
     }

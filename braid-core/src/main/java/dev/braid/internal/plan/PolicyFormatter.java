@@ -8,7 +8,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the options that a policy has set. */
+/** Formats the options that are set on a policy. */
 final class PolicyFormatter {
 
     private final StringJoiner text = new StringJoiner(", ", "FanOut[", "]");

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What a policy propagates from the caller's thread to its tasks. */
+/** The state that a policy propagates from the caller's thread to the tasks. */
 public record Propagation(List<ScopedValue<?>> scopedValues, List<Propagator> propagators) {
 
     public static final Propagation NONE = new Propagation(List.of(), List.of());

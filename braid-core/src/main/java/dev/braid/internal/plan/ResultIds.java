@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes results that are IDs: strings, numbers and UUIDs. An ID refers to something outside the JVM, such as a database row, so a
- * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs. They are not classed as IDs because
- * they cannot be equal by coincidence, as IDs from different tables can. Any other result is a resource in itself: two equal connections
- * both need closing.
+ * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs. However, paths and URIs are not
+ * classified as IDs. They are never equal by coincidence, whereas IDs from different tables can be. Any other result is a resource in
+ * itself: two equal connections both need closing.
  */
 public final class ResultIds {
 
@@ -30,8 +30,8 @@ public final class ResultIds {
     }
 
     /**
-     * Returns whether the result is an ID, a path or a URI, so that undoing it also undoes every equal result. Comparing such results calls
-     * no user code.
+     * Returns whether the result is an ID, a path or a URI. Undoing such a result also undoes every equal result. Comparing such results
+     * calls no user code.
      */
     public static boolean isComparedByValue(@Nullable Object result) {
         return isId(result) || (result != null && LOCATION_TYPES.contains(result.getClass()));
@@ -43,9 +43,9 @@ public final class ResultIds {
     }
 
     /**
-     * Returns the result, or a copy if it is a small number that the JDK caches. A function cannot obtain that copy by computing the same
-     * number. Object identity therefore shows whether a function passed its input through (say, order ID 7) or returned an unrelated but
-     * equal number (invoice ID 7).
+     * Returns a copy of the result if the result is a small number that the JDK caches, and otherwise the result itself. A function cannot
+     * obtain the copy by computing the same number. Object identity therefore shows whether a function passed its input through (say, order
+     * ID 7) or returned an unrelated but equal number (invoice ID 7).
      */
     @SuppressWarnings({"deprecation", "BoxedPrimitiveConstructor"}) // only the constructors bypass the cache
     public static Object uncached(Object result) {

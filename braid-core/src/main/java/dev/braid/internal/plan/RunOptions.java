@@ -55,7 +55,7 @@ public record RunOptions(
         return deadlineNanos(parent, enclosingDeadline(parent));
     }
 
-    /** Like {@link #deadlineNanos(ContextNode)}, given the {@link #enclosingDeadline}. */
+    /** Like {@link #deadlineNanos(ContextNode)}, but takes a precomputed {@link #enclosingDeadline}. */
     public long deadlineNanos(ContextNode parent, long enclosing) {
         long soonest = enclosing;
         if (timeout != null) {
@@ -67,7 +67,7 @@ public record RunOptions(
         return soonest;
     }
 
-    /** Returns the deadline of {@code parent}, brought forward by the margin but by no more than half of the remaining time. */
+    /** Returns the deadline of {@code parent} minus the margin. The margin is capped at half of the remaining time. */
     public long enclosingDeadline(ContextNode parent) {
         long enclosing = parent.deadlineNanos();
         if (enclosing == ContextNode.NO_DEADLINE || margin.isZero()) {

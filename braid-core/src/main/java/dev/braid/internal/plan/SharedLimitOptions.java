@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permits and rate limits of a policy.
  *
- * @param elementOf extracts from a task the element that is passed to the cost functions
+ * @param elementOf extracts a task's element, which is passed to the cost functions
  * @param identity distinguishes this policy from others that share its limits; ignored by {@code equals}
  */
 public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryOperator<Object> elementOf, PolicyIdentity identity) {

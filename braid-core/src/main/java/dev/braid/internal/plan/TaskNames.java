@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run describes its tasks in exceptions, logs and reports.
  *
- * @param function the user's naming function, or null if there is none. It maps an element to an object whose text is the name, or to null
- *     if the element has no name
- * @param ofValues whether the elements are map entries, in which case the function receives their values
- * @param addsNotes whether exceptions get a note that identifies their task; false if the run's tasks are parts of another task
+ * @param function the user's naming function, or null if there is none. Given an element, the function returns an object whose string form
+ *     is the name, or null if the element has no name
+ * @param ofValues whether the elements are map entries, in which case the function receives the entries' values
+ * @param addsNotes whether exceptions get a note that identifies the task; false if the run's tasks are parts of another task
  */
 public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> function, boolean ofValues, boolean addsNotes) {
 
@@ -33,12 +33,15 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
         return new TaskNames(function, ofValues, false);
     }
 
-    /** Returns whether the element is a small immutable value whose text needs no user code, and so may be computed at any time. */
+    /**
+     * Returns whether the element is a small immutable value that can be described without calling user code. If so, the description may be
+     * computed at any time.
+     */
     public boolean isPlain(Object element) {
         return (function == null || function == VERBATIM.function) && ElementText.isPlain(element);
     }
 
-    /** Returns the abbreviated description of an element that messages show, or an empty string if there is none. */
+    /** Returns an element's abbreviated description for use in messages, or an empty string if there is no description. */
     public String brief(Object element) {
         return ElementText.brief(text(element, ElementText.BRIEF));
     }

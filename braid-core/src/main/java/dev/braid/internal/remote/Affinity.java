@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the members that own the keys of a run's elements. Its lookups run user code, and may block. */
+/** Finds the members that own the keys of a run's elements. Lookups run user code and may block. */
 final class Affinity {
 
-    /** An element's key and the member that owns it. Equality compares only the owner, because tasks are deferred per owner. */
+    /** An element's key and the member that owns the key. Equality compares only the owner, because tasks are deferred per owner. */
     private record OwnedKey(@Nullable Object key, @Nullable String owner) {
 
         @Override
@@ -36,7 +36,7 @@ final class Affinity {
 
     /**
      * Returns the per-key limit that defers tasks while the owner of their key is at capacity. The key function runs with the same
-     * propagated state as it would in an attempt.
+     * propagated state that it would have in an attempt.
      */
     KeyLimit limitPerOwner(RunPlan plan) {
         ContextSnapshot state = ContextSnapshot.capture(plan.with(plan.threads().forWaiting())).betweenTasks(plan);

@@ -4,8 +4,9 @@ import dev.braid.internal.host.Host;
 
 /**
  * A clock for measuring how long members have been silent. It excludes periods in which this process is paused or has no active run,
- * because it is not listening for responses then. At all other times the clock is read several times a second, so a longer interval between
- * readings must be such a gap, and is capped at {@link #MAX_STEP_NANOS}. Used under the lock of the {@link Cluster}.
+ * because the process is not listening for responses then. At all other times the clock is read several times a second. A longer interval
+ * between readings must therefore be an excluded period, and is capped at {@link #MAX_STEP_NANOS}. Used under the lock of the
+ * {@link Cluster}.
  */
 final class AwakeClock {
 

@@ -6,16 +6,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of one run's tasks that are waiting for a member and have the same constraints. If the first task cannot be placed, none of them
- * can, so the cost of finding a member does not grow with the number of waiting tasks. Used under the lock of the {@link Cluster}.
+ * A queue of tasks that are waiting for a member. All the tasks belong to one run and have the same constraints. If the first task cannot
+ * be placed, neither can the others, so the cost of finding a member does not grow with the number of waiting tasks. Used under the lock of
+ * the {@link Cluster}.
  */
 final class Backlog implements SentReservation.Claimant {
 
     /**
-     * Everything about a task that decides where it may run.
+     * All the properties that determine where a task may run.
      *
-     * @param target the owner of its key, if the task waits for that member only
-     * @param type the class of its element, if that matters
+     * @param target the owner of the task's key, if the task waits for that member only
+     * @param type the class of the task's element, if the class affects placement
      * @param sibling the member that is running the other attempt of a hedged task
      * @param losses null unless the task is {@linkplain PoisonTaskDetector suspected} of crashing members
      */
@@ -45,7 +46,7 @@ final class Backlog implements SentReservation.Claimant {
     /** The best fit that any member offered for these tasks when the members were last compared. */
     Fit fit = Fit.NONE;
 
-    /** Manages the resource reservations for these tasks; null until they have to wait for resources. */
+    /** Manages the resource reservations for these tasks; null until the tasks have to wait for resources. */
     @Nullable ResourceSearch search;
 
     private final PoisonTaskDetector suspects;
@@ -55,7 +56,7 @@ final class Backlog implements SentReservation.Claimant {
         this.suspects = suspects;
     }
 
-    /** Returns whether the member is among the best fits for the first task, and has capacity for it. */
+    /** Returns whether the member is among the best fits for the first task and has capacity for that task. */
     boolean accepts(MemberLink link) {
         SentTask first = tasks.getFirst();
         return fit.isAvailableAt(link, first) && suspects.admits(link, first);

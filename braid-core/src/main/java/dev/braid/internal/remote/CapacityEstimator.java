@@ -2,7 +2,7 @@ package dev.braid.internal.remote;
 
 /**
  * Measures how long a run's tasks take, and decides how many to assign to a member at a time. A member should have enough tasks to stay
- * busy until more arrive, but no more, because other members may be faster. Used under the lock of the {@link Cluster}.
+ * busy until more arrive. It should not have a surplus, because other members may be faster. Used under the lock of the {@link Cluster}.
  */
 final class CapacityEstimator {
 
@@ -10,8 +10,8 @@ final class CapacityEstimator {
     private static final long AHEAD_NANOS = 75_000_000;
 
     /**
-     * Replaces {@link #AHEAD_NANOS} toward the end of a run. It is roughly the latency of a message, so that no member has to wait for its
-     * next task.
+     * Replaces {@link #AHEAD_NANOS} toward the end of a run. The value is roughly the latency of a message, so that no member has to wait
+     * for its next task.
      */
     private static final long MIN_AHEAD_NANOS = 5_000_000;
 
@@ -67,7 +67,7 @@ final class CapacityEstimator {
         return averageNanos > 0 && averageNanos < REQUEST_COST_NANOS;
     }
 
-    /** Returns how many elements of an iterator may be deferred for each member with the given number of slots. */
+    /** Returns how many of an iterator's elements may be deferred for a member that has the given number of slots. */
     long lookaheadFor(int slots) {
         return Math.min(LOOKAHEAD_PER_SLOT * slots, affordableTasks());
     }

@@ -15,15 +15,16 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so this bound keeps an
- * infinite iterator from exhausting memory.
+ * Lets a run claim as many tasks as the members have capacity for. Each claimed task has a thread that waits for the member, so this bound
+ * keeps an infinite iterator from exhausting memory.
  *
  * <p>Elements of a collection do not count toward the bound while they are queued for a per-key slot; otherwise one busy key would leave
- * the members idle. They have no thread, and are in memory anyway. Queued elements of an iterator are exempt only up to a
- * <em>lookahead</em>. A queued task resumes only if there is spare capacity, or in place of one that has finished, so the bound still
+ * the members idle. Such elements have no thread and are in memory anyway. Queued elements of an iterator are exempt only up to a
+ * <em>lookahead</em>. A queued task resumes only if there is spare capacity, or in place of a task that has finished, so the bound still
  * holds.
  *
- * <p>Never {@linkplain Source#consumes consumes} tasks, even if the underlying source does: no member would run them after a cancellation.
+ * <p>This source never {@linkplain Source#consumes consumes} tasks, even if the underlying source does, because no member would run the
+ * tasks after a cancellation.
  */
 final class CapacitySource implements ElementSource, TaskEndListener {
 
@@ -31,10 +32,10 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     private final Runnable begin;
     private final boolean inMemory;
 
-    /** How many claimed elements wait for a per-key slot; written by the threads that queue and dequeue them. */
+    /** How many claimed elements are waiting for a per-key slot; written by the threads that queue and dequeue them. */
     private final AtomicLong queued = new AtomicLong();
 
-    /** How many claimed tasks have finished; written by their threads. */
+    /** How many claimed tasks have finished; written by the task threads. */
     private final AtomicLong ended = new AtomicLong();
 
     /** How many tasks may be claimed but unfinished; written as members respond. */
@@ -43,7 +44,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     /** How many queued elements of an iterator do not count toward the capacity; written together with {@link #capacity}. */
     private volatile long lookahead;
 
-    /** The run that claims tasks from this source; written by its first claim. */
+    /** The run that claims tasks from this source; written during the first claim. */
     private volatile @Nullable EnclosingRun run;
 
     /** Creates a source that calls {@code begin} at least once before it hands out the first task. */
@@ -53,7 +54,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
         this.inMemory = tasks.size().isPresent();
     }
 
-    /** Sets the capacity. Returns whether it grew, in which case the caller must call {@link #ensureWorkers}. */
+    /** Sets the capacity. Returns whether the capacity grew, in which case the caller must call {@link #ensureWorkers}. */
     boolean setCapacity(long newCapacity, long newLookahead) {
         boolean grows = newCapacity > capacity || newLookahead > lookahead;
         lookahead = newLookahead;

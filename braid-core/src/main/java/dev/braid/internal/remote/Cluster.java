@@ -30,11 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller's view of a cluster, shared by the runs in this process. It discovers members, sends requests to them, and detects their loss.
+ * The caller's view of a cluster, shared by the runs in this process. It discovers members, sends requests to them, and detects lost
+ * members.
  *
  * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for
- * {@link #MEMBER_TIMEOUT_NANOS}. That timeout is longer than the lease after which a member cancels a caller's tasks, so a task almost
- * never runs in two places at once.
+ * {@link #MEMBER_TIMEOUT_NANOS}. That timeout is longer than the caller's lease on a member. The member cancels the caller's tasks when the
+ * lease expires, so a task almost never runs in two places at once.
  */
 public final class Cluster {
 
@@ -44,7 +45,7 @@ public final class Cluster {
     /** The interval for discovering members and resending lost requests. */
     private static final long TICK_NANOS = 100_000_000;
 
-    /** The maximum number of members, on average, that one tick polls for their current load. */
+    /** An upper bound on the average number of members that are polled for their load in each tick. */
     private static final int LOAD_POLLS = 8;
 
     private final Transport transport;
@@ -53,20 +54,20 @@ public final class Cluster {
     /** Identifies this cluster object to the members. */
     private final long id = host.random().nextLong();
 
-    // These fields are guarded by this, but are mostly used in lambdas, where Error Prone cannot check that. External code is never called
-    // with the lock held; see change().
+    // These fields are guarded by this object's lock. They are mostly used in lambdas, where Error Prone cannot verify the locking.
+    // External code is never called with the lock held; see change().
     private final AwakeClock clock = new AwakeClock(host);
     private final Membership members = new Membership(clock, host);
     private final Dispatcher dispatcher = new Dispatcher(members, clock, host);
-    private List<String> listed = List.of(); // the engine's last list of members
-    private long reviewedVersion; // the membership version that the runs were last updated for
+    private List<String> listed = List.of(); // the latest member list from the engine
+    private long reviewedVersion; // the membership version at the time the runs were last updated
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
     private int nextRun;
     private long nextSession;
     private @Nullable Timer tick; // null when there are no runs and no requests to resend
     private long lastReview;
 
-    /** Set by a tick while it lists the members, so that a blocked engine does not tie up one more thread with each tick. */
+    /** Set while a tick is listing the members. Without this flag, a blocked engine would tie up an additional thread on every tick. */
     private final AtomicBoolean refreshing = new AtomicBoolean();
 
     /** Creates the local machine's view of the cluster. */
@@ -178,7 +179,7 @@ public final class Cluster {
 
     /**
      * Occasionally polls a member that reported load from other callers. Such a member gets fewer tasks, so this caller might otherwise
-     * never learn that it is idle again.
+     * never learn that the member is idle again.
      */
     private void pollIfLoadIsStale(MemberLink link) {
         if (link.connection.otherTasks() > 0 && link.connection.isQuiet() && host.random().nextInt(members.links().size()) < LOAD_POLLS) {
@@ -255,7 +256,7 @@ public final class Cluster {
 
     // Tasks
 
-    /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
+    /** Returns the member that owns the data for {@code key}; null if the owner is unknown. May block. */
     @Nullable String ownerOf(Object key) {
         return transport.ownerOf(key);
     }
@@ -280,7 +281,10 @@ public final class Cluster {
         change(changes -> dispatcher.onTokensRenewed(task, changes));
     }
 
-    /** Resends a task that ran on {@code link} to another member. {@code reason} is worded to follow the first member's name. */
+    /**
+     * Sends a task to a different member after the task has run on {@code link}. {@code reason} is worded to follow the original member's
+     * name.
+     */
     void sendElsewhere(SentTask task, MemberLink link, String reason) {
         change(changes -> dispatcher.onRefused(link, task, reason, changes));
     }
@@ -297,7 +301,7 @@ public final class Cluster {
         });
     }
 
-    /** Cancels a task because its run is over: closes the run on all members, so that none of its other tasks starts. */
+    /** Cancels a task because its run is over. Also closes the run on all members, so that none of the run's other tasks start. */
     void cancelWithRun(SentTask task) {
         change(changes -> {
             dispatcher.cancel(task, changes);
@@ -308,7 +312,7 @@ public final class Cluster {
         });
     }
 
-    /** Stops waiting for a cancelled task, unless its member has already confirmed that it finished. */
+    /** Stops waiting for a cancelled task, unless its member has already confirmed that the task finished. */
     void stopWaiting(SentTask task) {
         change(changes -> {
             MemberLink link = task.link;
@@ -370,7 +374,7 @@ public final class Cluster {
         return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now(), members::updateLoad);
     }
 
-    /** Replaces a link that is about to be declared lost with a new session to the same member. */
+    /** Replaces {@code link} with a new session to the same member. Called just before the link is declared lost. */
     private MemberLink replace(MemberLink link, ClusterSideEffects changes) {
         MemberLink next = newLink(link.member);
         next.defect = link.defect;
@@ -490,7 +494,7 @@ public final class Cluster {
         try {
             change(changes -> receive(link, request, response, changes));
         } catch (RuntimeException | OutOfMemoryError e) {
-            // The response's events are lost. Restart the session, because their tasks would otherwise wait forever.
+            // The response's events are lost. Restart the session, because the affected tasks would otherwise wait forever.
             BraidLog.log(Level.WARNING, "could not process a response from the member " + link.member, e);
             change(changes -> restart(link, changes));
         }

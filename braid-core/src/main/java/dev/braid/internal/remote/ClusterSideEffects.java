@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the side effects of a change to the {@link Cluster}, so that they can be applied after its lock is released. */
+/** Collects the side effects of a change to the {@link Cluster}, so that they can be applied after the cluster's lock is released. */
 final class ClusterSideEffects {
 
     final Set<MemberLink> touched = new LinkedHashSet<>();

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * The caller's side of a session with one member. It decides when a request is due and what the request contains. Guarded by the
  * {@link Cluster}.
  *
- * <p>While the caller is waiting for events, one request is always in flight, and the member holds it until there is something to report.
- * If urgent commands are added in the meantime, a second request carries them, along with all other unsent commands.
+ * <p>While the caller is waiting for events, one request is always in flight, and the member holds that request until there is something to
+ * report. If urgent commands are added in the meantime, a second request carries them, along with all other unsent commands.
  *
- * <p>After {@link #OVERDUE_NANOS} of silence, another request is sent. It retransmits nothing, because the earlier request may just be
- * slow, and its response is accepted whenever it arrives. A request is considered lost if the engine reports a failure, or if a request
- * sent at least {@link #OVERDUE_NANOS} later has been answered.
+ * <p>After {@link #OVERDUE_NANOS} of silence, another request is sent. The new request retransmits nothing, because the earlier request may
+ * just be slow. The earlier request's response is accepted whenever it arrives. A request is considered lost if the engine reports a
+ * failure, or if a request sent at least {@link #OVERDUE_NANOS} later has been answered.
  */
 final class Connection {
 
@@ -31,7 +31,7 @@ final class Connection {
     /** The time after which a response is overdue. Members normally respond within a tenth of this time. */
     private static final long OVERDUE_NANOS = 1_000_000_000;
 
-    /** The delay before retrying a lost request to a member that has never responded, and so may not be running Braid. */
+    /** The delay before retrying a lost request to a member that has never responded. Such a member might not be running Braid. */
     private static final long UNKNOWN_PAUSE_NANOS = 500_000_000;
 
     /** Caps each jitter sample. A longer delay is an outage, and does not predict the timing of later responses. */
@@ -71,13 +71,16 @@ final class Connection {
     private long lastSettled; // the number of the newest request that was answered, lost or overdue
     private boolean isGathering; // whether a thread is about to send the next request
     private boolean isPollRequested; // whether a request is due even without commands
-    private boolean isOverdue; // whether a response is overdue, so that an additional request must be sent
-    private boolean isMissingResponse; // whether a request has been lost or overdue since the last response
-    private boolean isFailing; // whether the next request must wait for a tick, because the last one was lost
+    private boolean isOverdue; // whether a response is overdue, in which case an additional request must be sent
+    private boolean isMissingResponse; // whether a request has been lost or become overdue since the last response
+    private boolean isFailing; // whether the next request must wait for a tick, because the last request was lost
     private long lastActivity; // when a request was last sent, answered or lost
-    private long lastLoss; // when a request was last lost, on the clock that also runs while the caller is idle
+    private long lastLoss; // when a request was last lost, in host time (which advances even while the caller is idle)
 
-    /** When the member last responded. If no request was in flight after that response, this is when the next request was sent. */
+    /**
+     * When the member last responded. If no request was in flight after that response, this field instead records when the next request was
+     * sent.
+     */
     private long lastContact;
 
     /** {@link #lastContact} on the member's clock. The estimate may be too early, but never too late. */
@@ -134,14 +137,17 @@ final class Connection {
         isPollRequested |= inFlight.isEmpty();
     }
 
-    /** Arranges for a new request, even if it has to follow a request in flight. Returns its sequence number, for {@link #isSettled}. */
+    /**
+     * Schedules a new request, even if another request is in flight. Returns the new request's sequence number, to pass to
+     * {@link #isSettled}.
+     */
     long probe() {
         isPollRequested = true;
         isFailing = false;
         return lastSent + 1;
     }
 
-    /** Arranges for a request if some received events have not been acknowledged yet. A draining member waits for the acknowledgment. */
+    /** Schedules a request if some received events have not been acknowledged yet. A draining member waits for the acknowledgment. */
     void confirmEvents() {
         // The first event is the member's offer, which needs no separate acknowledgment.
         isPollRequested |= confirmedEvents < events.expected() && events.expected() > 1;
@@ -156,13 +162,14 @@ final class Connection {
         if (inFlight.isEmpty()) {
             return commands.unsent() > 0 || isMissingResponse || isPollRequested || token == 0;
         }
-        // Send no second request while an event is missing, because the member retransmits events only in response to a lone request.
+        // Do not send a second request while an event is missing. The member retransmits events only in response to a request that was sent
+        // with no other request in flight.
         return isOverdue || (hasUrgent && commands.canSend() && inFlight.size() < MAX_REQUESTS && !events.hasGap());
     }
 
     /**
      * Returns whether the calling thread is now responsible for sending the next request. Returns false if no request is due, or if another
-     * thread is about to send it.
+     * thread is about to send the request.
      */
     boolean beginGathering() {
         boolean begins = !isGathering && isDue();
@@ -199,7 +206,7 @@ final class Connection {
         return outgoing;
     }
 
-    /** Processes a response, and returns its new events; null if the member has lost the session. */
+    /** Processes a response and returns its new events, or null if the member has lost the session. */
     @Nullable List<Event> receive(Outgoing request, Response response) {
         lastContact = lastActivity = clock.now();
         isMissingResponse = false;
@@ -209,7 +216,7 @@ final class Connection {
         boolean hasOvertaken = inFlight.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
         if (response.token() == 0 || (token != 0 && response.token() != token)) {
             firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks in this request have not started
-            // If another request is in flight, wait for its response, which shows whether its tasks have started.
+            // If another request is in flight, wait for the response, which will show whether that request's tasks have started.
             return inFlight.isEmpty() ? null : List.of();
         }
         if (token == 0 || response.time() - newestResponse >= 0) {
@@ -253,22 +260,22 @@ final class Connection {
 
     // Connection state
 
-    /** Returns the member's slot count; 0 if it is not accepting tasks or has not responded yet. */
+    /** Returns the member's slot count; 0 if the member is not accepting tasks or has not responded yet. */
     int slots() {
         return slots;
     }
 
-    /** Returns how many tasks of other callers the member had when it last responded. */
+    /** Returns how many tasks from other callers the member had when it last responded. */
     int otherTasks() {
         return Math.max(0, otherTasks);
     }
 
-    /** Estimates how long it takes to get the response to a command, which may first have to wait for a request in flight. */
+    /** Estimates how long it takes to get the response to a command. The command may first have to wait for a request in flight. */
     long latencyNanos() {
         return 2 * roundTripNanos + 8 * jitterNanos;
     }
 
-    /** Returns the current time on the member's clock, minus the transit time of its last response. */
+    /** Returns the current time on the member's clock, minus the transit time of the last response. */
     long memberTime() {
         return clock.hostTime() + clockOffset;
     }
@@ -289,7 +296,7 @@ final class Connection {
         return otherTasks != Response.NOT_REPORTED;
     }
 
-    /** Returns whether no request was sent, answered or lost for {@link #OVERDUE_NANOS}. */
+    /** Returns whether at least {@link #OVERDUE_NANOS} have passed since a request was last sent, answered or lost. */
     boolean isQuiet() {
         return clock.now() - lastActivity >= OVERDUE_NANOS;
     }
@@ -298,7 +305,7 @@ final class Connection {
         return !inFlight.isEmpty() || isMissingResponse;
     }
 
-    /** Returns whether a request was lost or overdue since the last response. */
+    /** Returns whether a request has been lost or become overdue since the last response. */
     boolean isMissingResponse() {
         return isMissingResponse;
     }

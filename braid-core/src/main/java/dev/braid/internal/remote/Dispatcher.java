@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends tasks to the members that the {@link LoadBalancer} chooses, queues the tasks that must wait in {@link Backlog}s, and handles what
- * members report about them. Used under the lock of the {@link Cluster}.
+ * Sends tasks to the members that the {@link LoadBalancer} chooses, and handles the members' reports about those tasks. Tasks that must
+ * wait are queued in {@link Backlog}s. Used under the lock of the {@link Cluster}.
  *
  * <p>A response triggers dispatch only for the backlogs that it affects, and only to the member that responded. Rarer events, such as a
  * membership change or a timer tick, cause a {@link #review} of all backlogs.
  */
 final class Dispatcher {
 
-    /** How long tasks wait before they fail, if no member is available. */
+    /** How long tasks wait for a member to become available before failing. */
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private static final Comparator<Backlog> EARLIEST_FIRST = Comparator.comparingLong(backlog -> backlog.tasks.getFirst().index);
@@ -39,10 +39,15 @@ final class Dispatcher {
     private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // contains no empty backlogs
     private int waitingCount; // the total number of tasks in all backlogs
 
-    /** Tasks that cannot be placed now, because they are waiting for a permit, or their deadline has passed and is about to cancel them. */
+    /**
+     * Tasks that cannot be placed now. Each task is either waiting for a permit, or about to be cancelled because its deadline has passed.
+     */
     private final Set<SentTask> parked = new LinkedHashSet<>();
 
-    /** Whether the current response requires a review of all backlogs, because it affects more than the runs whose tasks it reports. */
+    /**
+     * Whether the current response requires a review of all backlogs. That is the case if the effects of the response go beyond the runs of
+     * the reported tasks.
+     */
     private boolean isReviewDue;
 
     /** Describes the engine's latest exception, for error messages; cleared by each response. */
@@ -81,7 +86,7 @@ final class Dispatcher {
         }
     }
 
-    /** Places a task that has waited for rate limit tokens, ahead of the others in its backlog. */
+    /** Places a task that has waited for rate limit tokens. The task goes to the front of its backlog. */
     void onTokensRenewed(SentTask task, ClusterSideEffects changes) {
         SentReservation resources = rates.leave(task);
         Backlog backlog = enqueue(task);
@@ -128,8 +133,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns whether the task has to go through a backlog. For most tasks, {@link #dispatch} would only choose a member, and creating and
-     * discarding a backlog for each of them would prolong the critical section.
+     * Returns whether the task has to go through a backlog. For most tasks, {@link #dispatch} would only choose a member. Creating and
+     * discarding a backlog for each such task would prolong the critical section.
      */
     private boolean needsBacklog(SentTask task) {
         boolean isConstrained = task.owner != null || task.run.needsReservations() || task.retry.isRetry() || task.isSuspect();
@@ -154,7 +159,7 @@ final class Dispatcher {
         return Backlog.Constraints.of(task, isBound ? owner : null);
     }
 
-    /** Returns whether we are still waiting for the response that will show if {@code owner} can run tasks. */
+    /** Returns whether the caller is still waiting for a response to learn whether {@code owner} can run tasks. */
     boolean isUndecided(MemberLink owner, RemoteRun run) {
         return members.newcomers().contains(owner) || !owner.connection.isSettled(run.probes.getOrDefault(owner, 0L));
     }
@@ -204,7 +209,7 @@ final class Dispatcher {
     }
 
     /**
-     * Returns the first task that is waiting only for capacity on a member; null if there is none. Any tasks ahead of it are moved
+     * Returns the first task that is waiting only for capacity on a member; null if there is none. Any tasks ahead of that task are moved
      * elsewhere or failed.
      */
     private @Nullable SentTask nextTask(Backlog backlog, ClusterSideEffects changes) {
@@ -292,7 +297,7 @@ final class Dispatcher {
         return reason != null;
     }
 
-    /** Returns the reason for failing a task that no member can run right now; null if it should keep waiting for a member. */
+    /** Returns the reason for failing a task that no member can run right now; null if the task should keep waiting for a member. */
     private @Nullable String reasonAgainst(SentTask task) {
         List<String> reasons = new ArrayList<>();
         boolean isFinal = !members.links().isEmpty();
@@ -303,8 +308,8 @@ final class Dispatcher {
             }
             // A defect that was seen only in an earlier call does not count.
             boolean isDefective = link.defect != null && link.failedAt >= task.run.lastUsable;
-            // A member that lacks the tags or resources justifies failing early only if another member has refused the task. If no member
-            // has refused it, a suitable member may just be restarting.
+            // If a member lacks the required tags or resources, fail early only if another member has refused the task. Without such a
+            // refusal, keep waiting, because a suitable member may just be restarting.
             boolean isUnfit = link.defect == null && reason != null && !task.refusals.isEmpty();
             isFinal &= task.run.refusals.containsKey(link) || isDefective || isUnfit;
         }
@@ -343,7 +348,7 @@ final class Dispatcher {
                     isReviewDue = true;
                 }
                 case Event.Warning(String text) -> changes.warn(text);
-                case Event.Offer _ -> {} // the link has recorded it
+                case Event.Offer _ -> {} // the link has already recorded the offer
             }
         }
         grants.forEach(id -> onGranted(link.reservation(id), changes));
@@ -359,7 +364,7 @@ final class Dispatcher {
 
     private void onGranted(@Nullable SentReservation reservation, ClusterSideEffects changes) {
         if (reservation == null) {
-            return; // it was released meanwhile
+            return; // the reservation was released in the meantime
         }
         reservation.isGranted = true;
         switch (reservation.claimant) {
@@ -465,7 +470,7 @@ final class Dispatcher {
         place(task, changes);
     }
 
-    /** Reassigns the tasks of a lost member, and returns the tasks that may have started on it. */
+    /** Reassigns the tasks of a lost member, and returns the tasks that may have started on that member. */
     List<SentTask> onLost(MemberLink link, ClusterSideEffects changes) {
         List<SentTask> tasks = link.removeAll();
         List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();

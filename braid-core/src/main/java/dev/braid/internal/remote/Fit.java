@@ -1,6 +1,9 @@
 package dev.braid.internal.remote;
 
-/** How well a member suits a task, best first. A task waits for a slot among the members that fit best rather than use a worse one. */
+/**
+ * How well a member suits a task, from best to worst. A task waits for a slot on one of the best-fitting members instead of running on a
+ * member with a worse fit.
+ */
 enum Fit {
 
     /** The member owns the task's data. */
@@ -11,7 +14,7 @@ enum Fit {
     RUNS_SIBLING,
 
     /**
-     * The task has failed on the member, or the member was lost while running it; see {@link RetryPlacement} and
+     * The task has failed on the member, or the member was lost while running the task; see {@link RetryPlacement} and
      * {@link PoisonTaskDetector}.
      */
     TRIED,
@@ -24,7 +27,7 @@ enum Fit {
      */
     DOUBTFUL,
 
-    /** The member fails far more tasks than the others; see {@link OutlierDetector}. */
+    /** Far more tasks fail on this member than on the others; see {@link OutlierDetector}. */
     RESTING,
     NONE;
 
@@ -55,7 +58,7 @@ enum Fit {
         return compareTo(other) < 0;
     }
 
-    /** Returns whether a member has capacity for a task, and its fit is at least as good as this one. */
+    /** Returns whether the member has capacity for the task and offers this fit or a better one. */
     boolean isAvailableAt(MemberLink link, SentTask task) {
         return this != NONE && link.hasRoomFor(task) && !isBetterThan(of(link, task));
     }

@@ -5,19 +5,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a member for a task by the power of two choices (Mitzenmacher, 2001). Used under the lock of the {@link Cluster}.
+ * Chooses a member for a task using the "power of two choices" technique (Mitzenmacher, 2001). Used under the lock of the {@link Cluster}.
  *
- * <p>The first candidate is the member with the least load from this caller, which the caller knows exactly. So a lone caller spreads its
- * tasks evenly, and finds the last free slot. The second candidate is random, and wins if it is less busy once the reported load from other
- * callers is included. Always taking the lowest reported load would be worse: reports lag, so all callers would rush to one member.
+ * <p>The first candidate is the member with the least load from this caller. The caller knows its own load exactly, so a lone caller
+ * spreads its tasks evenly and finds the last free slot. The second candidate is random, and wins if it is less busy once the reported load
+ * from other callers is included. Always taking the lowest reported load would be worse: reports lag, so all callers would rush to one
+ * member.
  *
  * <p>The scans stop at the first good member, which is normally the first in the group.
  */
 final class LoadBalancer {
 
     /**
-     * A less loaded member is passed over if its failure rate is higher by more than this margin, because a member that fails fast looks
-     * idle to every caller.
+     * A less loaded member is passed over if its failure rate exceeds the other candidate's by more than this margin. This is needed
+     * because a member that fails fast looks idle to every caller.
      */
     private static final double FAILURE_MARGIN = 0.1;
 
@@ -27,7 +28,7 @@ final class LoadBalancer {
      */
     private static final int MAX_FULL_CANDIDATES = 16;
 
-    /** Bounds the imbalance if the tasks of a batch turn out to be slow. */
+    /** The maximum batch size. It limits the load imbalance if the tasks in a batch turn out to be slow. */
     private static final int MAX_BATCH = 8;
 
     private final Host host;
@@ -36,7 +37,7 @@ final class LoadBalancer {
         this.host = host;
     }
 
-    /** Returns the best fit of any member for a task that is not bound to the owner of its key. */
+    /** Returns the best fit that any member offers for the task. Used for tasks that are not bound to the owner of their key. */
     static Fit bestFit(SentTask task) {
         Fit best = Fit.NONE;
         for (MemberLink link : task.run.group.byLoad()) {
@@ -49,7 +50,7 @@ final class LoadBalancer {
         return best;
     }
 
-    /** Returns a member that has capacity for a task and fits it best; null if there is none. */
+    /** Returns one of the best-fitting members that has capacity for the task; null if there is none. */
     @Nullable MemberLink chooseBestFit(SentTask task) {
         Fit best = bestFit(task);
         return choose(task.run, link -> best.isAvailableAt(link, task));

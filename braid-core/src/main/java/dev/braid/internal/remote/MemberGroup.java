@@ -11,8 +11,8 @@ import java.util.function.IntToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * The members that accept tasks and meet the same {@link Requirements}, indexed by load. Runs share a group and it is updated one member
- * at a time, so neither a call nor a task has to look at every member. Used under the lock of the {@link Cluster}.
+ * The members that accept tasks and meet the same {@link Requirements}, indexed by load. A group is shared between runs and is updated one
+ * member at a time, so neither a call nor a task has to look at every member. Used under the lock of the {@link Cluster}.
  */
 final class MemberGroup {
 
@@ -94,17 +94,19 @@ final class MemberGroup {
         return ranks.size();
     }
 
-    /** Returns the members in ascending order of this caller's own load. */
+    /** Returns the members in ascending order of load, counting only the load from this caller. */
     Collection<MemberLink> byLoad() {
         return byLoad.values();
     }
 
-    /** Returns a random member, if possible one with a slot that no caller uses. The group must not be empty. */
+    /** Returns a random member, preferring members that have a slot that no caller is using. The group must not be empty. */
     MemberLink draw(RandomGenerator random) {
         return (withFreeSlot.isEmpty() ? all : withFreeSlot).at(random.nextInt());
     }
 
-    /** Returns the member at a position in a ring whose order does not depend on load. The group must not be empty. */
+    /**
+     * Returns the member at the given position. The members form a ring whose order does not depend on load. The group must not be empty.
+     */
     MemberLink at(int position) {
         return all.at(position);
     }
@@ -114,7 +116,7 @@ final class MemberGroup {
         return excluded;
     }
 
-    /** Returns the {@linkplain MemberLink#slotsFor usable slots} of a member; 0 if it is not in this group. */
+    /** Returns the {@linkplain MemberLink#slotsFor usable slots} of a member; 0 if the member is not in this group. */
     int slotsOf(MemberLink link) {
         Rank rank = ranks.get(link);
         return rank == null ? 0 : rank.slots;

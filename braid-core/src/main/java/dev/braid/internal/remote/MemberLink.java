@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class MemberLink {
 
     /**
-     * New tasks are batched until there is one unsent task for every {@value} tasks queued on the member, and are then sent immediately.
+     * New tasks are batched until there is one unsent task for every {@value} tasks queued on the member. The batch is then sent
+     * immediately.
      */
     private static final int QUEUED_PER_UNSENT = 4;
 
@@ -45,13 +46,13 @@ final class MemberLink {
 
     private Event.@Nullable Offer offer; // null until the member has responded
 
-    /** Whether the member is unlikely to respond soon, because a request failed or the previous link to it timed out. */
+    /** Whether the member is unlikely to respond soon, because a request failed or the previous link to the member timed out. */
     boolean hasFailed;
 
     /** See {@link Membership#generation}. */
     long generation;
 
-    /** When the member last started to accept tasks or to respond again, on the host's clock. */
+    /** When the member last started accepting tasks or resumed responding, on the host's clock. */
     long availableSince;
 
     /** Whether a thread is sending the requests that are due. */
@@ -60,7 +61,10 @@ final class MemberLink {
     /** When a request last failed, on the {@link AwakeClock}. */
     long failedAt;
 
-    /** Why the member cannot run any tasks, according to its last response; null if it can. Worded to follow the member's name. */
+    /**
+     * Why the member cannot run any tasks, according to its last response; null if the member can run tasks. Worded to follow the member's
+     * name.
+     */
     @Nullable String defect;
 
     private final Map<Long, SentTask> tasks = new HashMap<>();
@@ -111,8 +115,8 @@ final class MemberLink {
     }
 
     /**
-     * Returns how many slots a run can use. This is at most the number of tasks that the member's resources allow, plus one for the task
-     * that is waiting for the next grant.
+     * Returns how many of the member's slots a run can use. This is at most the number of tasks that the member's resources allow, plus one
+     * for the task that is waiting for the next grant.
      */
     int slotsFor(Requirements requirements) {
         long usable = slots();
@@ -122,7 +126,7 @@ final class MemberLink {
         return (int) usable;
     }
 
-    /** Processes a response, and returns its new events; null if the member has lost the session. */
+    /** Processes a response and returns its new events, or null if the member has lost the session. */
     @Nullable List<Event> receive(Outgoing request, Response response) {
         hasFailed = false;
         defect = null;
@@ -171,7 +175,7 @@ final class MemberLink {
         return tasks.values().stream().filter(SentTask::isSuspect).toList();
     }
 
-    /** Returns this caller's load on the member, in tasks per slot, if one more task were added. */
+    /** Returns what this caller's load on the member would be with one more task, in tasks per slot. */
     double ownLoad() {
         return (tasks.size() + queuedForResources.size() + 1.0) / slots();
     }
@@ -185,7 +189,7 @@ final class MemberLink {
     boolean hasRoomFor(SentTask task) {
         RemoteRun run = task.run;
         if (task.pacing != null && connection.isMissingResponse()) {
-            return false; // Rate-limited tasks that are sent to an unresponsive member would all start together when it recovers.
+            return false; // Rate-limited tasks that are sent to an unresponsive member would all start together on recovery.
         }
         // A member hands back tasks that are queued behind slow ones. If a task with an affinity key were sent in advance, it would bounce
         // between the caller and the key's owner.
@@ -198,7 +202,7 @@ final class MemberLink {
         return taskCount(run) >= slots();
     }
 
-    /** Sends a task, with the granted resources that it will hold, if it needs any. */
+    /** Sends a task. {@code held} is the granted reservation for the task's resources, or null if the task needs no resources. */
     void begin(SentTask task, @Nullable SentReservation held) {
         int siblings = runs.getOrDefault(task.run, 0);
         if (runs.put(task.run, siblings + 1) == null) {
@@ -231,7 +235,7 @@ final class MemberLink {
         }
     }
 
-    /** Cancels a task. If it has not been sent yet, removes it from this link and returns it; otherwise returns an empty list. */
+    /** Cancels a task. An unsent task is removed from this link and returned. If the task has already been sent, returns an empty list. */
     List<SentTask> cancel(SentTask task) {
         List<SentTask> unsent = withdraw(command -> command instanceof Command.Begin begin && begin.task() == task.id);
         if (unsent.isEmpty()) {
@@ -311,7 +315,10 @@ final class MemberLink {
         return reserve(reservation, new Command.Reserve(reservation.id, needsOf(backlog), false));
     }
 
-    /** Requests the resources for one task without blocking later reservations, if the member's version of Braid supports that. */
+    /**
+     * Requests the resources for one task. If the member's version of Braid supports standby reservations, the request does not block later
+     * reservations.
+     */
     SentReservation reserveStandby(Backlog backlog) {
         if (!connection.supportsStandby()) {
             return reserveResources(backlog);
@@ -358,7 +365,8 @@ final class MemberLink {
     }
 
     /**
-     * Called when the lease has expired. Explicitly releases all reservations, because some may have reached the member after it expired.
+     * Called when the lease has expired. Explicitly releases all reservations, because some may have reached the member after the lease
+     * expired.
      */
     void onExpired() {
         List.copyOf(reservations.values()).forEach(this::release);

@@ -28,7 +28,7 @@ final class Membership {
     /** The maximum number of unused groups that are kept up to date for later calls. */
     private static final int MAX_IDLE_GROUPS = 8;
 
-    /** The part of a link's state that decides which tasks it may get. */
+    /** The part of a link's state that determines which tasks the member may receive. */
     private record Availability(
             boolean isUsable, boolean isUnknown, boolean isNew, boolean hasFailed, boolean isSilent, boolean isDefective) {}
 
@@ -36,7 +36,7 @@ final class Membership {
     private final Host host;
     private final Map<String, MemberLink> links = new LinkedHashMap<>();
     private final Map<MemberLink, Availability> availability = new HashMap<>();
-    private final SequencedMap<Requirements, MemberGroup> groups = new LinkedHashMap<>(); // the least recently used first
+    private final SequencedMap<Requirements, MemberGroup> groups = new LinkedHashMap<>(); // least recently used first
     private final Map<Class<?>, Map<List<String>, OutlierDetector>> outliers = new WeakHashMap<>(); // by function and tags
     private final Set<MemberLink> newcomers = new HashSet<>();
     private final Set<MemberLink> unavailable = new LinkedHashSet<>();

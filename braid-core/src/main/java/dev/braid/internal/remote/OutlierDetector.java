@@ -6,32 +6,34 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Detects members on which a function fails far more often than on the others, and <em>rests</em> them: they temporarily receive almost no
- * tasks. A member that fails fast always has a free slot, and would otherwise get most of the tasks. Used under the lock of the
- * {@link Cluster}.
+ * Detects members on which a function fails far more often than on the others, and <em>rests</em> those members. A resting member
+ * temporarily receives almost no tasks. A member that fails fast always has a free slot, and would otherwise get most of the tasks. Used
+ * under the lock of the {@link Cluster}.
  *
- * <p><b>Detection</b> is a CUSUM test (Page, 1954) against the mean failure rate of the other members. If they have no failures, six
- * consecutive failures are enough; the higher their failure rate, the more failures are needed. Each member has equal weight in that mean;
- * otherwise two broken members would make each other look normal through sheer volume. A member whose first tasks are still running counts
- * as healthy, because a broken member can fail a whole run before any task succeeds.
+ * <p><b>Detection</b> is a CUSUM test (Page, 1954) against the mean failure rate of the other members. If the other members have no
+ * failures, six consecutive failures are enough; the higher their failure rate, the more failures are needed. Each member has equal weight
+ * in that mean; otherwise two broken members would make each other look normal through sheer volume. A member whose first tasks are still
+ * running counts as healthy, because a broken member can fail a whole run before any task succeeds.
  *
  * <p><b>Confirmation.</b> The evidence can be misleading, because a stretch of bad input or a general outage reaches one member first. A
- * rest period therefore starts silently, and ends as soon as the other members fail too. It is logged only if later tasks succeed elsewhere
- * while <em>probes</em>, single tasks sent to the resting member, keep failing.
+ * rest period therefore starts silently, and ends as soon as the other members fail too. A <em>probe</em> is a single task sent to the
+ * resting member. A warning is logged only if probes keep failing while later tasks succeed elsewhere.
  *
  * <p>Probes back off exponentially. Each failed probe costs a task, so the maximum backoff grows with the duration of the tasks.
  */
 final class OutlierDetector {
 
     /**
-     * The log-likelihood ratio at which a member is treated as an outlier. A healthy member reaches it about once in e<sup>14</sup> tasks.
+     * The log-likelihood ratio at which a member is treated as an outlier. A healthy member reaches this threshold about once in
+     * e<sup>14</sup> tasks.
      */
     private static final double THRESHOLD = 14;
 
     /** The failure rate that is considered normal even if the other members have no failures. */
     private static final double MIN_BASELINE = 0.05;
 
-    // The margins by which a member's failure rate must exceed the other members' mean, first to become an outlier and then to remain one.
+    // The margins by which a member's failure rate must exceed the other members' mean. The first margin applies to becoming an outlier,
+    // and the second to remaining an outlier.
     private static final double MARGIN_TO_START = 0.3;
     private static final double MARGIN_TO_CONTINUE = 0.15;
 
@@ -45,7 +47,7 @@ final class OutlierDetector {
      */
     private static final double SIGNIFICANCE = 0.005;
 
-    /** The minimum interval between warnings about one member. A member that fails only some tasks may become an outlier repeatedly. */
+    /** The minimum interval between warnings about one member. A member on which only some tasks fail may become an outlier repeatedly. */
     private static final long LOG_INTERVAL_NANOS = 3_600_000_000_000L;
 
     private static final long MIN_BACKOFF_NANOS = 1_000_000_000;
@@ -81,7 +83,9 @@ final class OutlierDetector {
         this.clock = clock;
     }
 
-    /** Returns whether the task should avoid the member. Retries do not serve as probes, because they may be the task's last chance. */
+    /**
+     * Returns whether the task should avoid the member. A retry is never used as a probe, because the retry may be the task's last chance.
+     */
     boolean isResting(MemberLink link, SentTask task) {
         Rest rest = resting.get(link);
         return rest != null && (task.retry.isRetry() || clock.hostTime() - rest.nextProbeAt < 0);
@@ -111,7 +115,7 @@ final class OutlierDetector {
     /**
      * Records a task's outcome. Returns whether a resting member may now get a task.
      *
-     * @param memberCount how many members could have run the task, resting ones included
+     * @param memberCount how many members could have run the task, including resting members
      */
     boolean onEnded(MemberLink link, SentTask task, Event outcome, long memberCount, ClusterSideEffects changes) {
         TrackRecord record = records.get(link);
@@ -193,8 +197,9 @@ final class OutlierDetector {
     }
 
     /**
-     * Makes a resting member's next probe due immediately if its own probe has succeeded, or if a task has succeeded elsewhere and the
-     * member is not yet a confirmed outlier. Returns whether a probe became due.
+     * Handles a successful task, and returns whether a probe became due. If the task was a probe, the next probe of that member becomes due
+     * immediately. If the task succeeded elsewhere, a resting member's next probe becomes due only if that member is not yet a confirmed
+     * outlier.
      */
     private boolean onSuccess(MemberLink link, SentTask task) {
         boolean isProbeDue = false;

@@ -9,20 +9,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies <em>poison tasks</em>, which crash every member that runs them, among the innocent tasks that are lost along with them. Shared
- * by all runs of a {@link Cluster}, and used under its lock.
+ * Identifies <em>poison tasks</em>, which crash every member that runs them. Such tasks must be distinguished from the innocent tasks that
+ * are lost in the same crashes. Shared by all runs of a {@link Cluster}, and used under the cluster's lock.
  *
- * <p>A task becomes a suspect the second time that a member is lost while running it. At first a member runs one suspect at a time. It may
- * run one more for each suspect that has finished anywhere, so the cluster returns to full speed exponentially. Losing a member that was
- * running several suspects proves nothing, so the ramp-up starts over for those tasks.
+ * <p>A task becomes a suspect the second time that a member is lost while running the task. At first a member runs one suspect at a time.
+ * That limit increases by one for each suspect that has finished anywhere, so the cluster returns to full speed exponentially. Losing a
+ * member that was running several suspects proves nothing, so the ramp-up starts over for those tasks.
  *
  * <p>A task is abandoned only if it was the lost member's only suspect, and only if that is unlikely to be a coincidence: either few
- * suspects are left, or it has happened before. If the same member was lost each time, that member is the likelier cause, so the task gets
- * a chance elsewhere.
+ * suspects are left, or the task was also the only suspect in its previous loss. If the same member was lost each time, that member is the
+ * likelier cause, so the task gets a chance elsewhere.
  *
- * <p>Each further chance may cost a member. A task therefore gets no further chance after {@link #MAX_LOSSES}, or in a cluster that does
- * not replace its members, where a few poison tasks could crash them all. In such a cluster, suspects run one at a time, unless only one
- * member is left anyway.
+ * <p>Each further chance may cost a member. A task therefore gets no further chance after {@link #MAX_LOSSES} losses. Nor does a task get a
+ * further chance in a cluster that does not replace lost members, because a few poison tasks could crash every member. In such a cluster,
+ * suspects run one at a time, unless only one member is left anyway.
  */
 final class PoisonTaskDetector {
 
@@ -84,7 +84,9 @@ final class PoisonTaskDetector {
                 || (others.size() <= finished - task.losses.finished && !runsAlone(task) && others.stream().noneMatch(this::runsAlone));
     }
 
-    /** Returns the member that a task should avoid for now if other members exist; null if there is none. */
+    /**
+     * Returns the member that a task should avoid for now, provided that other members exist. Returns null if there is no member to avoid.
+     */
     @Nullable String avoidedBy(SentTask task) {
         Losses losses = task.losses;
         boolean avoids = task.isSuspect() && (losses.wasAlone || (losses.areAtOneMember() && clock.now() - losses.time < AVOID_NANOS));

@@ -1,7 +1,7 @@
 package dev.braid.internal.remote;
 
 /**
- * Added as a suppressed exception when a task has no result and three or more members were lost while running it. {@code braid run}
+ * Added as a suppressed exception when a task has no result and three or more members were lost while running the task. {@code braid run}
  * recognizes this class by its name, to distinguish such a task from one that failed in an outage.
  */
 final class PoisonTaskNote extends Throwable {

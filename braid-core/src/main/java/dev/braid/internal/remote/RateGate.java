@@ -10,19 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces rate limits on the times at which tasks actually start on members. Used under the lock of the {@link Cluster}.
+ * Ensures that the actual start times of tasks on members comply with the rate limits. Used under the lock of the {@link Cluster}.
  *
  * <p>A task acquires its tokens before it looks for a member. In the opposite order, tasks would occupy resources and shared permits while
  * waiting for the rate limit. If the task is then delayed by more than {@link #JITTER_NANOS}, or is rerun, it must
  * {@linkplain RemoteTokens renew} its tokens when it is sent. If no tokens are available, the task's own thread waits for them, and then
  * resubmits the task for placement.
  *
- * <p>While it waits, the task keeps its resources and its permit, because it could otherwise starve between two contended limits. It
- * releases them after {@link #HOLD_NANOS}, a timeout that doubles each time it expires.
+ * <p>While it waits, the task keeps its resources and its permit, because it could otherwise starve between two contended limits. The task
+ * releases the resources and the permit after {@link #HOLD_NANOS}. This timeout doubles each time it expires.
  *
  * <p>Tokens cannot be renewed for tasks that are queued on a member. The number of tasks sent in advance is therefore limited to what the
- * rate limits allow within the jitter plus the network latency, which is enough to sustain the rate. A member hands back any task that
- * misses its {@linkplain StartDeadlines start deadline}.
+ * rate limits allow within the jitter plus the network latency. That number is enough to sustain the rate. A member hands back any task
+ * that misses its {@linkplain StartDeadlines start deadline}.
  */
 final class RateGate {
 
@@ -49,7 +49,9 @@ final class RateGate {
         }
     }
 
-    /** The resources that a task keeps while it waits for tokens, and the time at which it must release them and its permit. */
+    /**
+     * The resources that a task keeps while waiting for tokens. At time {@code until}, the task must release the resources and its permit.
+     */
     private record Hold(@Nullable SentReservation resources, long until) {}
 
     private final SharedPermits permits;
@@ -57,8 +59,8 @@ final class RateGate {
     private final Map<SentTask, Hold> holds = new LinkedHashMap<>();
 
     /**
-     * The runs that have filled all slots of some member. They split the allowance for sending tasks in advance, because they may share the
-     * same rate limits.
+     * The runs that have filled all slots of some member. These runs split the allowance for sending tasks in advance, because they may
+     * share the same rate limits.
      */
     private final Set<RemoteRun> sendingAhead = new HashSet<>();
 
@@ -67,7 +69,10 @@ final class RateGate {
         this.clock = clock;
     }
 
-    /** Returns whether a task may be sent now. Otherwise its thread is woken to wait for tokens, and {@code resources} are kept for it. */
+    /**
+     * Returns whether a task may be sent now. If not, the task's thread is woken up so that it can wait for tokens, and the task keeps
+     * {@code resources}.
+     */
     boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, ClusterSideEffects changes) {
         Pacing pacing = task.pacing;
         if (pacing == null) {
@@ -101,7 +106,7 @@ final class RateGate {
         return false;
     }
 
-    /** Aborts a task's wait for tokens and releases its resources. Returns false if it was not waiting. */
+    /** Aborts a task's wait for tokens and releases its resources. Returns false if the task was not waiting. */
     boolean cancelWait(SentTask task, ClusterSideEffects changes) {
         if (task.pacing == null || !task.pacing.isWaiting) {
             return false;
@@ -113,7 +118,7 @@ final class RateGate {
         return true;
     }
 
-    /** Ends a task's wait for tokens. Returns the resources that it still holds, which the caller must use or release. */
+    /** Ends a task's wait for tokens, and returns the resources that the task still holds. The caller must use or release them. */
     @Nullable SentReservation leave(SentTask task) {
         Objects.requireNonNull(task.pacing).isWaiting = false;
         Hold hold = holds.remove(task);
@@ -137,7 +142,7 @@ final class RateGate {
     }
 
     /**
-     * Postpones a task's rate limit charge if the task seems to have started late because it was queued on its member. Called by the task's
+     * Postpones a task's rate limit charge if the task seems to have started late after being queued on a member. Called by the task's
      * thread, without the lock.
      */
     static void onResult(SentTask task, Event outcome) {
@@ -157,8 +162,8 @@ final class RateGate {
 
     /**
      * Returns how long a task has been delayed since it acquired its tokens. Round trips for reservations are excluded, because they delay
-     * all tasks equally and so do not change the rate. An enclosing local task may have used its tokens for other work too, so their age
-     * counts only if there has been an outage.
+     * all tasks equally and so do not change the rate. An enclosing local task may have used its tokens for other work too, so the age of
+     * those tokens counts only if there has been an outage.
      */
     private long delayNanos(RemoteRun run, Pacing pacing, MemberLink link) {
         long age = pacing.tokens.ageNanos();

@@ -25,25 +25,28 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The caller-side function of a remote run: sends each task to a member, and returns its result or throws its exception. */
+/**
+ * The caller-side function of a remote run. It sends each task to a member, and then returns the task's result or throws the task's
+ * exception.
+ */
 final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Object, R, RuntimeException> {
 
-    /** The number of unreadable results after which a task fails. Each one costs a full execution of the task. */
+    /** The number of unreadable results after which a task fails. Each unreadable result costs a full execution of the task. */
     private static final int MAX_UNREADABLE = 3;
 
     /**
-     * If a local task makes its remote call more than this long after acquiring its rate limit tokens, it has probably used them for
-     * something else.
+     * If a local task makes its remote call more than this long after acquiring its rate limit tokens, the task has probably used the
+     * tokens for something else.
      */
     private static final long FIRST_ACTION_NANOS = 50_000_000;
 
     private final RemoteRun run;
     private final ObjectCodec codec;
 
-    /** The local task that makes this call, if it has a retry policy. */
+    /** The local task that makes this call, if that task has a retry policy. */
     private final @Nullable TaskWorker retriedCaller;
 
-    /** The tokens of the calling local task, if it has a rate limit and this call is its first action. */
+    /** The tokens of the calling local task, if that task has a rate limit and this call is its first action. */
     private final @Nullable AttemptTokens callerTokens;
 
     RemoteCall(RemoteRun run, @Nullable TaskWorker caller) {
@@ -92,8 +95,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     }
 
     /**
-     * Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if there are no tokens
-     * to track.
+     * Takes over the attempt's tokens. If the attempt has no tokens and the call has only one task, takes over the calling task's tokens
+     * instead. Returns null if there are no tokens to track.
      */
     private @Nullable Pacing pacingOf(TaskWorker worker) {
         AttemptTokens own = worker.tokens();
@@ -117,7 +120,10 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         return Objects.requireNonNull(run.source()).size().orElse(0) == 1;
     }
 
-    /** Waits for the result. If its class version differs, the task is resent to another member, which may have the caller's version. */
+    /**
+     * Waits for the result. If the result's class version differs from the caller's, the task is resent to another member, which may have
+     * the matching version.
+     */
     private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
         Throwable unreadable = null;
         String member = ""; // the member that returned the last result
@@ -162,8 +168,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
             worker.onWaited();
         }
         if (worker.run().context().isCancelled()) {
-            // The member may have responded to the cancellation before this thread saw it. In that case, the task's exception does not
-            // count as a failure (P6).
+            // The member may have responded to the cancellation before this thread noticed the cancellation. In that case, the task's
+            // exception does not count as a failure (P6).
             worker.cancelTask();
         }
         if (result instanceof Result.Ended ended) {
@@ -181,8 +187,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         if (observation != null) {
             observation.ranAt(ended.link().member);
         }
-        // Record the member, so that a retry avoids it. For a remote task, do so even after a success, because its retry policy may reject
-        // the result. For a local task, record only failures, because it may make many successful calls in one attempt.
+        // Record the member, so that a retry avoids it. For a remote task, do so even after a success, because the retry policy may reject
+        // the result. For a local task, record only failures, because the task may make many successful calls in one attempt.
         TaskWorker retried = retriedTask(worker);
         boolean failed = ended.event() instanceof Event.Threw threw && threw.nanos() != Event.Threw.CANCELLATION;
         if (retried != null && (retried != retriedCaller || failed)) {

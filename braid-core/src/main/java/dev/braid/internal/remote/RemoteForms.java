@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the forms of a {@code FanOut} on a cluster. Each runs the corresponding local form with a function that sends the task to a
- * member.
+ * Implements the forms of a {@code FanOut} on a cluster. Each form runs the corresponding local form with a function that sends the task to
+ * a member.
  */
 public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
 
@@ -84,10 +84,11 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     }
 
     /**
-     * Opens a run on the members. The caller must close it.
+     * Opens a run on the members. The caller must close the run.
      *
      * @throws EngineException if the function or its propagated state cannot be serialized
-     * @throws IllegalStateException if its tasks would wait for resources or a shared limit while an enclosing task holds some
+     * @throws IllegalStateException if the run's tasks would wait for resources or a shared limit while an enclosing task holds resources
+     *     or shared permits
      */
     public RemoteRun open(Serializable function) {
         Objects.requireNonNull(function, "function");
@@ -109,8 +110,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     }
 
     /**
-     * Describes the run that holds resources or shared permits while these tasks run, which may be this run or an enclosing one. To prevent
-     * deadlock, only one level of nested runs may hold them.
+     * Describes the run that holds resources or shared permits while this run's tasks execute. The holder may be this run or an enclosing
+     * run. To prevent deadlock, only one level of nested runs may hold resources or shared permits.
      */
     private String holder() {
         String around = ResourceContext.enclosingHolder(CurrentContext.node());

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The policy options that apply only on a cluster.
  *
- * @param scopedValues supply the scoped values that are propagated to tasks
+ * @param scopedValues suppliers of the scoped values that are propagated to tasks
  * @param sharedLimit the permit that each task must hold; null if none
- * @param affinity returns an element's key, whose owner runs the task; null if none
- * @param joinTimeoutNanos how long to wait for a cancelled task to finish; negative to wait until it finishes or its member is lost
+ * @param affinity returns an element's key, so that the task can run on the key's owner; null if there is no affinity
+ * @param joinTimeoutNanos how long to wait for a cancelled task to finish; negative to wait until the task finishes or its member is lost
  */
 public record RemoteOptions(
         List<Supplier<? extends ScopedValue<?>>> scopedValues,

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /**
-     * The default window for a run without a concurrency limit. It is large because results arrive in batches, so many of them have to wait
-     * for an earlier result.
+     * The default window for a run without a concurrency limit. The window is large because results arrive in batches, so many results have
+     * to wait for an earlier result.
      */
     private static final int UNLIMITED_WINDOW = 8_192;
 
@@ -68,12 +68,12 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     volatile boolean expectsLateTasks;
 
     /**
-     * Whether the policy has a handler for discarded results. Written by each task before it is sent, because a pipeline stage's handler is
-     * not known until the stage starts.
+     * Whether the policy has a handler for discarded results. Each task writes this field before being sent, because a pipeline stage's
+     * handler is not known until the stage starts.
      */
     volatile boolean hasDiscardHandler;
 
-    // These fields are guarded by the cluster's lock. Other classes acquire that lock, so Error Prone cannot check this.
+    // These fields are guarded by the cluster's lock. Other classes acquire that lock, so Error Prone cannot verify the locking.
     MemberGroup group; // the members that meet this run's requirements
     final OutlierDetector outliers;
     final Set<MemberLink> links = new LinkedHashSet<>(); // the members on which this run is open
@@ -85,7 +85,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     boolean cancelled; // if set, no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // the members that refused this run, and their reasons
-    // For each probed member, the sequence number of the request whose response shows whether it accepts tasks again.
+    // For each probed member, the sequence number of the probe request. The response shows whether the member is accepting tasks again.
     final Map<MemberLink, Long> probes = new HashMap<>();
     final Set<MemberLink> stalled = new HashSet<>(); // members that handed tasks back and have not finished a task since
     boolean hasStalled; // whether any member has ever stalled
@@ -93,7 +93,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     private final Set<Pairing> doubted = new HashSet<>();
     private final Set<Pairing> logged = new HashSet<>(); // the pairings for which a warning has been logged
 
-    /** A member, and the class of elements that it could not run. */
+    /** A member paired with an element class that the member could not process. */
     private record Pairing(MemberLink link, Class<?> type) {}
 
     RemoteRun(
@@ -112,7 +112,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         }
     }
 
-    /** Called when the run starts. Looks up the group again, because it may have been evicted while no started run was using it. */
+    /** Called when the run starts. Looks up the group again, because a group can be evicted while no started run is using it. */
     void joinGroup() {
         group = cluster.groupFor(options.requirements());
         group.runCount++;
@@ -216,13 +216,13 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /**
      * Returns whether tasks are deferred while the owner of their key is at capacity, so that input sorted by key keeps all members busy. A
-     * deferred task holds no thread, permit or token. A run has only one per-key limit, and the user's takes precedence.
+     * deferred task holds no thread, permit or token. A run has only one per-key limit, and a user-defined limit takes precedence.
      */
     boolean defersByOwner() {
         return options.affinity() != null && plan.elements().limitPerKey() == null;
     }
 
-    /** Returns a source that supplies as many tasks as the members can use. */
+    /** Returns a source that supplies as many tasks as the members have capacity for. */
     @Override
     public ElementSource limit(ElementSource tasks) {
         var limited = new CapacitySource(tasks, () -> cluster.begin(this));
@@ -267,7 +267,9 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return last.bytes;
     }
 
-    /** Registers a starting attempt of a hedged task. Returns the other attempt if it has already started. */
+    /**
+     * Registers an attempt of a hedged task as the attempt starts. Returns the other attempt, or null if the other attempt has not started.
+     */
     @Nullable SentTask addAttempt(SentTask attempt, HedgeSource hedge) {
         return firstAttempts.putIfAbsent(hedge, attempt);
     }
@@ -277,7 +279,10 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         firstAttempts.remove(hedge);
     }
 
-    /** Records that a member could not run {@code task}, so that similar tasks prefer other members. Returns true the first time. */
+    /**
+     * Records that a member could not run {@code task}, so that similar tasks prefer other members. Returns true on the first call for this
+     * member and element class.
+     */
     boolean doubt(MemberLink link, SentTask task) {
         doubted.add(new Pairing(link, task.type));
         return logged.add(new Pairing(link, task.type));
