@@ -7,7 +7,7 @@ enum Input {
     ITERATOR,
     STREAM;
 
-    /** Whether the number of tasks is known before they run. */
+    /** Whether the number of tasks is known in advance. */
     boolean isSized() {
         return this == COLLECTION || this == MAP;
     }

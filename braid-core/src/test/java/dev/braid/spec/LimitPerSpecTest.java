@@ -54,7 +54,10 @@ class LimitPerSpecTest {
         }
     }
 
-    /** A window of 1 can hold either a buffered result or the deferred task that the result is waiting for, but not both. */
+    /**
+     * A window of 1 has room for either a buffered result or a deferred task, but not both. Yet a buffered result may be waiting for a
+     * deferred task.
+     */
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#runningAllTasks")
     void P4_P7_a_per_key_limit_does_not_deadlock_with_a_window_of_1(Combination combination) throws Exception {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** However a call terminates, an observer receives each task's outcome exactly once (P6). */
+/** An observer receives each task's outcome exactly once, regardless of how the call terminates (P6). */
 class ObservedSpecTest {
 
     private static final int TASKS = 100;

@@ -59,7 +59,8 @@ class OneTaskSpecTest {
             combination.run(policy, 1, function);
         } catch (FanOutException e) {
             if (combination.form() == Form.STREAM) {
-                Thread.interrupted(); // A stream cannot throw InterruptedException, so it leaves the interrupt status set. Clear it.
+                // A stream cannot throw InterruptedException, so it leaves the interrupt status set. Clear the status here.
+                Thread.interrupted();
             }
             throw combination.unwrapped(e) instanceof Exception unwrapped ? unwrapped : e;
         }

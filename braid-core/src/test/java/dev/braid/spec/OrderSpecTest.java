@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the order of results, and the window that limits how many are buffered behind a slow task (P7). */
+/** Tests result ordering and the window, which limits how many results are buffered behind a slow task (P7). */
 class OrderSpecTest {
 
     private static final int TASKS = 40;
@@ -146,7 +146,7 @@ class OrderSpecTest {
 
     // By contrast, a typical hand-written fan-out in Go appends results as they arrive.
     @Test
-    void P7_map_returns_results_in_input_order_when_all_tasks_wait_for_the_last() throws InterruptedException {
+    void P7_map_returns_results_in_input_order_when_all_tasks_wait_for_the_last_task() throws InterruptedException {
         List<Integer> tasks = IntStream.range(0, 100).boxed().toList();
         var lastEnded = new CountDownLatch(1);
 

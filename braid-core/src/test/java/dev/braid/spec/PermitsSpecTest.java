@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An attempt releases its permits after its outcome has taken effect (P3), but before any user callback runs, because the callback may need
- * the same permits (P4).
+ * An attempt releases its permits after its outcome has taken effect (P3), but before any user callback runs. Callbacks run after the
+ * release because they may need the same permits (P4).
  */
 class PermitsSpecTest {
 

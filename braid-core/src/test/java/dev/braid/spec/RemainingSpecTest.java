@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests, in every form, the remaining time that tasks see and the message for a missed deadline (P9). Other tests check exact times with a
- * manual clock.
+ * Tests the remaining time that tasks see and the message for a missed deadline (P9). Every form is covered. Other tests check exact times
+ * with a manual clock.
  */
 class RemainingSpecTest {
 

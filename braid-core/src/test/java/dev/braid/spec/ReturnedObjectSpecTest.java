@@ -137,7 +137,7 @@ class ReturnedObjectSpecTest {
             }
 
             private void add(Outcome<?> outcome) {
-                // Skip the element that failed upstream, which passes through this stage with its exception as the value.
+                // Skip the element that failed upstream. That element passes through this stage with its exception as the value.
                 if (outcome instanceof Outcome.Success<?>(var value, _) && !(value instanceof ArithmeticException)) {
                     observed.add(value);
                 }

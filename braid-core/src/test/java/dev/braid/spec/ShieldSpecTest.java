@@ -152,8 +152,8 @@ class ShieldSpecTest {
     }
 
     /**
-     * A shield clears a cancelled task's interrupt status on entry and restores it on exit. It must do so even in a run with interrupts
-     * disabled, where the interrupt can only have come from user code.
+     * A shield clears a cancelled task's interrupt status on entry and restores it on exit. The shield must do so even in a run with
+     * interrupts disabled, where the interrupt can only have come from user code.
      */
     @Test
     void P5_a_shield_preserves_an_interrupt_from_user_code_even_if_interrupts_are_disabled() {

@@ -88,7 +88,7 @@ class ShortTasksSpecTest {
         int limit = combination.limit();
         int meetings = 5;
         // Use one barrier per group of tasks. With a shared barrier, a task that starts late would wait for tasks outside the result
-        // window, which cannot start.
+        // window, and those tasks cannot start.
         List<CyclicBarrier> barriers = Stream.generate(() -> new CyclicBarrier(limit)).limit(meetings).toList();
         var running = new AtomicInteger();
         var maxRunning = new AtomicInteger();

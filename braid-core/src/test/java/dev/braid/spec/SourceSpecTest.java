@@ -212,7 +212,7 @@ class SourceSpecTest {
 
     @ParameterizedTest
     @MethodSource("streams")
-    void a_stream_is_closed_once_however_the_call_ends(Combination combination) {
+    void a_stream_is_closed_exactly_once_regardless_of_how_the_call_ends(Combination combination) {
         var success = new WatchedSource(10, i -> {});
         var failure = new WatchedSource(10, i -> {});
         var cancelled = new WatchedSource(10, i -> {});
@@ -242,7 +242,7 @@ class SourceSpecTest {
         return combination.form().run(combination.policy(), combination.input(), tasks, function);
     }
 
-    /** A sequence of integers, starting at 0, that calls {@code before} with each element as it is pulled. */
+    /** A sequence of integers that starts at 0. Each element is passed to {@code before} when the element is pulled. */
     private static final class WatchedSource extends AbstractList<Integer> {
 
         private final int size;

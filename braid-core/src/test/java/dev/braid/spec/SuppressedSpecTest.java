@@ -122,7 +122,7 @@ class SuppressedSpecTest {
     }
 
     @Test
-    void P2_a_collector_that_throws_after_the_first_failure_does_not_mask_it() {
+    void P2_a_later_exception_from_the_collector_does_not_mask_the_first_failure() {
         var failure = new IOException("disk on fire");
         var late = new IllegalStateException("collector");
         var accumulating = new CountDownLatch(1);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests failure tolerance in every form. {@code quorum} and {@code firstSuccess} ignore it and apply their own rules. */
+/** Tests failure tolerance in every form. {@code quorum} and {@code firstSuccess} ignore the tolerance and apply their own rules. */
 class ToleratingSpecTest {
 
     private static final int TASKS = 40;

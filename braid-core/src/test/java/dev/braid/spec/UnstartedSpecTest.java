@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** With {@code handlingUnstarted}, every element that a run takes either starts before cancellation or is passed to the action (P3). */
+/** With {@code handlingUnstarted}, every element that a run takes either starts before cancellation or is passed to the handler (P3). */
 class UnstartedSpecTest {
 
     private static final int TASKS = 100;

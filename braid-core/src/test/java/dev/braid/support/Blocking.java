@@ -2,7 +2,7 @@ package dev.braid.support;
 
 import java.util.concurrent.CountDownLatch;
 
-/** Blocking calls for tests, which differ in how they respond to an interrupt. */
+/** Blocking calls for tests. The calls differ in how they respond to an interrupt. */
 public final class Blocking {
 
     private Blocking() {}

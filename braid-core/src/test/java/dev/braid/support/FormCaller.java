@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a form that is chosen at runtime. The property tests and the soak test both use it.
+ * Calls a form that is chosen at runtime. The property tests and the soak test both use this class.
  *
  * @param quorumSize the number of results that {@code quorum} waits for
  * @param collector the collector that is passed to {@code collect}

@@ -21,7 +21,7 @@ public final class LogRecorder implements BeforeEachCallback, AfterEachCallback 
     /** Receives each message on the logging thread. */
     private volatile Consumer<String> listener = _ -> {};
 
-    /** Creates a recorder, which is active during each test of the class that registers it. */
+    /** Creates a recorder. A test class registers the recorder as an extension, which makes it active during each test. */
     public LogRecorder() {}
 
     /** Sets a listener that receives each message as it is recorded. */

@@ -22,7 +22,7 @@ public class ManualHost implements Host {
 
     private record DueAction(long at, long number, Runnable action) {}
 
-    // All guarded by this.
+    // These fields are guarded by this object's lock.
     private final PriorityQueue<DueAction> timers =
             new PriorityQueue<>(Comparator.comparingLong(DueAction::at).thenComparingLong(DueAction::number));
     private long now;

@@ -10,8 +10,8 @@ public final class Polling {
     private Polling() {}
 
     /**
-     * Releases the calling thread's carrier briefly, and preserves its interrupt status. With a single carrier, a virtual thread that spins
-     * or calls {@code Thread.yield} instead can starve the thread that it is waiting for.
+     * Briefly releases the calling thread's carrier, and preserves the thread's interrupt status. Spinning or calling {@code Thread.yield}
+     * is not enough: with a single carrier, the polling virtual thread could starve the thread that needs to make progress.
      */
     public static void pause() {
         boolean wasInterrupted = Thread.interrupted(); // an interrupted thread cannot park

@@ -97,7 +97,7 @@ public final class Simulation {
         Context.sleep(ofSeconds(seconds));
     }
 
-    /** Simulates one second of cleanup, and returns whether it finished without being interrupted. */
+    /** Simulates one second of cleanup, and returns whether the cleanup finished without being interrupted. */
     public boolean cleanUp() {
         var done = new CountDownLatch(1);
         runConcurrently(() -> {

@@ -15,7 +15,7 @@ public final class TestInternals {
 
     private TestInternals() {}
 
-    /** Runs {@code block} in a context on {@code host}, which all nested calls use. */
+    /** Runs {@code block} in a context on {@code host}. All nested calls use that host. */
     public static <R extends @Nullable Object, X extends Exception> R call(Host host, TaskCallable<R, X> block)
             throws X, InterruptedException {
         return new ContextNode(host).<R, X>call(block);
@@ -26,7 +26,7 @@ public final class TestInternals {
         return AttemptAccess.RATE.get().apply(rate).limiter();
     }
 
-    /** Fixes the batch size of the current task's worker at {@code batchSize}, so that it no longer depends on the real clock. */
+    /** Fixes the batch size of the current task's worker at {@code batchSize}, so that the size no longer depends on the real clock. */
     public static void pinBatchSize(int batchSize) {
         TaskWorker worker = TaskWorker.current();
         if (worker != null) {

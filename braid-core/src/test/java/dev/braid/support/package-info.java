@@ -1,4 +1,4 @@
-/** Fixtures that tests in several packages share. Other modules get some of them through the test jar. */
+/** Fixtures that are shared by tests in several packages. Other modules get some of the fixtures through the test jar. */
 @NullMarked
 package dev.braid.support;
 

@@ -19,7 +19,7 @@ class ClaimAheadTest {
 
     private static final int LIMIT = 3;
 
-    /** The number of short tasks that come first, which is enough for threads to start batching. */
+    /** The number of short tasks at the start of a run. This is enough for threads to start batching. */
     private static final int SHORT = 200;
 
     private final List<Integer> tasks = IntStream.range(0, SHORT + 100).boxed().toList();

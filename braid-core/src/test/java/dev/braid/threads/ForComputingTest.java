@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Long CPU-bound tasks must not starve other virtual threads. These tests would hang if they did. */
+/** Long CPU-bound tasks must not starve other virtual threads. These tests would hang if starvation occurred. */
 class ForComputingTest {
 
     /** More tasks than there are carriers. */

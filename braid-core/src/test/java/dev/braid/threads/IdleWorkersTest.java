@@ -68,7 +68,7 @@ class IdleWorkersTest {
     }
 
     @Test
-    void P8_a_run_keeps_only_1024_idle_threads_after_a_larger_burst() {
+    void P8_a_run_keeps_only_1024_idle_threads_even_if_a_burst_needed_more() {
         Simulation.withSchedule(0, _ -> {
             Set<Thread> threads = ConcurrentHashMap.newKeySet();
             try (var results = FanOut.limit(1_500).stream(Stream.generate(() -> 1), seconds -> {
@@ -233,7 +233,9 @@ class IdleWorkersTest {
         });
     }
 
-    /** Starts the run, and waits until its window is full. The caller must keep the reader reachable, or the run counts as leaked. */
+    /**
+     * Starts the run, and waits until its window is full. The caller must keep the reader reachable, or else the run is considered leaked.
+     */
     private static <T> Iterator<T> stall(Stream<T> results) throws InterruptedException {
         Iterator<T> reader = results.iterator();
         assertThat(reader).hasNext();

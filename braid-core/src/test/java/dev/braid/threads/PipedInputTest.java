@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Threads that read a run's input must stay alive, because writing to a {@link PipedInputStream} fails once the last thread that read from
- * it has exited. If the writer then closed the pipe, as SSH clients do, the run would succeed with truncated input.
+ * Threads that read a run's input must stay alive. Writing to a {@link PipedInputStream} fails once the pipe's most recent reader thread
+ * has exited. If the writer then closed the pipe, as SSH clients do, the run would succeed with truncated input.
  */
 class PipedInputTest {
 

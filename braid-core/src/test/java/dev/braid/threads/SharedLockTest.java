@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** User code never runs under a lock that unrelated calls need. */
 class SharedLockTest {
 
-    /** Records whether its thread holds one of Braid's monitors when an overridable method is called. */
+    /** Records whether the calling thread holds one of Braid's monitors when an overridable method is called. */
     @SuppressWarnings({"serial", "UnsynchronizedOverridesSynchronized"})
     private static final class Probe extends RuntimeException {
 
@@ -78,7 +78,10 @@ class SharedLockTest {
         assertThat(probe.calls).containsOnly("unlocked");
     }
 
-    /** A submitter that notices a cancellation in progress helps to complete it, and so runs the onCancel actions of other tasks. */
+    /**
+     * If a submitting thread notices a cancellation in progress, the thread helps to complete the cancellation. In doing so, it runs the
+     * onCancel actions of other tasks.
+     */
     @ParameterizedTest
     @MethodSource("boundedQueues")
     void an_executor_does_not_run_onCancel_actions_under_its_lock(FanOut policy) throws Exception {

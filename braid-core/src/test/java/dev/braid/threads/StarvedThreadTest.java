@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * CPU-bound tasks yield their carriers when they check for cancellation. Even with two or more such tasks per core, they must not yield
- * only to one another, or a new virtual thread would starve until they finish.
+ * CPU-bound tasks yield their carriers when they check for cancellation. Even with two or more such tasks per core, the tasks must not
+ * yield only to one another. Otherwise, a new virtual thread would starve until the tasks finish.
  */
 class StarvedThreadTest {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads are named after their tasks, so a thread dump shows which task each of them runs. */
+/** Threads are named after their tasks, so a thread dump shows which task each thread is running. */
 @Tag("slow")
 class ThreadNamesTest {
 
@@ -47,7 +47,7 @@ class ThreadNamesTest {
     }
 
     @Test
-    void a_policy_prints_its_name_and_its_limit() {
+    void the_toString_of_a_policy_includes_the_name_and_the_limit() {
         assertThat(CRAWL).hasToString("FanOut[crawl, limit 1]");
         assertThat(FanOut.unlimited()).hasToString("FanOut[unlimited]");
     }
@@ -58,12 +58,12 @@ class ThreadNamesTest {
     }
 
     @Test
-    void the_thread_of_a_run_without_a_name_is_named_fan_out() throws Exception {
+    void the_thread_of_an_unnamed_run_is_named_fan_out() throws Exception {
         assertThat(FanOut.unlimited().map(tasks(1), _ -> name())).containsExactly("fan-out/0");
     }
 
     @Test
-    void a_thread_is_named_after_each_long_task() throws Exception {
+    void a_thread_takes_the_name_of_each_long_task_that_it_runs() throws Exception {
         List<String> names = CRAWL.map(tasks(5), _ -> {
             computeForLong();
             return name();
@@ -80,7 +80,7 @@ class ThreadNamesTest {
     }
 
     @Test
-    void a_thread_is_named_after_its_tasks_again_when_they_become_long() throws Exception {
+    void a_thread_takes_task_names_again_when_long_tasks_follow_short_tasks() throws Exception {
         List<String> names = CRAWL.map(tasks(20_000), i -> {
             if (i > 19_000) {
                 computeForLong();
@@ -157,7 +157,7 @@ class ThreadNamesTest {
     }
 
     @Test
-    void the_thread_of_a_fork_is_named_after_the_run_and_its_index() throws Exception {
+    void the_thread_of_a_fork_is_named_after_the_run_and_the_fork_index() throws Exception {
         String name = CRAWL.scope(scope -> {
             Fork<String> fork = scope.fork(ThreadNamesTest::name);
             scope.join();

@@ -352,7 +352,7 @@ class CallerThreadTest {
     }
 
     @Test
-    void waiting_for_a_part_runs_the_parts() throws Exception {
+    void waiting_for_a_part_runs_the_pending_parts_on_the_calling_thread() throws Exception {
         Thread caller = Thread.currentThread();
 
         String page = CallerThread.call(() -> FanOut.unlimited().parts(parts -> {

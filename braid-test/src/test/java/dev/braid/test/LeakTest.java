@@ -194,7 +194,7 @@ class LeakTest {
     private record OpenStream(Stream<Integer> stream, Iterator<Integer> reader) {}
 
     /**
-     * Returns an open stream that has stalled because its window is full. Its tasks take long enough that, under {@code forComputing()},
+     * Returns an open stream that has stalled because its window is full. The tasks take long enough that, under {@code forComputing()},
      * the workers move to platform threads.
      */
     private static OpenStream stallStream(FanOut policy) throws InterruptedException {

@@ -118,7 +118,7 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_stage_is_not_blocked_on_its_window_if_it_is_unordered_or_waits_for_its_neighbors() throws Exception {
+    void unordered_stages_and_stages_that_wait_for_their_neighbors_are_not_blocked_on_their_windows() throws Exception {
         Pipeline.from(ELEMENTS)
                 .parallel(policy.withName("before"), element -> work(element, 1))
                 .parallelUnordered(policy.withName("unordered"), element -> work(element, element % 40 == 0 ? 1_000 : 1))

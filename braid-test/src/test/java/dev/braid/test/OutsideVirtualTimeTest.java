@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 /** Tests how virtual time interacts with threads and monitors that it does not control. */
 class OutsideVirtualTimeTest {
 
-    /** For example, the JDK's socket pollers start in virtual time if the first socket call on a virtual thread happens there. */
+    /**
+     * For example, the JDK's socket pollers start inside a virtual time block if that block makes the first socket call on a virtual
+     * thread.
+     */
     @Test
     void a_thread_that_a_library_starts_in_virtual_time_keeps_working_afterward() throws Exception {
         var request = new CountDownLatch(1);
@@ -32,7 +35,7 @@ class OutsideVirtualTimeTest {
     }
 
     @Test
-    void waiting_for_an_executor_created_outside_the_block_reports_a_deadlock_but_leaves_it_usable() throws Exception {
+    void waiting_for_an_executor_created_outside_the_block_reports_a_deadlock_but_the_executor_stays_usable() throws Exception {
         var release = new CountDownLatch(1);
         try (ExecutorService mails = FanOut.limit(1).executor()) {
             assertThatThrownBy(() -> VirtualTime.run(() -> mails.submit(() -> {

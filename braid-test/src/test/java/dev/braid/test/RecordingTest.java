@@ -101,7 +101,7 @@ class RecordingTest {
     }
 
     @Test
-    void assertions_find_unfinished_and_stuck_tasks_and_exceeded_limits() {
+    void assertions_detect_unfinished_tasks_and_stuck_tasks_as_well_as_exceeded_limits() {
         var run = new Observer.Run(1, "run", OptionalInt.of(1), OptionalLong.empty());
         observer.runStarted(run);
         observer.taskStarted(new Observer.Task(run, 0));

@@ -108,8 +108,8 @@ class ScheduleTest {
     }
 
     /**
-     * Runs without observers need their own test, because only they claim tasks in batches. The batch size depends on how fast a thread's
-     * tasks finish.
+     * Runs without observers need their own test, because only such runs claim tasks in batches. The batch size depends on how fast a
+     * thread's tasks finish.
      */
     @Test
     void the_same_seed_gives_the_same_order_of_short_tasks_without_observers() throws InterruptedException {

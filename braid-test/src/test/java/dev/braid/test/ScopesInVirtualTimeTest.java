@@ -54,7 +54,7 @@ class ScopesInVirtualTimeTest {
         assertThat(seen).hasSize(100);
         assertThat(VirtualTime.elapsed()).isEqualTo(ofMinutes(7)); // a binary tree of 100 pages has seven levels
         assertRecorded(observer).started(100).allEnded().outcomes().allSucceeded();
-        // The last level has 37 pages, and the tasks that forked them may still be running.
+        // The last level has 37 pages, and the tasks that forked the visits to those pages may still be running.
         assertThat(observer.recording().mostAtOnce()).isGreaterThanOrEqualTo(37);
     }
 
@@ -139,7 +139,7 @@ class ScopesInVirtualTimeTest {
     }
 
     @Test
-    void explore_finds_a_specific_race_outcome_and_its_seed_reproduces_it() {
+    void explore_finds_a_specific_race_outcome_and_the_reported_seed_reproduces_that_outcome() {
         Throwable thrown = catchThrowable(() -> VirtualTime.explore(1_000, () -> assertThat(race()).isNotEqualTo("c wins after [b, c, a]")));
 
         assertThat(thrown).isInstanceOf(AssertionError.class);

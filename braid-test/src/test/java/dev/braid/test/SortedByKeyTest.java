@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * Tests how far {@code withLimitPer} looks ahead in input that is sorted by key. The input has five hosts with 20 pages each, and the limit
- * is two per host.
+ * is two tasks per host.
  */
 class SortedByKeyTest {
 

@@ -227,7 +227,7 @@ class VirtualTimeRunTest {
 
     /** JDK timed waits, such as {@code Thread.sleep}, use the real clock. */
     @Test
-    void a_wait_in_real_time_works_and_a_later_failure_mentions_it() {
+    void a_real_time_wait_works_and_is_mentioned_in_a_later_failure() {
         assertThatThrownBy(() -> VirtualTime.run(() -> {
                     UNLIMITED.forEach(List.of(1, 2), task -> Thread.sleep(task));
                     throw new IOException("after all");
@@ -243,7 +243,7 @@ class VirtualTimeRunTest {
     @Test
     void a_long_wait_in_real_time_is_not_reported_as_a_deadlock() throws InterruptedException {
         String woken = VirtualTime.call(() -> {
-            Thread.sleep(1_500); // longer than the 1 s that the scheduler waits for a sleeping thread before checking for timers
+            Thread.sleep(1_500); // exceeds the scheduler's 1 s wait for a sleeping thread, after which the scheduler checks for timers
             return "woken";
         });
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code withAffinity}, which runs each task on the member that owns its key. */
+/** Tests {@code withAffinity}, which runs each task on the member that owns the task's key. */
 @ExtendWith(Journal.class)
 class AffinityTest {
 

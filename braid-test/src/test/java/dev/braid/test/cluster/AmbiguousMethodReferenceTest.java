@@ -56,7 +56,7 @@ class AmbiguousMethodReferenceTest {
     }
 
     @VirtualTimeTest
-    void a_second_reference_with_a_different_type_is_rejected_with_advice_on_every_call() throws Exception {
+    void a_second_reference_with_a_different_type_is_rejected_on_every_call_with_a_suggested_fix() throws Exception {
         assertThat(remote().map(List.of("x"), SHOW_STRING)).containsExactly("<x>");
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> remote().outcomes(List.of(1), SHOW_INTEGER))

@@ -36,7 +36,7 @@ class BrokenEngineTest {
         SEND_IS_NULL
     }
 
-    /** An engine with an injectable fault and one member, which responds on the calling thread. */
+    /** An engine with an injectable fault. Its only member responds on the calling thread. */
     private static final class BreakingEngine extends Engine {
 
         private final TaskServer server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
@@ -65,7 +65,7 @@ class BrokenEngineTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_broken_engine_fails_the_call_with_the_reason(Fault fault) throws Exception {
+    void a_broken_engine_fails_the_call_and_the_exception_includes_the_engine_error(Fault fault) throws Exception {
         VirtualTime.run(() -> {
             assertThatThrownBy(() -> CALLS.on(new BreakingEngine(fault)).map(NUMBERS, number -> number))
                     .isInstanceOf(EngineException.class)
@@ -147,7 +147,7 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void the_call_fails_immediately_with_the_reason_if_the_engine_reports_every_member_as_unusable() throws Exception {
+    void the_call_fails_immediately_and_explains_why_if_the_engine_reports_every_member_as_unusable() throws Exception {
         var server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
         Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
             boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
@@ -163,8 +163,8 @@ class BrokenEngineTest {
     }
 
     /**
-     * An engine with two members. Once {@link #repeatNext} is set, it handles the next response from "a" by resending the request on
-     * another thread and waiting for that thread.
+     * An engine with two members. Once {@link #repeatNext} is set, the engine handles the next response from "a" by resending the request
+     * on another thread and waiting for that thread.
      */
     private static final class RepeatingEngine extends Engine {
 

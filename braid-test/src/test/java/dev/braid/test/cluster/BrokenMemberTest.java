@@ -136,7 +136,7 @@ class BrokenMemberTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void affinity_keeps_tasks_and_retries_on_the_key_owner_even_if_it_is_broken() throws Exception {
+    void affinity_keeps_tasks_and_retries_on_the_key_owner_even_if_the_owner_is_broken() throws Exception {
         TestCluster cluster = cluster(3);
         CALLS.on(cluster).outcomes(numbers(50), BROKEN_AT_M0);
         Journal.clear();

@@ -64,14 +64,14 @@ class BrokenObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_element_whose_writeObject_throws_is_rejected_with_its_task_name() {
+    void if_writeObject_throws_for_an_element_the_error_identifies_the_task() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(0, new UnwritableElement()), element -> element))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("calls/1 cannot be sent to other machines: java.lang.IllegalStateException: cannot be written");
     }
 
     @VirtualTimeTest
-    void a_result_whose_writeObject_throws_is_reported_with_its_task_name() {
+    void if_writeObject_throws_for_a_result_the_error_identifies_the_task() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(0), _ -> new UnwritableElement()))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("the result of calls/0 cannot be sent");

@@ -20,9 +20,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tests a race during cancellation. A task that starts while its run is being cancelled tells the members to stop the run. Their responses
- * may arrive before the caller has interrupted the local threads that wait for the other tasks. Even then, an {@code InterruptedException}
- * from a member must not count as a failure.
+ * Tests a race during cancellation. A task that starts while its run is being cancelled tells the members to stop the run. The members'
+ * responses may arrive before the caller has interrupted the local threads that wait for the other tasks. Even then, an
+ * {@code InterruptedException} from a member must not count as a failure.
  */
 class CancelOvertakesInterruptTest {
 

@@ -202,7 +202,7 @@ class ClusterFormsTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void the_threads_that_read_an_iterator_stay_alive_until_it_is_exhausted() throws Exception {
+    void the_threads_that_read_an_iterator_stay_alive_until_the_iterator_is_exhausted() throws Exception {
         List<Thread> readers = new ArrayList<>();
         Stream<Integer> slow = Stream.generate(() -> {
             assertThatCode(() -> Context.sleep(ofMillis(100))).doesNotThrowAnyException();

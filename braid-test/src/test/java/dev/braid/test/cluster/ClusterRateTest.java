@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A rate limit applies to the times at which tasks actually start on members, and enforcing this wastes no tokens. */
+/** Rate limits apply to the actual start times of tasks on members. Enforcing the limits wastes no tokens. */
 @ExtendWith(Journal.class)
 class ClusterRateTest {
 
@@ -210,7 +210,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @EnumSource(names = {"RESOURCE", "SHARED_LIMIT"})
     @InVirtualTime
-    void a_queued_task_is_charged_to_a_quota_only_once_at_its_actual_start_time(Needs needs) throws Exception {
+    void a_queued_task_is_charged_to_a_quota_only_once_and_at_its_actual_start_time(Needs needs) throws Exception {
         TestCluster cluster = cluster();
         occupyAll(needs, cluster, ofSeconds(10));
 
@@ -239,7 +239,7 @@ class ClusterRateTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void tasks_make_progress_while_others_saturate_both_the_rate_and_the_resource() throws Exception {
+    void tasks_make_progress_while_other_runs_saturate_both_the_rate_limit_and_the_resource() throws Exception {
         TestCluster cluster = Members.numbered(1, MemberProfile.ofSlots(4).withResource("gpu", 1));
         FanOut paced = Pace.BUCKET.policy();
         Thread local = BackgroundThread.start(() -> paced.withLimitPer(_ -> 0, 4).forEach(numbers(300), _ -> {}));
@@ -289,7 +289,7 @@ class ClusterRateTest {
     @ParameterizedTest
     @CsvSource({"PT1M, PT1S", "PT1H, PT0S"})
     @InVirtualTime
-    void a_rerun_takes_no_token_from_the_enclosing_task_if_the_quota_is_hourly_or_other_work_came_first(
+    void a_rerun_ignores_the_enclosing_rate_limit_if_the_limit_is_hourly_or_the_local_task_did_other_work_first(
             Duration period, Duration before) throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofSeconds(2), () -> cluster.kill("m0"));

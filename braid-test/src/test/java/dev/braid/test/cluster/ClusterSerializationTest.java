@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Tests which objects can be serialized between a caller and the members, and how the others are rejected. */
+/** Tests which objects can be serialized between a caller and the members, and how unserializable objects are rejected. */
 class ClusterSerializationTest {
 
     private static final ScopedValue<Object> USER = ScopedValue.newInstance();
@@ -66,7 +66,7 @@ class ClusterSerializationTest {
     }
 
     @VirtualTimeTest
-    void a_function_that_captures_an_unserializable_enclosing_instance_is_rejected_with_its_class_name() {
+    void the_error_for_a_function_that_captures_an_unserializable_enclosing_instance_identifies_the_class() {
         assertRejected(() -> CALLS.on(new SendForbiddenEngine()).forEach(List.of(1), number -> instanceMethod(number)))
                 .hasMessageContaining(getClass().getName() + " is not serializable");
     }

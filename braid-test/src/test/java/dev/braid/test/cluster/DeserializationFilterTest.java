@@ -103,7 +103,7 @@ class DeserializationFilterTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"default", "merging", "ignoring"})
-    void both_filters_apply_with_any_filter_factory(String factory) throws Exception {
+    void the_engine_filter_and_the_JVM_wide_filter_both_apply_regardless_of_the_filter_factory(String factory) throws Exception {
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                         "--add-opens=java.base/java.lang=ALL-UNNAMED",

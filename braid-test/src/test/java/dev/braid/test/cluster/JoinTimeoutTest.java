@@ -22,7 +22,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests how long a call that already has its result waits for a hung member that is running one of its tasks. */
+/**
+ * Tests how long a call waits for a hung member. In each case, the call already has its result, but the member is still running one of the
+ * call's tasks.
+ */
 @ExtendWith(Journal.class)
 class JoinTimeoutTest {
 

@@ -38,7 +38,7 @@ final class Journal implements BeforeEachCallback {
         R run() throws Exception;
     }
 
-    /** Runs {@code work} in the calling task, and records its member and its start and end times. */
+    /** Runs {@code work} in the calling task, and records the member, the start time and the end time. */
     static <R> R record(Work<R> work) throws Exception {
         RemoteTask task = RemoteTask.current().orElseThrow();
         int position = add(new Entry(task.index(), task.attempt(), Members.current(), VirtualTime.elapsed(), null));
@@ -49,7 +49,7 @@ final class Journal implements BeforeEachCallback {
         }
     }
 
-    /** Records an attempt that sleeps for {@code time}, and returns the name of the member on which it ran. */
+    /** Records an attempt that sleeps for {@code time}, and returns the name of the member that ran the attempt. */
     static String work(Duration time) throws Exception {
         return record(() -> {
             Context.sleep(time);

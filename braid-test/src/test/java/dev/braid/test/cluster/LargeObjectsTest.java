@@ -174,8 +174,8 @@ class LargeObjectsTest {
     }
 
     /**
-     * Simulates an 80 MB object that is too large to buffer. Its first serialization runs out of memory, and the second, which only
-     * measures its size, succeeds.
+     * Simulates an 80 MB object that is too large to buffer. Its first serialization runs out of memory. The second serialization only
+     * measures the size, and succeeds.
      */
     private static final class HugeObject implements Serializable {
 
@@ -196,7 +196,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void a_result_too_large_for_the_member_heap_fails_its_task_and_its_size_is_reported() throws Exception {
+    void a_result_too_large_for_the_member_heap_fails_its_task_and_the_error_reports_the_size() throws Exception {
         List<Outcome<Object>> outcomes = new ArrayList<>();
 
         List<String> log = LogLines.record(
@@ -209,7 +209,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_element_too_large_for_the_caller_heap_is_rejected_and_its_size_is_reported() {
+    void an_element_too_large_for_the_caller_heap_is_rejected_and_the_error_reports_the_size() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(new HugeObject()), _ -> 0))
                 .isInstanceOf(EngineException.class)
                 .hasMessageStartingWith("calls/0 cannot be sent to other machines: there is no room for its 80 MB");
@@ -228,7 +228,7 @@ class LargeObjectsTest {
     }
 
     @VirtualTimeTest
-    void an_object_too_large_for_the_receiver_heap_fails_its_task_and_its_size_is_reported() {
+    void an_object_too_large_for_the_receiver_heap_fails_its_task_and_the_error_reports_the_size() {
         RemoteFanOut calls = CALLS.on(TestCluster.of("a"));
 
         assertThatThrownBy(() -> calls.map(List.of(new UnreadableObject()), _ -> 0))

@@ -28,7 +28,7 @@ class LoadBalancingTest {
 
     @ParameterizedTest
     @CsvSource({"1, 100", "10, 40", "200, 1"})
-    void with_small_calls_no_member_gets_over_30_percent_more_tasks_than_the_mean(int callers, int calls) throws Exception {
+    void with_small_calls_no_member_exceeds_the_mean_task_count_by_more_than_30_percent(int callers, int calls) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(10, MemberProfile.ofSlots(64));
 
@@ -44,7 +44,7 @@ class LoadBalancingTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void separate_calls_of_one_caller_fill_every_slot_before_any_member_is_oversubscribed() throws Exception {
+    void separate_calls_from_one_caller_fill_every_slot_before_any_member_is_oversubscribed() throws Exception {
         TestCluster cluster = Members.numbered(10, MemberProfile.ofSlots(2));
 
         FanOut.limit(20).forEach(numbers(60), number -> CALLS.on(cluster).map(List.of(1_000 + 37 * number), LoadBalancingTest::work));

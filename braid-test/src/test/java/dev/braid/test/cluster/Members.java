@@ -25,7 +25,9 @@ final class Members {
         return cluster;
     }
 
-    /** Starts a member with a class loader that is named after it. The member's tasks see that loader as their context class loader. */
+    /**
+     * Starts a member with a class loader that is named after the member. The member's tasks see that loader as their context class loader.
+     */
     static void start(TestCluster cluster, String name) {
         withLoader(loaderOf(name), () -> cluster.start(name));
     }
@@ -38,7 +40,7 @@ final class Members {
         return new ClassLoader(name, Thread.currentThread().getContextClassLoader()) {};
     }
 
-    /** Runs {@code start} with {@code loader} as the context class loader, so that any member it starts uses that loader. */
+    /** Runs {@code start} with {@code loader} as the context class loader, so that any newly started member uses that loader. */
     static void withLoader(ClassLoader loader, Runnable start) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();

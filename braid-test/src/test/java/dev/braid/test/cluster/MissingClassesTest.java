@@ -142,7 +142,7 @@ class MissingClassesTest {
     }
 
     @VirtualTimeTest
-    void a_member_that_restarts_with_the_missing_classes_receives_tasks() throws Exception {
+    void a_member_receives_tasks_after_restarting_with_the_classes_that_it_lacked() throws Exception {
         TestCluster cluster = Members.ofSlots(1, "a");
         startWithoutClasses(cluster, "b");
         BackgroundThread.start(() -> {

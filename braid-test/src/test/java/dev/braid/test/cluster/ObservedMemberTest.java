@@ -52,7 +52,7 @@ class ObservedMemberTest {
     }
 
     @VirtualTimeTest
-    void a_hedged_task_reports_the_members_of_both_attempts() throws Exception {
+    void observers_learn_which_members_ran_the_two_attempts_of_a_hedged_task() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b");
 
         CALLS.withObserver(observer).withHedge(ofSeconds(1)).on(cluster).map(numbers(1), number -> Journal.record(() -> {

@@ -22,9 +22,9 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests callers that are suspended or lose contact with their members. A caller that is suspended, as by Ctrl-Z, must not mistake its own
- * pause for unresponsive members and fail the call. If contact is lost for too long, the caller's lease expires and the member cancels the
- * caller's tasks.
+ * Tests callers that are suspended or lose contact with their members. A caller that is suspended (by Ctrl-Z, for example) must not mistake
+ * its own pause for unresponsive members and fail the call. If contact is lost for too long, the caller's lease expires and the member
+ * cancels the caller's tasks.
  */
 @ExtendWith(Journal.class)
 class PausedCallerTest {

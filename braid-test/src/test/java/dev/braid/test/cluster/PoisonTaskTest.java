@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests tasks that lose their member several times. Some are poison tasks, which crash the member, and the others are innocent. */
+/**
+ * Tests tasks whose members are lost repeatedly. Some of the tasks are poison tasks, which crash their members, and the rest are innocent.
+ */
 @ExtendWith(Journal.class)
 class PoisonTaskTest {
 

@@ -38,7 +38,7 @@ class RateOnMemberTest {
     @ParameterizedTest
     @EnumSource
     @InVirtualTime
-    void a_pause_on_a_member_applies_locally_and_warns_once_that_callers_cannot_see_it(Mistake mistake) throws Exception {
+    void a_pause_on_a_member_applies_locally_and_warns_once_that_callers_cannot_see_the_pause(Mistake mistake) throws Exception {
         TestCluster cluster = TestCluster.of("a", "b");
         RemoteFanOut remote = CALLS.on(cluster);
 
@@ -84,7 +84,7 @@ class RateOnMemberTest {
     }
 
     @VirtualTimeTest
-    void settling_the_rate_limit_of_the_caller_on_a_member_throws_with_advice() {
+    void a_remote_task_cannot_settle_a_caller_side_rate_limit_and_the_error_suggests_a_fix() {
         assertThatThrownBy(() -> CALLS.withRate(rate).on(TestCluster.of("a")).forEach(numbers(1), _ -> rate.settle(1)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("cluster", "local task under the rate")

@@ -193,7 +193,7 @@ class ReplacedExceptionTest {
     }
 
     @VirtualTimeTest
-    void the_cause_of_an_UncheckedIOException_is_still_an_IOException_where_a_cycle_is_cut() {
+    void an_UncheckedIOException_still_has_an_IOException_as_its_cause_after_a_cycle_is_cut() {
         Throwable thrown = received(_ -> {
             var failure = new HttpException();
             return failure.initCause(new UncheckedIOException(failure));

@@ -117,7 +117,7 @@ class ReservationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c", "d"})
-    void P8_a_shared_limit_holds_even_if_one_caller_learns_late_that_a_new_member_enforces_it(String joining) throws Exception {
+    void P8_a_shared_limit_holds_even_if_one_caller_learns_late_that_the_limit_has_moved_to_a_new_member(String joining) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(1, EIGHT_CORES);
             BackgroundThread.start(

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests when a task lends its slot to other tasks during its backoff, and how its remaining attempts affect where it is retried. */
+/**
+ * Tests the conditions under which a task in backoff lends its slot to other tasks. Also tests how the number of remaining attempts affects
+ * where a task is retried.
+ */
 @ExtendWith(Journal.class)
 class RetrySlotsTest {
 
@@ -87,7 +90,7 @@ class RetrySlotsTest {
     @ParameterizedTest
     @CsvSource({"1, 61", "2, 3"})
     @InVirtualTime
-    void a_retry_waits_for_a_busy_untried_member_only_if_it_is_the_last_attempt(int retries, int finishedAt) throws Exception {
+    void only_the_last_retry_waits_for_a_busy_member_that_the_task_has_not_tried(int retries, int finishedAt) throws Exception {
         CALLS.withRetry(Retry.times(retries)).on(Members.ofSlots(1, "a", "b"))
                 .forEach(numbers(2), number -> {
                     if (number == 0) {
@@ -114,7 +117,7 @@ class RetrySlotsTest {
     /** With the last two seeds, one of the tasks that depend on the failed task also lends its slot during its backoff. */
     @ParameterizedTest
     @ValueSource(longs = {1, 0xdc41e999748ab79L, 0xe7e652365f55a061L})
-    void a_task_that_lent_its_slot_is_retried_even_while_tasks_that_depend_on_it_keep_failing(long seed) throws Exception {
+    void a_task_that_lent_its_slot_is_retried_even_while_dependent_tasks_keep_failing(long seed) throws Exception {
         List<Outcome<Integer>> outcomes = VirtualTime.withSeed(seed).call(() -> CALLS.withRetry(Retry.times(3).backoff(ofSeconds(5)))
                 .on(Members.ofSlots(4, "a", "b"))
                 .outcomes(numbers(200), RetrySlotsTest::failUntilParentIsRetried));

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** If the owner of a key recovers while the caller is idle, the next call must not skip it based on its last known status. */
+/** If the owner of a key recovers while the caller is idle, the next call must not skip the owner based on stale status information. */
 class ReturningOwnerTest {
 
     private static final MemberProfile PLAIN = MemberProfile.ofSlots(4);
@@ -63,7 +63,7 @@ class ReturningOwnerTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void an_owner_that_is_still_drained_delays_a_call_only_until_it_responds() throws Exception {
+    void an_owner_that_is_still_drained_delays_a_call_only_until_the_owner_responds() throws Exception {
         try (var cluster = new TwoMembers()) {
             cluster.owner.drain(Duration.ZERO);
             membersOf(cluster.calls());
@@ -73,7 +73,7 @@ class ReturningOwnerTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void P4_a_drained_owner_that_hangs_delays_only_one_call() throws Exception {
+    void P4_only_one_call_is_delayed_when_a_drained_owner_hangs() throws Exception {
         try (var cluster = new TwoMembers()) {
             cluster.owner.drain(Duration.ZERO);
             membersOf(cluster.calls());

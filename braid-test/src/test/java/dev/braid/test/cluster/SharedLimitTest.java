@@ -73,7 +73,7 @@ class SharedLimitTest {
     }
 
     @VirtualTimeTest(schedules = 5)
-    void joining_members_do_not_delay_tasks_if_the_same_member_keeps_enforcing_the_limit() throws Exception {
+    void new_members_do_not_delay_tasks_if_the_same_member_keeps_enforcing_the_limit() throws Exception {
         TestCluster cluster = Members.ofSlots(8, "a");
         List<String> others =
                 numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::limitStaysOnMemberA).limit(5).toList();
@@ -93,7 +93,7 @@ class SharedLimitTest {
 
     /**
      * Returns whether "a" still enforces the shared limit after {@code member} joins. The member that enforces a limit is chosen by the
-     * same hashing as the owner of a key, so {@code groupByOwner} can predict it.
+     * same hashing as the owner of a key, so {@code groupByOwner} can predict the choice.
      */
     private static boolean limitStaysOnMemberA(String member) {
         return TestCluster.of("a", member).groupByOwner(List.of("the shared limit api")).containsKey("a");

@@ -22,8 +22,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A simulated call whose tasks take about one second each, on members that may differ in size, speed and health. Its duration is compared
- * with the ideal duration under perfect placement.
+ * A simulated call whose tasks take about one second each, on members that may differ in size, speed and health. The call's duration is
+ * compared with the ideal duration under perfect placement.
  */
 final class Workload {
 
