@@ -3,8 +3,8 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cancellation state of the calling code, for packages that do not depend on contexts. Their blocking operations check it when
- * cancellation does not interrupt the thread.
+ * The cancellation state of the calling code, for packages that do not depend on contexts. Blocking operations in those packages check this
+ * state when cancellation does not interrupt the thread.
  */
 public interface Cancellation {
 
@@ -12,8 +12,8 @@ public interface Cancellation {
     interface Caller {
 
         /**
-         * Returns the cancellation state that waits must check; null if the calling code cannot be cancelled, or if cancellation interrupts
-         * its thread.
+         * Returns the cancellation state that blocking operations must check. Returns null if the calling code cannot be cancelled, or if
+         * cancellation interrupts the calling thread.
          */
         @Nullable Cancellation cancellation();
 
@@ -23,7 +23,7 @@ public interface Cancellation {
         }
 
         /**
-         * If the calling code is in a shield, clears its thread's interrupt status and returns true. The shield restores the status on
+         * If the calling code is in a shield, clears the thread's interrupt status and returns true. The shield restores the status on
          * exit.
          */
         default boolean takeInterrupt() {
@@ -39,7 +39,10 @@ public interface Cancellation {
         return CALLER.isBound() ? CALLER.get().cancellation() : null;
     }
 
-    /** Arranges for the calling thread to be unparked on cancellation, unless that happens anyway. Called before a wait. Idempotent. */
+    /**
+     * Arranges for the calling thread to be unparked on cancellation, unless cancellation would already wake the thread. Called before
+     * blocking. Idempotent.
+     */
     default void registerWakeUp() {}
 
     /** Returns whether the calling code must stop waiting. */

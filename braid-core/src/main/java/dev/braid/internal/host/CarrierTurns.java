@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * only when its {@link TimeSlice} is used up.
  *
  * <p>All parked threads resume through one scheduler queue, and a carrier looks for other threads only when that queue is empty. With more
- * CPU-bound threads than carriers, that queue would never be empty. Only the first thread in line therefore parks that way, while the
- * others wait in this class. Once the first thread has a carrier again, it wakes the next. A new virtual thread therefore waits only a few
- * time slices, however many threads are computing.
+ * CPU-bound threads than carriers, that queue would never be empty. Only the first waiting thread therefore parks with
+ * {@code parkNanos(1)}, while the other threads wait in a line that this class maintains. Once the first thread has a carrier again, it
+ * wakes the next thread in line. A new virtual thread therefore waits only a few time slices, however many threads are computing.
  */
 final class CarrierTurns {
 

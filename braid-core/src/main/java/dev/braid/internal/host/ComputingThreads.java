@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs long CPU-bound tasks for {@code perCore()} and {@code forComputing()}. A virtual thread that computes keeps its carrier and starves
  * other virtual threads. A platform thread does not, but starting platform threads up front would make short runs many times slower. As a
- * compromise, a few virtual threads may run CPU-bound work, which leaves most carriers free, and platform threads do the rest. The platform
- * threads are not pooled, because thread-locals would then leak between runs (P11).
+ * compromise, only a few virtual threads may run CPU-bound work, so most carriers stay free. Platform threads do the rest of the work. The
+ * platform threads are not pooled, because thread-locals would then leak between runs (P11).
  */
 final class ComputingThreads {
 
@@ -20,7 +20,7 @@ final class ComputingThreads {
 
     /**
      * The virtual threads that are running CPU-bound work; null marks a free slot. Each thread claims its own slot. There is one slot per
-     * four carriers, with a minimum of one, unless there is only a single carrier, in which case there are no slots.
+     * four carriers, with a minimum of one slot. As an exception, a JVM with a single carrier has no slots.
      */
     private static final AtomicReferenceArray<@Nullable Thread> VIRTUAL_SLOTS =
             new AtomicReferenceArray<>(CARRIERS == 1 ? 0 : Math.max(1, CARRIERS / 4));
@@ -49,7 +49,10 @@ final class ComputingThreads {
         }
     }
 
-    /** Takes a slot that is free, or whose thread is waiting and so holds no carrier; returns a negative number if there is none. */
+    /**
+     * Claims a slot and returns its index, or a negative number if no slot is available. A slot is available if it is free, or if its
+     * thread is waiting and therefore holds no carrier.
+     */
     private static int takeSlot(Thread thread) {
         for (int slot = 0; slot < VIRTUAL_SLOTS.length(); slot++) {
             Thread owner = VIRTUAL_SLOTS.get(slot);
@@ -61,7 +64,7 @@ final class ComputingThreads {
         return -1;
     }
 
-    /** Runs {@code part} on the delegate's platform thread and waits for it to finish; returns false if no thread is available. */
+    /** Runs {@code part} on the delegate's platform thread and waits for completion. Returns false if no thread is available. */
     static boolean runOnPlatform(PlatformDelegate delegate, Runnable part) {
         try {
             return PLATFORM_THREADS.incrementAndGet() <= MAX_PLATFORM_THREADS && delegate.call(part);

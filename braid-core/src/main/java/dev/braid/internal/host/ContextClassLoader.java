@@ -29,11 +29,11 @@ public final class ContextClassLoader {
         try {
             return action.get();
         } finally {
-            set(thread, before); // always restore the loader, because the action itself may have changed it
+            set(thread, before); // always restore the loader, because the action itself may have set a different loader
         }
     }
 
-    /** Sets the context class loader of {@code thread}, unless it is already {@code loader}. */
+    /** Sets the context class loader of {@code thread} to {@code loader}, unless the thread already has that loader. */
     public static void set(Thread thread, @Nullable ClassLoader loader) {
         if (thread.getContextClassLoader() != loader) {
             thread.setContextClassLoader(loader);

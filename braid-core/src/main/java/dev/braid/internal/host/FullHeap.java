@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Support for handling heap exhaustion.
  *
- * <p>In general, Braid does not try to recover. An {@link OutOfMemoryError} in Braid's own code fails the run like any other exception, and
- * the run drops its results first, because they may be what fills the heap. The error is caught only in the steps that a failed run must
- * still complete for guarantees P1 and P4 to hold:
+ * <p>In general, Braid does not try to recover. An {@link OutOfMemoryError} in Braid's own code fails the run like any other exception. The
+ * run first drops its results, because they may be filling the heap. The error is caught only in the steps that a failed run must still
+ * complete for guarantees P1 and P4 to hold:
  * <ul>
  * <li><b>Cancellation.</b> A context is cancelled even if there is no memory to describe why.
  * <li><b>Join.</b> No thread waits forever. If a thread cannot register for a wakeup, set a timer or start another thread, it continues
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link PartialResult} is dropped by whichever thread runs out of memory.
  *
  * <p>Elsewhere, operations that must not fail allocate nothing: see {@link IntrusiveList}. {@code ArchitectureTest} lists the
- * methods that catch the error. They cannot share a helper that takes a lambda, because creating or linking the lambda needs memory too.
+ * methods that catch the error. Those methods cannot share a helper that takes a lambda, because creating or linking the lambda needs
+ * memory too.
  */
 public final class FullHeap {
 

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Provides a run's clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
- * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control it.
+ * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control that choice.
  *
  * <p>Users' tests run on the same virtual-time host as Braid's own. To allow that, this package is exported to {@code dev.braid.test},
  * which binds its host to {@link #CURRENT}. The alternatives are worse: registering an accessor would require static mutable state, and a
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  */
 public interface Host extends Executor {
 
-    /** The host for code outside of any context, if a test replaces the real one. Only tests bind it. */
+    /** A test's replacement for the real host, used by code outside any context. Only tests bind this value. */
     ScopedValue<Host> CURRENT = ScopedValue.newInstance();
 
     /** The name of an unnamed run. */
@@ -30,7 +30,7 @@ public interface Host extends Executor {
         boolean hasTask();
     }
 
-    /** The park blocker of a run's thread that waits for a task. Reports of leaks and deadlocks omit such threads. */
+    /** The park blocker that a run's thread uses while waiting for a task. Leak and deadlock reports omit such threads. */
     interface IdleWait {}
 
     /** Returns the host on which the calling code runs. */
@@ -45,8 +45,8 @@ public interface Host extends Executor {
     Instant now();
 
     /**
-     * Runs {@code action}, which must not block, after {@code delayNanos}. The delay is in real time, unless the host runs only one thread
-     * at a time. Does not block.
+     * Schedules {@code action} to run after {@code delayNanos}, and returns without blocking. The action must not block. The delay is in
+     * real time, unless the host runs only one thread at a time.
      */
     Timer schedule(long delayNanos, Runnable action);
 
@@ -70,7 +70,10 @@ public interface Host extends Executor {
         return ThreadLocalRandom.current();
     }
 
-    /** Runs {@code action}, which is user code and may block, promptly on a platform thread other than the timer thread. Does not block. */
+    /**
+     * Runs {@code action} promptly on a platform thread other than the timer thread. The action is user code and may block, but this method
+     * does not block.
+     */
     @Override
     void execute(Runnable action);
 
@@ -80,14 +83,17 @@ public interface Host extends Executor {
     }
 
     /**
-     * Runs {@code part}, which may be a long computation, and returns when it has finished. It runs in the calling thread or, if that would
-     * leave too few carriers for other threads, on a platform thread. A virtual-time host always runs it in the calling thread.
+     * Runs {@code part}, which may be a long computation, and waits for it to finish. Uses the calling thread, unless that would leave too
+     * few carriers for other threads; in that case, uses a platform thread. A virtual-time host always uses the calling thread.
      */
     default void compute(PlatformDelegate platform, Runnable part) {
         part.run();
     }
 
-    /** Runs {@code part} on a thread that needs no carrier and waits for it to finish; returns false if no such thread is available. */
+    /**
+     * Runs {@code part} on a thread that needs no carrier, and waits for {@code part} to finish. Returns false if no such thread is
+     * available.
+     */
     default boolean computeElsewhere(PlatformDelegate platform, Runnable part) {
         return false;
     }
@@ -113,8 +119,8 @@ public interface Host extends Executor {
     }
 
     /**
-     * Ends the time slice of the calling CPU-bound thread: other threads get its carrier first, however many threads are CPU-bound. Returns
-     * at once if the thread is interrupted or unparked.
+     * Ends the time slice of the calling CPU-bound thread. Other threads get to use the carrier before the caller resumes, no matter how
+     * many threads are CPU-bound. Returns at once if the caller is interrupted or unparked.
      */
     default void yieldCarrier() {
         giveWay(1);
@@ -129,16 +135,16 @@ public interface Host extends Executor {
     }
 
     /**
-     * Returns the number of carrier threads. Test hosts return 0 to disable result batching, which could delay a result until a timer
-     * fires.
+     * Returns the number of carrier threads. Test hosts return 0 to disable result batching, because batching could delay a result until a
+     * timer fires.
      */
     default int carriers() {
         return 0;
     }
 
     /**
-     * Signals that the calling thread has submitted a task that it may wait for outside of Braid. A test host that runs tasks on the
-     * caller's thread runs the task during this call.
+     * Signals that the calling thread has submitted a task, and may wait for that task without using Braid. A test host that runs tasks on
+     * the caller's thread runs the task during this call.
      */
     default void onTaskSubmitted() {}
 

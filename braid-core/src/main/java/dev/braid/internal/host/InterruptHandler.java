@@ -1,6 +1,6 @@
 package dev.braid.internal.host;
 
-/** Intercepts Braid's interrupts while a thread is in a call that has a better way to be cancelled, such as a JDBC statement. */
+/** Intercepts Braid's interrupts while a thread is in a call that is better cancelled by other means, such as a JDBC statement. */
 public interface InterruptHandler {
 
     /**
@@ -10,6 +10,6 @@ public interface InterruptHandler {
      */
     boolean deferInterrupt();
 
-    /** Uninstalls this handler, and delivers a deferred interrupt. Called by the thread that installed it. */
+    /** Uninstalls this handler and delivers any deferred interrupt. Called by the thread that installed the handler. */
     void leave();
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.function.BiPredicate;
 
 /**
- * A binary heap whose nodes know their positions, so that any node can be removed in logarithmic time. Like an {@link IntrusiveList}, it
- * does not allocate, and so works when memory is exhausted, as long as its capacity has been reserved. Not thread-safe.
+ * A binary heap whose nodes know their positions, so that any node can be removed in logarithmic time. As long as its capacity has been
+ * reserved, the heap does not allocate. Like an {@link IntrusiveList}, it therefore works when memory is exhausted. Not thread-safe.
  */
 public final class IntrusiveHeap<N extends IntrusiveHeap.HeapNode> {
 

@@ -3,12 +3,12 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result that a collector or a pipeline's sink is building. If it fills the heap, any thread can drop it. The building thread cannot be
- * asked to drop it, because it takes memory to cancel and wake that thread.
+ * The result that a collector or a pipeline's sink is building. If the result fills the heap, any thread can drop the result. That cannot
+ * be left to the building thread, because cancelling and waking that thread takes memory.
  */
 public final class PartialResult<S extends @Nullable Object> implements AutoCloseable {
 
-    /** Cleared by the building thread when it is done, or by any thread after it has set {@link #error}. */
+    /** Cleared by the building thread when that thread is done. Any thread may also clear this field after setting {@link #error}. */
     private volatile @Nullable S value;
 
     /** Why the value was dropped; null if it was not. */
@@ -18,7 +18,10 @@ public final class PartialResult<S extends @Nullable Object> implements AutoClos
         this.value = value;
     }
 
-    /** Returns the value, which the caller must not hold on to while it waits. Throws the error if the value was dropped. */
+    /**
+     * Returns the value, or throws the {@link OutOfMemoryError} if the value was dropped. The caller must not retain the value while
+     * blocked.
+     */
     @SuppressWarnings("NullAway") // null only if S allows it
     public S get() {
         S known = value;

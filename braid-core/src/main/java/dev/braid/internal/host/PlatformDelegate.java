@@ -7,14 +7,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A platform thread that runs CPU-bound work on behalf of one virtual thread, its owner, while the owner waits. It is started on demand,
- * and may stay parked between calls until the owner dismisses it.
+ * A platform thread that runs CPU-bound work on behalf of one virtual thread, its owner, while the owner waits. The platform thread is
+ * started on demand, and may stay parked between calls until the owner dismisses it.
  */
 public final class PlatformDelegate {
 
     /**
-     * The maximum number of idle platform threads. They do not count toward the limit on CPU-bound threads, because stalled runs could then
-     * use up that limit and force other runs to compute on virtual threads.
+     * The maximum number of idle platform threads. Idle threads do not count toward the limit on CPU-bound threads, because stalled runs
+     * could then use up that limit and force other runs to compute on virtual threads.
      */
     private static final int MAX_IDLE = 256;
 
@@ -28,7 +28,7 @@ public final class PlatformDelegate {
     /** The call in progress, or null; set by the owner, and cleared by the platform thread when the call has finished. */
     private volatile @Nullable Runnable part;
 
-    /** Whether no more calls follow; written by the owner. */
+    /** Set by the owner to signal that there will be no more calls. */
     private volatile boolean dismissed;
 
     // Written by the platform thread before it clears the "part" field, and then read by the owner.
@@ -44,10 +44,10 @@ public final class PlatformDelegate {
     /** Lets the platform thread exit, if there is one. Does not block. */
     public void dismiss() {
         dismissed = true;
-        LockSupport.unpark(takeIdleThread()); // does nothing if null
+        LockSupport.unpark(takeIdleThread()); // does nothing if there is no idle thread
     }
 
-    /** Runs {@code next} on the platform thread and waits for it to finish; returns false if no thread can be started. */
+    /** Runs {@code next} on the platform thread and waits for completion. Returns false if no thread can be started. */
     boolean call(Runnable next) {
         Thread idle = takeIdleThread();
         thrown = null;
@@ -114,6 +114,6 @@ public final class PlatformDelegate {
 
     private void park() {
         LockSupport.park(this);
-        Thread.interrupted(); // no task is running on this thread, and a leftover interrupt would prevent it from parking
+        Thread.interrupted(); // no task is running here, and a leftover interrupt would prevent this thread from parking
     }
 }

@@ -7,22 +7,22 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs actions after a delay. It uses a single daemon thread while the actions are quick, and adds threads if they are slow. The threads
- * are platform threads because CPU-bound tasks may hold all carriers for seconds.
+ * Runs actions after a delay. A scheduler uses a single daemon thread while the actions are quick, and adds threads if the actions are
+ * slow. The threads are platform threads because CPU-bound tasks may hold all carriers for seconds.
  *
  * <p><b>Waiting.</b> A thread that finds nothing due becomes the {@link #waiter}, or exits if another thread is already waiting. The waiter
  * publishes its wakeup time and then checks for new entries, whereas {@link #schedule} adds its entry and then reads that time. At least
- * one of them therefore sees the other's write, and an entry that is due after the wakeup time needs no unpark. The last thread uses the
- * same protocol to exit after the keep-alive time.
+ * one of the two threads therefore sees the other's write, and an entry that is due after the wakeup time needs no unpark. The last thread
+ * uses the same protocol to exit after the keep-alive time.
  *
  * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If actions
- * were slow for a whole period, it adds a thread. The number of added threads doubles each period as long as the threads are blocked or
- * throughput keeps rising. (Throughput does not rise if actions compete for the CPU or for a lock.) As a result, one blocked action delays
- * the others by at most two periods, and n blocked actions delay them by about log n periods.
+ * were slow for a whole period, the monitor adds a thread. The number of added threads doubles each period as long as the threads are
+ * blocked or throughput keeps rising. (Throughput does not rise if actions compete for the CPU or for a lock.) As a result, one blocked
+ * action delays the others by at most two periods, and n blocked actions delay them by about log n periods.
  */
 final class Scheduler {
 
-    /** Actions are slow if a thread finishes fewer than this many in a period. */
+    /** Actions count as slow if a thread finishes fewer than this many actions in a period. */
     private static final int QUICK_ACTIONS_PER_PERIOD = 40;
 
     /** Keeps the differences between due times from overflowing. */
@@ -37,10 +37,15 @@ final class Scheduler {
     /** Incremented after a thread has started, and decremented by a thread that is about to exit. */
     private final AtomicInteger threads = new AtomicInteger();
 
-    /** The lock for starting the first thread. Callers never take the scheduler's own lock, so they cannot delay its threads. */
+    /**
+     * The lock for starting the first thread. Callers never take the scheduler's own lock, so they cannot delay the scheduler's threads.
+     */
     private final Object starting = new Object();
 
-    /** The thread that waits for the next action; null if all are busy. Set by that thread under the lock, and cleared by it. */
+    /**
+     * The thread that is waiting for the next action; null if all threads are busy. The waiting thread sets this field under the lock, and
+     * later clears the field.
+     */
     private volatile @Nullable Thread waiter;
 
     /** The time at which the waiter's park times out; written before {@link #waiter}. */
@@ -157,7 +162,10 @@ final class Scheduler {
         return System.nanoTime() - now < keepAliveNanos || !tryRetire();
     }
 
-    /** Lets the calling thread exit if it is the only thread and the queue is empty. It must stay alive while other threads are blocked. */
+    /**
+     * Lets the calling thread exit if it is the only thread and the queue is empty. The calling thread must stay alive while other threads
+     * are blocked.
+     */
     private boolean tryRetire() {
         if (threads.decrementAndGet() <= 0 && !queue.hasNewEntries() && queue.nanosToNext(0) == Long.MAX_VALUE) {
             return true;
@@ -188,7 +196,7 @@ final class Scheduler {
             }
             monitored = true;
         } catch (Throwable _) {
-            // There is no memory or no thread for the check. The next action tries again.
+            // The check could not be scheduled for lack of memory or threads. The scheduler tries again when the next action runs.
         }
     }
 

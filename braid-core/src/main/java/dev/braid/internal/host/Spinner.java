@@ -6,9 +6,9 @@ import java.util.function.BooleanSupplier;
  * Spins briefly while waiting for a handoff from another thread, because parking and waking a thread costs as much as many handoffs.
  *
  * <p>Spinning pays off only while the other thread is running on another CPU, and the only way to find out is to try. A successful spin
- * therefore resets the spin budget to its maximum, and each failed spin reduces it. Once the budget is zero, waits skip spinning, except
- * for occasional retries with exponential backoff. Spinning thus costs almost nothing where it never pays off, as with a thousand stages on
- * two CPUs.
+ * therefore resets the spin budget to its maximum, and each failed spin reduces the budget. Once the budget is zero, waiting threads do not
+ * spin, except for occasional retries with exponential backoff. Spinning thus costs almost nothing where it never pays off, as with a
+ * thousand stages on two CPUs.
  *
  * <p>Spins are bounded by {@link System#nanoTime}, because the pause instruction takes several times longer on some CPUs than on others,
  * and a {@link Host}'s clock may not advance. Waiting threads write the fields without a lock, since a lost update only affects the
@@ -28,7 +28,9 @@ public final class Spinner extends CacheLinePadding {
      */
     private static final int DEFAULT_NANOS = 2 * PARK_NANOS;
 
-    /** How much longer a platform thread spins, because the operating system is slower to wake it. */
+    /**
+     * The factor by which a platform thread spins longer than a virtual thread. The operating system is slower to wake a platform thread.
+     */
     private static final int PLATFORM_FACTOR = 8;
 
     private static final int BACKOFF_NANOS = 50_000;
@@ -37,8 +39,8 @@ public final class Spinner extends CacheLinePadding {
     private static final int MAX_SKIPS = 1024;
 
     /**
-     * The number of successful spins after which one wait is forced to park. Otherwise, two threads whose spins always succeed would never
-     * release their carriers.
+     * The number of successful spins after which a waiting thread is forced to park once. Otherwise, two threads whose spins always succeed
+     * would never release their carriers.
      */
     private static final int MAX_STREAK = 1000;
 
@@ -49,12 +51,15 @@ public final class Spinner extends CacheLinePadding {
     private int skipsLeft;
     private int streak;
 
-    /** Creates a spinner that rarely retries after failed spins, for use where spinning could take CPU time from runnable threads. */
+    /** Creates a spinner that rarely spins again after failed spins. Suitable where spinning could take CPU time from runnable threads. */
     public Spinner() {
         this(DEFAULT_NANOS, 64);
     }
 
-    /** Creates a spinner that spins for up to {@code maxNanos} on a virtual thread, and first retries after {@code minSkips} waits. */
+    /**
+     * Creates a spinner that spins for up to {@code maxNanos} on a virtual thread. Once the spin budget is zero, the first retry comes
+     * after {@code minSkips} waits.
+     */
     public Spinner(int maxNanos, int minSkips) {
         this.maxNanos = maxNanos;
         this.minSkips = skipsLeft = skips = minSkips;
@@ -74,7 +79,7 @@ public final class Spinner extends CacheLinePadding {
         return succeeded;
     }
 
-    /** Returns how long the calling thread should spin, or 0. Called once for each wait. */
+    /** Returns how long the calling thread should spin, or 0 if it should not spin. Called once for each wait. */
     public int budgetNanos() {
         int nanos = budget;
         if (streak >= MAX_STREAK) {
@@ -107,7 +112,7 @@ public final class Spinner extends CacheLinePadding {
     /**
      * Pauses between two checks, or returns false if the deadline has passed. Each check takes a cache line away from the other thread, so
      * a longer interval lets that thread hand off several elements at once. Also returns false if the clock does not advance: a coarse
-     * clock would prolong the spin, and a clock frozen by a model checker would make it spin forever.
+     * clock would prolong the spin, and a clock frozen by a model checker would make the thread spin forever.
      */
     public static boolean pause(long deadline, int intervalNanos) {
         long start = System.nanoTime();

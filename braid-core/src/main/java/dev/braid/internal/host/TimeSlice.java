@@ -1,11 +1,11 @@
 package dev.braid.internal.host;
 
 /**
- * The time slice of a thread that loops over tasks, pipeline elements or cancellation checks. It tells the thread when to yield its carrier
- * (see {@link CarrierTurns}), and how many steps of the loop make a short batch. Used by one thread.
+ * The time slice of a thread that loops over tasks, pipeline elements or cancellation checks. This object tells the thread when to yield
+ * its carrier (see {@link CarrierTurns}), and how many steps of the loop make a short batch. Used by one thread.
  *
- * <p>Reading the clock costs more than a trivial step, so the thread reads it only once per <em>stride</em> of steps. Strides grow while
- * steps are short, but only up to {@link #MAX_STRIDE}, so that a few long steps are noticed soon.
+ * <p>Reading the clock costs more than a trivial step, so the thread reads the clock only once per <em>stride</em> of steps. Strides grow
+ * while steps are short, but only up to {@link #MAX_STRIDE}, so that a few long steps are noticed soon.
  */
 public final class TimeSlice {
 
@@ -59,13 +59,13 @@ public final class TimeSlice {
         }
     }
 
-    /** Starts a new slice, because the thread has yielded and resumed at {@code now}. */
+    /** Starts a new slice at {@code now}. Called when the thread has resumed after yielding. */
     public void restartAt(long now) {
         start = now;
         lastReading = now;
     }
 
-    /** Starts a new slice at the next clock reading, because the thread was blocked. */
+    /** Starts a new slice at the next clock reading. Called after the thread has been blocked. */
     public void restart() {
         start = NOT_STARTED;
     }

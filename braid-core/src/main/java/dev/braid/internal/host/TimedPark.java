@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
  * A timed park that works even if the heap is full.
  *
  * <p>JDK 25 allocates a virtual thread's timer after the thread has unmounted from its carrier. If that allocation fails, the thread never
- * resumes, even if it is unparked. When memory is low, this class therefore uses a Braid timer, which it creates before the thread parks.
+ * resumes, even if it is unparked. When memory is low, this class therefore creates a Braid timer instead, before the thread parks.
  */
 public final class TimedPark {
 

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** A sequence of timers, each scheduled after its predecessor has fired, until the chain is closed. Thread-safe. */
 public final class TimerChain {
 
-    // Every method is synchronized, because a timer may fire and schedule its successor before it has itself been stored here. The fields
-    // have no @GuardedBy, because that annotation is unavailable when braid-test compiles against this class.
+    // Every method is synchronized, because a timer may fire and schedule its successor before the first timer has been stored here. The
+    // fields have no @GuardedBy, because that annotation is unavailable when braid-test compiles against this class.
     private @Nullable Timer last;
     private boolean closed;
 

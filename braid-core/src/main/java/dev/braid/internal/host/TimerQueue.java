@@ -22,10 +22,10 @@ final class TimerQueue {
 
         private final long due;
 
-        /** Cleared by the thread that cancels or takes the action, so that the queue does not retain it. */
+        /** The thread that cancels or takes the action clears this field, so that the queue does not retain the action. */
         private volatile @Nullable Runnable action;
 
-        /** The entry's depth on the stack; in the heap, its sequence number, which breaks ties. */
+        /** While the entry is on the stack, its depth. Once the entry is in the heap, its sequence number, which breaks ties. */
         private int position;
 
         private @Nullable ScheduledAction next;
@@ -46,7 +46,7 @@ final class TimerQueue {
         }
     }
 
-    /** The top of the stack; pushed by any thread, and emptied by the scheduler's threads. */
+    /** The top of the stack. Any thread may push entries, and the scheduler's threads empty the stack. */
     private final AtomicReference<@Nullable ScheduledAction> added = new AtomicReference<>();
 
     /** Entries that were taken from the stack and are not in the heap yet, oldest first. They stay here if the heap cannot grow. */
@@ -63,7 +63,7 @@ final class TimerQueue {
     @GuardedBy("this")
     private int purgeAt = BATCH;
 
-    /** Adds an entry; returns whether so many have accumulated that a thread should {@link #poll}. */
+    /** Adds an entry. Returns true if so many entries have accumulated that a thread should {@link #poll}. */
     boolean add(ScheduledAction entry) {
         while (true) {
             ScheduledAction top = added.get();
@@ -129,7 +129,7 @@ final class TimerQueue {
                 purge();
             }
         } catch (OutOfMemoryError full) {
-            // The timers in the heap must still fire. The next poll tries again.
+            // Ignore the error, because the timers in the heap must still fire. The next poll sorts the remaining entries.
         }
     }
 

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a periodic check on a single timer, for as long as there is anything to check.
  *
- * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and a thread that
- * stops the timer clears {@link #watching} before checking once more. At least one of the two threads therefore sees the other's write.
+ * <p>The timer stops when it finds nothing to check. Code that creates work publishes that work before calling {@link #begin}. A thread
+ * that stops the timer clears {@link #watching} before checking once more. At least one of the two threads therefore sees the other's
+ * write.
  */
 public abstract class Watchdog {
 
@@ -37,7 +38,7 @@ public abstract class Watchdog {
         this.host = host;
     }
 
-    /** Schedules a check after {@code delayNanos}, unless the timer is already set. Returns whether this call set it. */
+    /** Schedules a check after {@code delayNanos}, unless the timer is already set. Returns whether this call set the timer. */
     protected final boolean begin(long delayNanos) {
         try {
             return !watching && start(delayNanos);
@@ -82,8 +83,8 @@ public abstract class Watchdog {
     }
 
     /**
-     * Cancels the pending timer. Returns false if the timer has already fired, in which case it will stop by itself if its check finds no
-     * work.
+     * Cancels the pending timer. Returns false if the timer has already fired. In that case, the timer stops on its own if the check finds
+     * no work.
      */
     private synchronized boolean cancelTimer() {
         if (!pending || timer == null) {

@@ -2,7 +2,7 @@
  * The clocks, timers and threads that runs use, behind the {@link dev.braid.internal.host.Host} interface. Tests substitute their own host.
  *
  * <p>In production, timers and callbacks each have a {@code Scheduler}. A timer's action must not block or call user code, which
- * includes {@code toString}, {@code getMessage} and the logging backend. It passes such work to
+ * includes {@code toString}, {@code getMessage} and the logging backend. The action passes such work to
  * {@link dev.braid.internal.host.Host#execute}; code that is only sometimes reached from a timer uses
  * {@link dev.braid.internal.host.SystemHost#runOffTimer}. An action that calls user code is responsible for setting the context class
  * loader.
@@ -10,13 +10,14 @@
  * <p>{@code SystemHost} is the production host. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
  * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
- * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort waits; {@code ContextClassLoader} sets the class loader
- * for user code, and {@code BraidLog} writes to the log. A {@code Spinner} waits for handoffs between threads.
+ * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort blocking calls; {@code ContextClassLoader} sets the class
+ * loader for user code, and {@code BraidLog} writes to the log. A {@code Spinner} waits for handoffs between threads.
  *
- * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether they are slow
- * or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the channel
- * that its target is blocked on, and any stream that the channel wraps. Another thread then takes over the timers within about 100 ms,
- * although the cancellation that blocked remains stalled. All these threads are daemons, and exit after 10 idle seconds.
+ * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether the actions are
+ * slow or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the
+ * channel on which the interrupted thread is blocked, and any stream that the channel wraps. Another thread then takes over the timers
+ * within about 100 ms, although the cancellation that blocked remains stalled. All these threads are daemons, and exit after 10 idle
+ * seconds.
  */
 @NullMarked
 package dev.braid.internal.host;

@@ -12,7 +12,7 @@ interface CancelTarget {
     void cancel() throws Exception;
 
     /**
-     * Called on the statement's own thread once cancellation is complete. It is called even after an abort, because SQLite and H2 ignore
+     * Called on the statement's own thread once cancellation is complete. Called even after an abort, because SQLite and H2 ignore
      * aborts.
      */
     default void afterCancelling() throws SQLException {}

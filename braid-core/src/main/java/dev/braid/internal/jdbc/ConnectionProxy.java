@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Protects the calls on a connection from interrupts, reports them to its {@link TransactionGuard}, and wraps its statements. */
+/**
+ * Wraps a connection and its statements. Protects each call on the connection from interrupts, and reports the call to the
+ * {@link TransactionGuard}.
+ */
 final class ConnectionProxy extends JdbcProxy<Connection> {
 
     private static final Set<String> STANDARD_METHODS =
@@ -45,7 +48,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
     @Override
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
         reclaimer.onUse();
-        // A driver's own methods may wait for a long time, for notifications for example, so they stay interruptible.
+        // Driver-specific methods stay interruptible, because they may block for a long time, for example while waiting for notifications.
         if (!STANDARD_METHODS.contains(method.getName())) {
             guard.onDriverExposed();
             return forward(method, arguments);
@@ -115,7 +118,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         try {
             return close.run(interrupt);
         } catch (SQLException expected) {
-            return null; // the pool has tried to reset the evicted connection
+            return null; // the pool failed while trying to reset the evicted connection
         }
     }
 

@@ -3,8 +3,8 @@ package dev.braid.internal.jdbc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work that a {@link DriverCall} performs. The call clears the thread's interrupt status, so it passes the original status as an
- * argument.
+ * The work that a {@link DriverCall} performs. The call clears the thread's interrupt status, and therefore passes the original status to
+ * the action.
  */
 interface DriverAction {
 

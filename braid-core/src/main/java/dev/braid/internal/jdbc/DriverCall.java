@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
  * One call by a task into a JDBC driver, during which Braid's interrupt is deferred. On a virtual thread the interrupt would close the
  * socket, which destroys the connection and leaves the query running.
  *
- * <p>The call <em>holds</em> an interrupt that arrives while it runs, or that was pending when it started. Once that interrupt is
- * <em>due</em>, the call is stopped as its {@link CallKind} prescribes. A new interrupt is due at once, and a pending one when the task's
- * {@code CleanupBudget} runs out. The held interrupt is delivered when the call returns, or when the time allowed for stopping is over.
- * From then on, further interrupts reach the thread directly.
+ * <p>The call <em>holds</em> any interrupt that arrives during the call, or that was already pending at the start. Once that interrupt is
+ * <em>due</em>, the call is stopped as its {@link CallKind} prescribes. A new interrupt is due at once, whereas a pending interrupt is due
+ * when the task's {@code CleanupBudget} runs out. The held interrupt is delivered when the call returns, or when the time allowed for
+ * stopping is over. From then on, further interrupts reach the thread directly.
  *
- * <p>The call reacts to interrupts rather than to its context, so shields, {@code withoutInterrupts()} and the cleanup time after a
- * consumed interrupt need no code here.
+ * <p>The call reacts to interrupts rather than to its context. This class therefore needs no special handling for shields,
+ * {@code withoutInterrupts()}, or the cleanup time after a consumed interrupt.
  */
 final class DriverCall implements InterruptHandler {
 
     /** How long a call may take before it counts as blocked. */
     private static final long BLOCKED_NANOS = 10_000_000;
 
-    /** How long a pool may spend on validating a connection. */
+    /** How long a pool may spend validating a connection. */
     private static final long VALIDATION_NANOS = 250_000_000;
 
     private static final long BATCH_PAUSE_NANOS = 1_000_000;
@@ -86,14 +86,15 @@ final class DriverCall implements InterruptHandler {
         try {
             if (target.isInterrupted()) {
                 interrupt = holdPendingInterrupt() ? InterruptStatus.PENDING : interrupt;
-                // If the task has consumed its interrupt, CancellationEnforcer interrupts it again when the cleanup time expires.
+                // If the task has consumed its interrupt, CancellationEnforcer interrupts the task again when the cleanup time expires.
                 if (interrupt == InterruptStatus.PENDING || kind == CallKind.READ_ABANDONED) {
                     limitCleanup();
                 }
             }
             Object result = action.run(interrupt);
             if (kind == CallKind.CONNECT && isDue() && result instanceof Connection unwanted) {
-                // The task must not get the connection, because its first statement would be mistaken for cleanup and allowed to run.
+                // The task must not get the connection, because the task's first statement would be mistaken for cleanup and allowed to
+                // run.
                 unwanted.close();
                 throw rejection();
             }

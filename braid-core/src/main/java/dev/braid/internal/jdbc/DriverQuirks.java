@@ -26,7 +26,7 @@ public final class DriverQuirks {
     private final VendorTypes types;
     private final OpenStatements statements;
 
-    /** Whether SQLite has received a cancel request whose effect is not known yet; used by the thread that is using the connection. */
+    /** Whether SQLite has received a cancel request whose effect is not known yet. Accessed by the thread that is using the connection. */
     private boolean needsResynchronization;
 
     DriverQuirks(Connection connection, VendorTypes types, OpenStatements statements) {
@@ -36,8 +36,8 @@ public final class DriverQuirks {
     }
 
     /**
-     * Cancels whatever the connection is running. {@link Statement#cancel()} is only the fallback: PostgreSQL's driver ignores it during a
-     * cursor fetch and after the first request, and MariaDB's rejects it while {@code close()} drains a streaming result.
+     * Cancels whatever the connection is running. {@link Statement#cancel()} is only the fallback. PostgreSQL's driver ignores that method
+     * during a cursor fetch and after the first request. MariaDB's driver rejects the call while {@code close()} drains a streaming result.
      */
     void cancel(Statement statement) throws ReflectiveOperationException, SQLException {
         if (!tryInvoke(POSTGRESQL, "cancelQuery") && !tryInvoke(MARIADB, "cancelCurrentQuery")) {
@@ -46,8 +46,8 @@ public final class DriverQuirks {
     }
 
     /**
-     * Marks an exception that was thrown after a cancel request as caused by the cancellation, if its SQLState or error code means
-     * "cancelled". The message is not checked, because it may be localized.
+     * Marks an exception as caused by the cancellation if its SQLState or error code means "cancelled". Called for exceptions thrown after
+     * a cancel request. The message is not checked, because it may be localized.
      */
     public static void markIfCancelled(Throwable thrown) {
         CancellationReports.mark(thrown, link -> link instanceof SQLException e
@@ -55,8 +55,9 @@ public final class DriverQuirks {
     }
 
     /**
-     * Returns whether a cancel request may have stopped PostgreSQL's wait for a synchronous standby, which only a warning reveals. If the
-     * session suppresses warnings, or the driver drops them (as in row updates), it returns true if such a standby is configured.
+     * Returns whether a cancel request may have stopped PostgreSQL from waiting for a synchronous standby. The only evidence of that is a
+     * warning. The session may suppress warnings, and the driver may drop them, as in row updates. In those cases, this method returns true
+     * if a synchronous standby is configured.
      */
     public static boolean skippedReplication(Statement statement) {
         try {
@@ -77,13 +78,13 @@ public final class DriverQuirks {
                 return connection.getAutoCommit() && !Thread.currentThread().isInterrupted() && probe.executeQuery(sql).next();
             }
         } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-            return false; // a closed statement, or another database that speaks PostgreSQL's protocol
+            return false; // the statement is closed, or this is a different database that speaks PostgreSQL's protocol
         }
     }
 
     /**
-     * Deals with the side effects of a cancel request. H2 stores a late request as a flag in its cached command, which would fail the next
-     * execution. Setting the schema clears that cache.
+     * Deals with the side effects of a cancel request. H2 stores a late request as a flag in its cached command, and that flag would fail
+     * the next execution. Setting the schema clears the command cache.
      */
     void afterCancelling(Statement statement) throws SQLException {
         needsResynchronization = types.wrapped(SQLITE) != null;
@@ -135,7 +136,8 @@ public final class DriverQuirks {
 
     /**
      * Returns whether the server may evaluate subqueries as NULL after a cancel request, and still report success. MariaDB 10.11 does so in
-     * a query or an INSERT, if the request arrives while it optimizes a subquery. Aborting the connection has the same effect on the data.
+     * a query or an INSERT, if the request arrives while the server is optimizing a subquery. Aborting the connection has the same effect
+     * on the data.
      */
     boolean cancellingCorruptsSubqueries() {
         try {
@@ -164,7 +166,10 @@ public final class DriverQuirks {
         }
     }
 
-    /** Returns how many rows of a result arrived with the execution. H2 and PostgreSQL report a fetch size even if they do not stream. */
+    /**
+     * Returns how many rows of a result were fetched when the statement was executed. H2 and PostgreSQL report a fetch size even if they do
+     * not stream.
+     */
     long rowsOfFirstFetch(ResultSet rows) throws SQLException {
         boolean streams = rows.getFetchSize() != 0
                 && rows.getType() == ResultSet.TYPE_FORWARD_ONLY
@@ -193,8 +198,8 @@ public final class DriverQuirks {
     }
 
     /**
-     * Executes {@code sql} on SQLite, and returns whether it succeeded. It fails harmlessly if the database and its driver were already in
-     * sync.
+     * Executes {@code sql} on SQLite, and returns whether the statement succeeded. The statement fails harmlessly if the database and its
+     * driver were already in sync.
      */
     private boolean resynchronizeWith(String sql) {
         Class<?> sqlite = types.wrapped(SQLITE);

@@ -10,7 +10,10 @@ import java.sql.Connection;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The invocation handler behind a wrapped JDBC object. Subclasses decide which calls may reach the database, and wrap their results. */
+/**
+ * The invocation handler behind a wrapped JDBC object. Subclasses decide which calls may reach the database, and wrap the results of those
+ * calls.
+ */
 public abstract class JdbcProxy<T> implements InvocationHandler {
 
     final T delegate;
@@ -52,7 +55,7 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
     @Override
     public final @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
         for (int i = 0; arguments != null && i < arguments.length; i++) {
-            arguments[i] = unwrap(arguments[i]); // the delegate expects its own objects, in equals for example
+            arguments[i] = unwrap(arguments[i]); // the delegate expects unwrapped objects, for example in equals()
         }
         return method.getDeclaringClass() == Object.class ? forward(method, arguments) : handle(method, arguments);
     }

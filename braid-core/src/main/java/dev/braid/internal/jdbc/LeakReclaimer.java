@@ -11,13 +11,13 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a pooled connection that has leaked because a cancellation caused an exception that skipped {@code close()}. In the common
+ * Closes a pooled connection that a cancellation has leaked by causing an exception that skipped {@code close()}. In the common
  * {@code finally { setAutoCommit(true); close(); }}, each refused {@code setAutoCommit} call would otherwise shrink the pool permanently.
  * Without the wrapper, HikariCP replaces such a connection when it sees the closed socket.
  *
- * <p>Only an exception in the borrower's own code can skip its {@code close()}, so a connection that was lent to a task is left alone. The
- * connection is closed once the borrowing task has finished and nobody has used it for a second, because a task may also open a connection
- * for later use.
+ * <p>Only an exception in the borrower's own code can skip the borrower's {@code close()} call, so a connection that was lent to a task is
+ * left alone. The connection is closed once the borrowing task has finished and the connection has been unused for one second. The delay is
+ * needed because a task may also open a connection for later use.
  */
 final class LeakReclaimer {
 
@@ -29,7 +29,9 @@ final class LeakReclaimer {
     private final ConnectionBorrower borrower;
     private final @Nullable ScopeBlock borrowingBlock = (ScopeBlock) CurrentContext.block();
 
-    /** Non-null while the connection is being watched. Written under the lock, and read without it by every call on the connection. */
+    /**
+     * Non-null while the connection is being watched. Written under the lock, and read without the lock by every call on the connection.
+     */
     private volatile @Nullable Timer timer;
 
     LeakReclaimer(Connection connection, PoolQuirks pool, ConnectionBorrower borrower) {
@@ -49,9 +51,9 @@ final class LeakReclaimer {
     }
 
     /**
-     * Called when a statement fails. Starts watching the connection if an interrupted scope block failed to change a setting: a
-     * multi-tenant connection provider rarely closes the connection when selecting the tenant fails. For tasks, {@link #onCutShort} covers
-     * every kind of statement.
+     * Called when a statement fails. Starts watching the connection if the statement was meant to change a setting and came from an
+     * interrupted scope block. The reason is that a multi-tenant connection provider rarely closes the connection when selecting the tenant
+     * fails. For tasks, {@link #onCutShort} covers every kind of statement.
      */
     void onFailed(SqlText sql) {
         if (borrowingBlock != null && borrowingBlock == CurrentContext.block() && borrowingBlock.isInterrupted() && sql.changesSetting()) {
@@ -73,8 +75,8 @@ final class LeakReclaimer {
     }
 
     /**
-     * Stops watching the connection. Blocks while this reclaimer is closing it, so that the caller cannot use a session that already
-     * belongs to the next borrower.
+     * Stops watching the connection. Blocks while this reclaimer is closing the connection, so that the caller cannot use a session that
+     * already belongs to the next borrower.
      */
     synchronized void stopWatching() {
         if (timer != null) {

@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The open statements of a connection. After a cancel request, SQLite fails every call, even a rollback, until all cursors are closed. Its
- * driver keeps a cursor open for the generated keys of each INSERT, so that affects most transactions.
+ * The open statements of a connection. After a cancel request, SQLite fails every call, even a rollback, until all cursors are closed.
+ * SQLite's driver keeps a cursor open for the generated keys of each INSERT, so most transactions are affected.
  */
 final class OpenStatements {
 
-    /** Bounds the memory for a program that never closes its statements. The oldest are forgotten. */
+    /**
+     * The maximum number of statements to track; beyond that, the oldest statements are forgotten. This bounds memory use in a program that
+     * never closes its statements.
+     */
     private static final int CAPACITY = 64;
 
     @GuardedBy("this")

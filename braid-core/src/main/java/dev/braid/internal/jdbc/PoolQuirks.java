@@ -21,7 +21,7 @@ final class PoolQuirks {
     private final Connection connection;
     private final VendorTypes types;
 
-    /** Whether an abort has been tried. If it hung, a second one would block the thread that closes the connection. */
+    /** Whether an abort has been attempted. If that abort hung, a second abort would block the thread that closes the connection. */
     private boolean aborted;
 
     PoolQuirks(Connection connection, VendorTypes types) {
@@ -37,8 +37,8 @@ final class PoolQuirks {
     }
 
     /**
-     * Returns the driver's connection, if the pool exposes it. If the pool's handle were aborted instead, c3p0 and Agroal 2 would lose that
-     * pool slot permanently.
+     * Returns the driver's connection, if the pool exposes it. Aborts must target that connection: aborting the pool's handle would make
+     * c3p0 and Agroal 2 lose a pool slot permanently.
      */
     static Connection physical(Connection connection) throws SQLException {
         Connection handle = handle(connection);
@@ -51,10 +51,10 @@ final class PoolQuirks {
 
     /**
      * Closes the session and has the pool replace the connection, unless that would destroy the database. {@link Connection#abort} is not
-     * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
+     * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless validation is enabled.
      */
     void evict() {
-        // Spring's lazy proxy has not borrowed a connection yet, and evicting would make it borrow one.
+        // Spring's lazy proxy has not borrowed a connection yet, and eviction would force the proxy to borrow one.
         if (connection.toString().startsWith("Lazy Connection proxy")
                 || succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
             return;
@@ -68,7 +68,8 @@ final class PoolQuirks {
             Connection physical = physical(connection);
             physical.abort(Runnable::run);
             if (physical != handle(connection)) {
-                // A transaction manager may still hold the pool's handle. Closing the physical connection keeps it from committing.
+                // A transaction manager may still hold the pool's handle. Closing the physical connection keeps the manager from
+                // committing.
                 physical.close();
             }
             if (!notified) {
@@ -100,7 +101,7 @@ final class PoolQuirks {
         return true;
     }
 
-    /** DBCP discards a returned connection if the driver's connection is closed. Tomcat's JNDI data sources are a copy of DBCP. */
+    /** DBCP discards a returned connection if the driver's connection is closed. Tomcat's JNDI data sources use a copy of DBCP. */
     private boolean notifyDbcp() throws ReflectiveOperationException, SQLException {
         for (String library : List.of("org.apache.commons.dbcp2", "org.apache.tomcat.dbcp.dbcp2")) {
             Class<?> type = types.wrapped(library + ".PoolableConnection");
@@ -124,7 +125,7 @@ final class PoolQuirks {
         return type != null;
     }
 
-    /** Returns the pool's handle behind Spring's proxies, which unwrap to themselves. */
+    /** Returns the pool's handle behind any Spring proxies. Calling {@code unwrap} on such a proxy would just return the proxy. */
     private static Connection handle(Connection outer) {
         try {
             return outer instanceof Proxy ? handle((Connection) JdbcProxy.unwrap(invoke(outer, "getTargetConnection"))) : outer;
@@ -141,7 +142,7 @@ final class PoolQuirks {
         try {
             return step.call();
         } catch (Exception e) {
-            return false; // another pool or version, a module that is not open, or a connection that is already broken
+            return false; // the pool or its version is different, its module is not open, or the connection is already broken
         }
     }
 }

@@ -33,7 +33,7 @@ final class ProxyFactory {
             try {
                 Object _ = Proxy.newProxyInstance(type.getClassLoader(), all, (_, _, _) -> null);
                 return all;
-            } catch (RuntimeException | LinkageError e) { // in OSGi or a native image, for example
+            } catch (RuntimeException | LinkageError e) { // proxy creation can fail in OSGi or a native image, for example
                 return STANDARD.stream().filter(standard -> standard.isAssignableFrom(type)).limit(1).toArray(Class<?>[]::new);
             }
         }

@@ -14,7 +14,7 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
     /** How many times the cursor has moved. */
     private long moves;
 
-    /** The number of rows that arrived with the execution. Computed lazily; zero until then. */
+    /** The number of rows that were fetched when the statement was executed. Computed lazily; zero until then. */
     private long rowsOfFirstFetch;
 
     ResultSetProxy(ResultSet delegate, StatementProxy owner) {
@@ -53,9 +53,9 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
     }
 
     /**
-     * Returns whether the cursor has moved past the rows that arrived with the execution. Those rows always stay readable, because they may
-     * report a side effect, such as an acquired lock. Later fetches must be rejected eventually, because each may be too short for a cancel
-     * request to hit it.
+     * Returns whether the cursor has moved past the rows that were fetched when the statement was executed. Those rows always stay
+     * readable, because they may report a side effect, such as an acquired lock. Later fetches must be rejected eventually, because each
+     * fetch may finish too quickly to be cancelled.
      */
     private boolean isPastFirstFetch() throws SQLException {
         if (rowsOfFirstFetch == 0) {

@@ -3,8 +3,8 @@ package dev.braid.internal.jdbc;
 import java.util.regex.Pattern;
 
 /**
- * Something that SQL acquires for the session, and that harms the pool's next borrower unless it is released. Most settings are not listed,
- * because many programs set them for each borrower and never reset them.
+ * A resource that an SQL statement acquires for the session. Unless released, the resource harms the pool's next borrower. Most session
+ * settings are not listed here, because many programs apply them for each borrower and never reset them.
  */
 enum SessionResource {
 
@@ -31,7 +31,7 @@ enum SessionResource {
         return acquisition.matcher(sql).find() || release.matcher(sql).find();
     }
 
-    /** Returns how many resources of this kind a session holds after executing {@code sql}, given that it held {@code before}. */
+    /** Returns how many resources of this kind a session holds after executing {@code sql}, given the previous count {@code before}. */
     long heldAfter(String sql, long before) {
         return Math.max(0, before + acquisition.matcher(sql).results().count() - release.matcher(sql).results().count());
     }

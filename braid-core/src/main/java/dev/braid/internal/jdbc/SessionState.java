@@ -6,19 +6,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a session must be evicted, because it may hold locks or settings that no rollback undoes. Like its connection, it serves
- * one thread at a time.
+ * Decides whether a session must be evicted because it may hold locks or settings that no rollback undoes. Like its connection, this object
+ * is used by one thread at a time.
  */
 final class SessionState {
 
     private static final Pattern SELECTS_SCHEMA = Pattern.compile("(?im)set_config\\('search_path'.*\\bfalse\\b"
             + "|(^|;|\\*/)\\s*(use|(reset|discard)\\s+all|(re)?set\\s+(session\\s+)?(search_path|schema))\\b");
 
-    /** Whether the borrower has selected a schema or catalog, and whether a cancellation may have kept it from restoring the original. */
+    /**
+     * Whether the borrower has selected a schema or catalog, and whether a cancellation may have kept the borrower from restoring the
+     * original.
+     */
     private boolean schemaSelected;
     private boolean schemaAbandoned;
 
-    /** Whether the borrower may have taken a lock or changed a setting, which its cleanup code has to undo. */
+    /** Whether the borrower may have taken a lock or changed a setting. The borrower's cleanup code has to undo such changes. */
     private boolean changed;
 
     /** Null until the borrower executes SQL that may acquire a resource. */

@@ -5,7 +5,7 @@ enum SqlKind {
 
     QUERY,
 
-    /** Modifies rows, or describes the database. Like a query, it never starts or finishes a transaction. */
+    /** Modifies rows, or describes the database. Like a query, such a statement never starts or finishes a transaction. */
     DML,
 
     BEGIN,

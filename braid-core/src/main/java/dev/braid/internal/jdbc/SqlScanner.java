@@ -1,6 +1,9 @@
 package dev.braid.internal.jdbc;
 
-/** Finds the statements in an SQL string and their first words, skipping comments and quoted text. It does not know the dialect. */
+/**
+ * Finds the statements in an SQL string and reads the first words of each, skipping comments and quoted text. The scanner does not know the
+ * SQL dialect.
+ */
 final class SqlScanner {
 
     /** Enough for {@code ROLLBACK WORK AND NO CHAIN}. */
@@ -8,7 +11,10 @@ final class SqlScanner {
 
     private final String sql;
 
-    /** The position of the last semicolon that is followed by more text; negative in most SQL, which then needs no scan. */
+    /**
+     * The position of the last semicolon that is followed by more text, or a negative number if there is none. Most SQL has no such
+     * semicolon, and so needs no scan.
+     */
     private final int lastSeparator;
 
     private int at;
@@ -64,7 +70,7 @@ final class SqlScanner {
             char next = sql.charAt(at);
             if (Character.isWhitespace(next) || "(;{?=\uFEFF".indexOf(next) >= 0) {
                 at++;
-            } else if (next == '#') { // a comment in MariaDB; inside a statement, it may be one of PostgreSQL's operators
+            } else if (next == '#') { // '#' starts a comment in MariaDB; inside a statement, '#' may be a PostgreSQL operator
                 skipLine();
             } else if (sql.startsWith("/*!", at) || sql.startsWith("/*M!", at) || !skipComment()) {
                 // Stop at anything but an ordinary comment. MariaDB executes the contents of comments that start with /*! or /*M!.
@@ -106,7 +112,7 @@ final class SqlScanner {
         }
     }
 
-    /** Skips an opening delimiter that is as long as {@code closing}, and everything up to and including {@code closing}. */
+    /** Skips an opening delimiter, and then everything up to and including {@code closing}. Both delimiters have the same length. */
     private void skipEnclosed(String closing) {
         int end = sql.indexOf(closing, at + closing.length());
         ambiguous |= end < 0 && at <= lastSeparator;

@@ -33,10 +33,10 @@ final class SqlText {
     /** The SQL string, or the first entry of a batch. */
     private final String text;
 
-    /** The statements in order; never empty. */
+    /** The kind of each statement, in order; never empty. */
     private final List<SqlKind> kinds = new ArrayList<>(1);
 
-    /** The text, or the entries of the batch, that may affect the schema or a {@link SessionResource}; empty for almost all SQL. */
+    /** The SQL string or batch entries that may affect the schema or a {@link SessionResource}. Almost always empty. */
     private final List<String> resourceEntries = new ArrayList<>(0);
 
     private boolean insertsSubquery;
@@ -82,7 +82,7 @@ final class SqlText {
         return kinds.contains(kind);
     }
 
-    /** Returns whether this commits or rolls back, and so must not be cancelled. */
+    /** Returns whether this SQL commits or rolls back, and so must not be cancelled. */
     boolean endsTransaction() {
         return switch (kinds.getFirst()) {
             case COMMIT, ROLLBACK, ROLLBACK_TO_SAVEPOINT, XA -> true;
@@ -95,7 +95,7 @@ final class SqlText {
         return begin >= 0 && begin > kinds.lastIndexOf(SqlKind.COMMIT) && begin > kinds.lastIndexOf(SqlKind.ROLLBACK);
     }
 
-    /** Returns whether this is a single query or DML statement, or a batch of them. */
+    /** Returns whether this is a single query or DML statement, or a batch of such statements. */
     boolean isOrdinary() {
         for (SqlKind kind : kinds) {
             if (!isQueryOrDml(kind)) {
@@ -105,13 +105,16 @@ final class SqlText {
         return true;
     }
 
-    /** Returns whether this may leave state that no rollback undoes. A lock function may have taken its lock even if it is cancelled. */
+    /**
+     * Returns whether this SQL may leave state that no rollback undoes. Even a cancelled call to a lock function may have taken the lock.
+     */
     boolean mayChangeSession() {
         return !isOrdinary() || !resourceEntries.isEmpty();
     }
 
     /**
-     * Returns whether this is a single query on tables that calls no function with unknown effects. Too slow to call for every statement.
+     * Returns whether this is a single query that reads tables and calls no function with unknown effects. Too slow to call for every
+     * statement.
      */
     boolean onlyReadsTables() {
         return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find()
@@ -122,12 +125,12 @@ final class SqlText {
         return SETTING.matcher(text).lookingAt();
     }
 
-    /** Returns whether this contains an INSERT or REPLACE, and a subquery. */
+    /** Returns whether this SQL contains both a subquery and an INSERT or REPLACE. */
     boolean insertsSubquery() {
         return insertsSubquery;
     }
 
-    /** Returns whether this may return or insert the value of a subquery. */
+    /** Returns whether this SQL may return or insert the value of a subquery. */
     boolean mayYieldSubquery() {
         return insertsSubquery || contains(SqlKind.CALL) || (startsWith(SqlKind.QUERY) && hasSubquery(text));
     }

@@ -12,19 +12,23 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels a statement repeatedly until this canceller is closed, because a database ignores a request that arrives before the statement, or
- * between two entries of a batch. If no request succeeds within the timeout, it aborts the connection.
+ * Cancels a statement repeatedly until this canceller is closed. Repetition is needed because a database ignores a request that arrives
+ * before the statement, or between two entries of a batch. If no request succeeds within the timeout, the canceller aborts the connection.
  *
- * <p>Most drivers open a new connection for the request, and some also for the abort, so each runs on a thread of its own.
- * {@link #close()} waits for a request in flight, which could otherwise hit the connection's next statement. If the request hangs, it waits
- * for the abort instead, after which there is no next statement. A thread that hangs in the driver is left to the driver's own timeouts.
+ * <p>Most drivers open a new connection for the request, and some also do so for the abort, so each operation runs on its own thread.
+ * {@link #close()} waits for a request in flight, which could otherwise hit the connection's next statement. If the request hangs,
+ * {@code close()} waits for the abort instead, because an aborted connection runs no more statements. A thread that hangs in the driver is
+ * left to the driver's own timeouts.
  */
 public final class StatementCanceller implements AutoCloseable {
 
     /** How long a driver may take for a cancel request. The same timeout applies to the abort. */
     static final long DEFAULT_TIMEOUT_NANOS = 1_000_000_000;
 
-    /** After ten seconds PostgreSQL's driver returns as if the request had arrived, although it may still be on its way. */
+    /**
+     * Caps the timeout of a cancel request. After ten seconds, PostgreSQL's driver returns as if the request had arrived, although the
+     * request may still be in transit.
+     */
     private static final long LONGEST_REQUEST_NANOS = 9_000_000_000L;
 
     private static final long FIRST_PAUSE_NANOS = 10_000_000;
@@ -164,7 +168,9 @@ public final class StatementCanceller implements AutoCloseable {
         afterAbort.run();
     }
 
-    /** Stops cancelling, and waits until no request can reach the connection. The timeouts bound the wait; an interrupt does not end it. */
+    /**
+     * Stops cancelling, and waits until no request can reach the connection. The wait is uninterruptible, but is bounded by the timeouts.
+     */
     @Override
     public void close() {
         synchronized (this) {

@@ -10,7 +10,9 @@ import java.sql.Statement;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the executions of a statement cancellable, and wraps its results. Like the statement, it serves one thread at a time. */
+/**
+ * Makes the executions of a statement cancellable, and wraps its results. Like the statement, this proxy is used by one thread at a time.
+ */
 final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget {
 
     final ConnectionProxy connection;
@@ -83,7 +85,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         try {
             return execute(sql, CallKind.BATCH, _ -> forward(method, arguments));
         } catch (SQLException e) {
-            // Executing a batch empties it, so rejecting it must do the same. Otherwise cleanup code that reuses the statement would
+            // An executed batch is cleared, so a rejected batch must be cleared too. Otherwise cleanup code that reuses the statement would
             // execute the leftover entries.
             if (connection.session.mustBeEvicted()) {
                 try {
@@ -96,13 +98,13 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         }
     }
 
-    /** Executes this statement, or updates a row of its result, if the transaction allows it. */
+    /** Executes this statement or updates a row of its result, unless the transaction guard rejects the call. */
     @Nullable Object execute(SqlText sql, CallKind kind, DriverAction execution) throws Throwable {
         InterruptTarget caller = InterruptTarget.ofCaller();
         connection.reclaimer.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
-        // Outside a transaction, the wrong values that a cancel request may cause could not be rolled back.
+        // A cancel request may cause wrong values to be written. Outside a transaction, that write could not be rolled back.
         boolean uncancellable =
                 caller != null && sql.insertsSubquery() && connection.quirks.cancellingCorruptsSubqueries() && !guard.isInTransaction();
         cancelSent = false;
@@ -116,15 +118,15 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
             if (followsCancellation) {
                 guard.afterFailedCleanup(sql, e);
             } else if (uncancellable && InterruptTarget.isCallerInterrupted()) {
-                guard.taint(); // the interrupt may have closed the socket, which not every pool notices
+                guard.taint(); // the interrupt may have closed the socket, and not every pool would notice
             }
             throw e;
         }
     }
 
     /**
-     * Runs the execution, and throws if a cancel request may have corrupted its result. The guard is notified even if the execution fails,
-     * because a batch or a procedure may already have stored wrong values.
+     * Runs {@code execution}, and throws if a cancel request may have corrupted the result. The guard is notified even if the execution
+     * fails, because a batch or a procedure may already have stored wrong values.
      */
     private @Nullable Object failIfCorrupted(InterruptStatus interrupt, DriverAction execution) throws Throwable {
         Object result;
@@ -197,7 +199,10 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
                 : CallKind.READ;
     }
 
-    /** Returns whether the last execution is a query, and the caller has been interrupted since it started. */
+    /**
+     * Returns whether the last execution was a query that started before the caller was interrupted. Returns false if the caller has not
+     * been interrupted.
+     */
     boolean isAbandoned(@Nullable InterruptTarget caller) {
         return caller != null && !cleanup && caller.isInterrupted() && sql.startsWith(SqlKind.QUERY);
     }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a cancellation from committing part of a transaction, or from leaving anything behind for the pool's next borrower. Without the
- * wrapper, the interrupt closes the socket, which prevents both. Like its connection, a guard serves one thread at a time. Most of its
- * methods may reach the database, so they run inside a {@link DriverCall}.
+ * wrapper, the interrupt closes the socket, which prevents both problems. Like its connection, a guard is used by one thread at a time.
+ * Most of its methods may reach the database, so they run inside a {@link DriverCall}.
  *
  * <p>A transaction starts {@linkplain Integrity#INTACT intact}, and its {@link Integrity} decides who may commit it. The guard rolls back
- * only when it refuses a commit, or when the connection is closed. Rolling back at the cancellation would take the decision away from an
- * owner that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
+ * only when it refuses a commit, or when the connection is closed. Rolling back as soon as the cancellation occurs would take the decision
+ * away from an owner that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
  *
  * <p>When the guard makes a call fail, it notifies the {@link SessionState} and the {@link LeakReclaimer}, which deal with the cleanup code
  * that the exception may skip.
@@ -26,10 +26,10 @@ final class TransactionGuard {
         INTACT,
 
         /**
-         * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds, unless the
-         * task has since consumed the interrupt and so may have skipped statements. {@code setAutoCommit(true)} is refused, because a
-         * {@code finally} block calls it whether or not the work is complete. It is allowed only in an
-         * {@linkplain TransactionGuard#isEpilogue epilogue}.
+         * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds. However, the
+         * commit is refused if the task has since consumed the interrupt, because the task may then have skipped statements.
+         * {@code setAutoCommit(true)} is refused, because a {@code finally} block calls it whether or not the work is complete. That call
+         * is allowed only in an {@linkplain TransactionGuard#isEpilogue epilogue}.
          */
         DOUBTFUL,
 
@@ -43,7 +43,7 @@ final class TransactionGuard {
         LOST
     }
 
-    /** When the transaction started, relative to the interrupt of the code that started it. */
+    /** Whether the code that started the transaction did so before or after being interrupted. */
     private enum Origin { NOT_STARTED, BEFORE_INTERRUPT, AFTER_INTERRUPT }
 
     /** The SQLState of a call that was not sent to the database. */
@@ -58,13 +58,13 @@ final class TransactionGuard {
 
     private Integrity integrity = Integrity.INTACT;
 
-    /** Meaningless outside a transaction. If the pool disables auto-commit, borrowing the connection starts the first one. */
+    /** Meaningless outside a transaction. If the pool disables auto-commit, borrowing the connection starts the first transaction. */
     private Origin origin = InterruptTarget.isCallerInterrupted() ? Origin.AFTER_INTERRUPT : Origin.BEFORE_INTERRUPT;
 
     /** How many transactions have been committed or rolled back since auto-commit was disabled. */
     private long finishedTransactions;
 
-    /** Whether Braid has stopped a statement of the transaction that was not a query. */
+    /** Whether Braid has stopped a statement other than a query in this transaction. */
     private boolean missesWrite;
 
     /**
@@ -73,10 +73,15 @@ final class TransactionGuard {
      */
     private boolean mayHaveCleanupWrite;
 
-    /** Whether SQL has started a transaction in auto-commit mode, which neither the driver nor the pool would roll back. */
+    /**
+     * Whether an SQL statement has started a transaction in auto-commit mode. Neither the driver nor the pool would roll back such a
+     * transaction.
+     */
     private boolean begunInSql;
 
-    /** The auto-commit mode in which the connection was borrowed; null until the borrower changes it, or starts a transaction in SQL. */
+    /**
+     * The auto-commit mode in which the connection was borrowed; null until the borrower changes the mode or starts a transaction in SQL.
+     */
     private @Nullable Boolean initialAutoCommit;
 
     /** Whether a cancellation has affected any call since the connection was borrowed. */
@@ -204,7 +209,7 @@ final class TransactionGuard {
     /**
      * Called when a statement that started after a cancellation has failed. The statement may have been meant to release a lock, so the
      * session is marked for eviction. Rejected queries that only read tables are exempt: in a transaction of short queries, most timeouts
-     * fall between two queries, so evicting for those would drain the pool.
+     * fall between two queries, so evicting in that case would drain the pool.
      */
     void afterFailedCleanup(SqlText sql, Exception failure) {
         if (!(failure instanceof SQLException e && REJECTED.equals(e.getSQLState()) && sql.onlyReadsTables())) {
@@ -300,7 +305,7 @@ final class TransactionGuard {
     }
 
     /**
-     * Rolls back a transaction that a cancellation has left open and restores the auto-commit mode, because not every pool does so.
+     * Rolls back any transaction left open by a cancellation, and restores the auto-commit mode. Not every pool takes these steps.
      *
      * <p>A transaction that the borrower has only joined is not rolled back. It may belong to a transaction manager that provides a
      * separate connection handle for each statement. After a rollback, that manager would commit just the remaining statements. The
@@ -332,8 +337,8 @@ final class TransactionGuard {
     // Transaction state
 
     /**
-     * Finds out whether the database has rolled back on its own. The check closes all cursors, so if a statement completed despite a cancel
-     * request, the check is deferred until the next call that needs it.
+     * Finds out whether the database has rolled back on its own. The check closes all cursors. If a statement completed despite a cancel
+     * request, the check is therefore deferred until a later call needs the answer.
      */
     private void resynchronize() {
         if (!quirks.needsResynchronization()) {
@@ -418,9 +423,10 @@ final class TransactionGuard {
     }
 
     /**
-     * Returns whether this transaction consists of statements that follow the borrower's only commit or rollback. An audit record in a
-     * {@code catch} block and Spring's {@code afterCommit} callbacks rely on the implicit commit then, and Spring would swallow a refusal.
-     * After several commits, the statements are more likely the start of a loop's next transaction.
+     * Returns whether this transaction consists of statements that follow the borrower's only commit or rollback. Such statements rely on
+     * the implicit commit. Examples are an audit record written in a {@code catch} block, and Spring's {@code afterCommit} callbacks. If
+     * the commit were refused, Spring would swallow the exception. After several commits, the statements are more likely the start of a
+     * loop's next transaction.
      */
     private boolean isEpilogue() {
         return origin == Origin.AFTER_INTERRUPT && finishedTransactions == 1;

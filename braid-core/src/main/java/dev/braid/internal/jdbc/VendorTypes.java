@@ -6,12 +6,15 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the classes of the driver and the pool behind a JDBC object, without depending on them. A lookup that fails is slow. */
+/**
+ * Finds the classes of the driver and the pool behind a JDBC object, without a compile-time dependency on those classes. A lookup that
+ * fails is slow.
+ */
 final class VendorTypes {
 
     private final Wrapper wrapper;
 
-    /** Finds the driver's classes if a pool from another class loader hides them. */
+    /** Used to find the driver's classes if the driver is hidden behind a pool from another class loader. */
     private final @Nullable ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
 
     VendorTypes(Wrapper wrapper) {

@@ -19,12 +19,12 @@ package dev.braid.internal.limit;
  *
  * <p><b>Noise.</b> Latencies are averaged on a logarithmic scale, so that a few slow attempts do not dominate. The difference between two
  * averages counts only to the extent that it exceeds their standard errors. A fixed tolerance is not enough. If tasks have similar
- * durations, it would allow needless queueing. If durations vary, the lowest of many noisy averages would be mistaken for the baseline, and
- * the limit would fall forever.
+ * durations, a fixed tolerance would allow needless queueing. If durations vary, the lowest of many noisy averages would be mistaken for
+ * the baseline, and the limit would fall forever.
  *
- * <p><b>Probing.</b> The baseline changes with the service, so it is remeasured in a round at half the limit, which drains the queue. That
- * happens every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. The latter probe distinguishes a service that has
- * merely become slower from a service that can handle less concurrency.
+ * <p><b>Probing.</b> A service's baseline can change. A probe therefore remeasures the baseline by running one round at half the limit, so
+ * that the queue drains. A probe runs every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. The latter probe
+ * distinguishes a service that has merely become slower from a service that can handle less concurrency.
  *
  * <p>A <b>{@linkplain CollapseDetector collapse}</b> lowers the limit to half the number of permits in use. If the next successes are as
  * fast as before, the cause was an outage rather than overload, and the earlier limit is restored.
@@ -55,7 +55,7 @@ final class AdaptiveLimit {
 
     /**
      * The number of standard errors by which latencies must differ, in addition to {@link #TOLERANCE}. For a service with exponentially
-     * distributed latencies, a value of 1 sometimes leaves the limit at half its optimum, and a value of 2 makes it twice as high as
+     * distributed latencies, a value of 1 sometimes leaves the limit at half its optimum, and a value of 2 makes the limit twice as high as
      * needed.
      */
     private static final double STANDARD_ERRORS = 1.3;
@@ -207,8 +207,8 @@ final class AdaptiveLimit {
     }
 
     /**
-     * Updates the limit, given the fraction of attempts that are not queued at the service. Failures reduce the gradient, by half if all
-     * attempts failed.
+     * Updates the limit, given the fraction of attempts that are not queued at the service. Failures reduce the gradient; if all attempts
+     * failed, the gradient is halved.
      */
     private void adapt(double share) {
         double gradient = Math.max(0.5, share * (1 - 0.5 * failures / (successes + failures)));

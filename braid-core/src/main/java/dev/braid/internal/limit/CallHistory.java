@@ -23,8 +23,8 @@ final class CallHistory {
     private long arrivals;
 
     /**
-     * The longest time that any call has run without fully succeeding. It is kept after the sample is evicted, so that calls that are known
-     * to hang are not mistaken for slow calls again and granted extra time.
+     * The longest time that any call has run without fully succeeding. This value is kept after the sample is evicted. Otherwise calls that
+     * are known to hang would again be mistaken for slow calls and granted extra time.
      */
     private long longestUnsuccessfulNanos;
 
@@ -74,7 +74,7 @@ final class CallHistory {
         calls.remove(call);
     }
 
-    /** Records that {@code nanos} were enough for the attempts of a call, but not for the work that followed them. */
+    /** Records that {@code nanos} was enough time for the attempts of a call, but not for the work that followed them. */
     void onFailedLate(long nanos) {
         lateFailureRatio.countHit();
         if (lateFailureRatio.value() > OverloadControl.FULL_PRESSURE / 2) {

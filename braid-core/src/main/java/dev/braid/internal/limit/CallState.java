@@ -7,8 +7,8 @@ package dev.braid.internal.limit;
 final class CallState {
 
     /**
-     * A call with more than this many attempts counts as a batch. Its later attempts get no priority, so that it cannot monopolize the
-     * limit.
+     * A call with more than this many attempts counts as a batch. A batch's later attempts get no priority, so that the batch cannot
+     * monopolize the limit.
      */
     private static final int MAX_ATTEMPTS = 128;
 
@@ -24,7 +24,7 @@ final class CallState {
     private long lastFinishAt;
 
     /**
-     * The time spent queued between successive attempts. It is excluded from the call's duration, because under heavy overload, the
+     * The time spent queued between successive attempts. This time is excluded from the call's duration, because under heavy overload, the
      * attempts of a started call move to the front of the queue.
      */
     private long nanosQueued;
@@ -65,7 +65,7 @@ final class CallState {
         }
     }
 
-    /** Records a missed deadline, and returns whether it is the call's first. */
+    /** Records a missed deadline, and returns whether this is the call's first miss. */
     boolean markMissed() {
         boolean first = !missed;
         missed = true;
@@ -88,7 +88,7 @@ final class CallState {
         return unfinishedAttempts;
     }
 
-    /** Returns whether no attempt is waiting or running. More may follow. */
+    /** Returns true if no attempt is waiting or running. The call may still make more attempts. */
     boolean isIdle() {
         return unfinishedAttempts == 0;
     }
@@ -105,7 +105,7 @@ final class CallState {
         return nanosToLastResult;
     }
 
-    /** Returns the call's duration if it fully succeeded, and otherwise how long it ran without doing so. */
+    /** Returns the call's duration if the call fully succeeded. Otherwise returns how long the call ran without fully succeeding. */
     long nanos() {
         return hasFullResult() ? nanosToLastResult : Math.max(nanosToLastResult, nanosToLastFailure);
     }

@@ -9,12 +9,12 @@ import java.util.List;
  * Estimates the fraction of calls that succeed within a given time, and how much of the limit's capacity they use.
  *
  * <p>A call that was cut short provides only a lower bound on its duration. Ignoring such calls, or taking them at face value, would hide
- * the long durations, so they count as censored samples in a Kaplan-Meier estimate. By default, calls that outlast all samples are assumed
- * to hang.
+ * the long durations. These calls therefore count as censored samples in a Kaplan-Meier estimate. By default, calls that outlast all
+ * samples are assumed to hang.
  *
- * <p>A fixed percentile would be simpler, but none suits all workloads. A low percentile wastes tokens, and loses the slow calls of a mixed
- * workload. A high percentile gains nothing in a pool with exponentially distributed durations, and lets hanging calls hold their permits
- * for longer.
+ * <p>A fixed percentile would be simpler, but no percentile suits all workloads. A low percentile wastes tokens, and loses the slow calls
+ * of a mixed workload. A high percentile gains nothing in a pool with exponentially distributed durations, and lets hanging calls hold
+ * their permits for longer.
  */
 final class DurationEstimate {
 
@@ -67,7 +67,7 @@ final class DurationEstimate {
 
     /**
      * Assumes that no call hangs, and that any call that outlasts all samples needs twice as long as the longest sample. Each successive
-     * estimate then allows such calls more time, until they finish.
+     * estimate then allows such calls more time, until that time is enough for them to finish.
      */
     void assumeNoneHangs() {
         if (curve.getLast().chance < 1) {
@@ -95,7 +95,7 @@ final class DurationEstimate {
         while (index > 0 && curve.get(index - 1).chance / curve.get(index).cost >= required) {
             index--;
         }
-        // Below the first point, the chance is interpolated, so that one or two slow calls do not set the threshold.
+        // Below the first point, the chance of success is interpolated, so that one or two slow calls do not set the threshold.
         return (long) (curve.get(index).nanos * (index > 0 ? 1 : Math.min(1, efficiency / curve.getFirst().chance)));
     }
 
@@ -113,8 +113,8 @@ final class DurationEstimate {
     }
 
     /**
-     * Returns one sample per call, sorted by duration. If no call fully succeeded, for example because each has one hanging task, partial
-     * results count as successes.
+     * Returns one sample per call, sorted by duration. If no call fully succeeded, for example because each call has one hanging task,
+     * partial results count as successes.
      */
     private static List<Sample> sortedSamples(Collection<CallState> calls) {
         boolean partial = calls.stream().noneMatch(CallState::hasFullResult);

@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
  * Acquires an attempt's permits from several pools, or both its permits and its rate limit tokens. Used by the attempt's thread.
  *
  * <p>The attempt acquires from the pools in order, and is charged its tokens last, when it starts. Whenever it has to wait for a limit, it
- * {@linkplain PoolLanes yields} the permits that it holds, so that it neither blocks other attempts nor deadlocks. After the wait, it takes
- * them back. If other attempts have taken them, it <em>returns</em> to the front of that pool's queue, because it has already been admitted
- * there once.
+ * {@linkplain PoolLanes yields} the permits that it holds, so that it neither blocks other attempts nor deadlocks. After the wait, the
+ * attempt takes the permits back. If the permits have been taken in the meantime, the attempt <em>returns</em> to the front of that pool's
+ * queue, because the pool has already admitted the attempt once.
  *
  * <p>Yielded permits are <em>reserved</em>, so that no other attempt can take them, in two cases:
  * <ul>
  * <li>From the moment the awaited pool grants its permits until the attempt wakes up. A finishing attempt thus hands its permits in both
  *     pools to the same successor.
- * <li>Under a <em>lease</em>, when the attempt returns to the front of a queue. It could otherwise starve between two busy limits. The
- *     lease lasts twice as long as the attempt has waited in earlier returns. It covers only pools that were created before the awaited
- *     pool, so that leases block neither each other nor nested calls.
+ * <li>Under a <em>lease</em>, when the attempt returns to the front of a queue. The attempt could otherwise starve between two busy limits.
+ *     The lease lasts twice as long as the attempt spent waiting after its earlier returns to a queue. The lease covers only pools that
+ *     were created before the awaited pool, so that leases block neither each other nor nested calls.
  * </ul>
  *
  * <p>A batch that waits briefly for each token could still lose its permits to a long task every time. The batch's waiting attempts
- * therefore inherit the lease, and each may use the remaining lease time when it is next in line for a token.
+ * therefore inherit the lease, and each attempt may use the remaining lease time while next in line for a token.
  */
 public final class JointAcquisition {
 
@@ -52,7 +52,7 @@ public final class JointAcquisition {
         this.rates = limits.rates().isEmpty() ? null : new RateAcquisition(limits.rates(), element, holder());
     }
 
-    /** Returns the context that the function must run in. */
+    /** Returns the context in which the task's function must run. */
     public ContextNode functionContext() {
         ContextNode settlement = rates == null ? null : rates.settlementContext();
         return settlement != null ? settlement : holder();
@@ -69,8 +69,8 @@ public final class JointAcquisition {
 
     /**
      * Waits until the attempt may start. Throws, without consuming any tokens, if a queue is full or the {@linkplain Waiter#await() wait}
-     * is interrupted or cancelled. Whether or not it throws, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then
-     * release the {@link #holder()}.
+     * is interrupted or cancelled. Whether or not this method throws, the caller must call {@link #onSucceeded} or {@link #onThrew}, and
+     * then release the {@link #holder()}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         while (!tryTakeAll()) {
@@ -124,8 +124,8 @@ public final class JointAcquisition {
         List<Object> limits = limits();
         List<Object> keys = PoolLanes.keysAt(awaited.pool(), limits);
         boolean returning = awaited.hasYielded();
-        // If a lane may hold this attempt back, do not record it as waiting for this pool. Otherwise its yielded permits would block other
-        // attempts even while this pool has free permits.
+        // If a lane may hold this attempt back, do not record the attempt as waiting for this pool. Otherwise the attempt's yielded permits
+        // would block other attempts even while this pool has free permits.
         boolean usesLanes = !returning && (awaited.pool() == limits.getFirst() || awaited.pool().hasLane(keys));
         yieldAll(usesLanes ? List.of(limits) : List.of(awaited.pool(), limits), returning ? 2 * nanosReturning : 0);
         claims().forEach(RateClaim::startShortLease);
@@ -170,7 +170,7 @@ public final class JointAcquisition {
         }
     }
 
-    /** Runs under the awaited pool's lock, so it must neither lock another pool nor allocate. */
+    /** Must not allocate or lock another pool, because this method runs under the awaited pool's lock. */
     private void reserveOtherPools() {
         for (int i = 0; i < pools.length; i++) {
             if (i != blocked) {

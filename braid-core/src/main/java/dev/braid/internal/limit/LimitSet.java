@@ -7,10 +7,10 @@ import java.util.List;
 public record LimitSet(List<PermitRequest> permits, List<RateRequest> rates) {
 
     /**
-     * Returns the pools in the order in which the next attempt queues for them. A backlog builds up at the first pool, so a pool is moved
+     * Returns the pools in the order in which the next attempt should queue. A backlog builds up at the first pool, so a pool is moved
      * to the end if different policies combine it with different pools. A tenant's batch then waits at the tenant's own pool, rather than
-     * ahead of other tenants at the shared pool. If any queue is bounded, the order is left unchanged, because it also determines which
-     * attempts are rejected.
+     * ahead of other tenants at the shared pool. If any queue is bounded, the order is left unchanged, because the order also determines
+     * which attempts are rejected.
      */
     List<PermitRequest> inQueueOrder() {
         if (permits.size() < 2) {

@@ -23,7 +23,7 @@ public final class MemberContext extends ContextNode {
         super(host);
     }
 
-    /** Returns the member context that {@code context} is nested in; null if there is none. */
+    /** Returns the member context that encloses {@code context}, or null if there is none. */
     public static @Nullable MemberContext enclosing(ContextNode context) {
         for (ContextNode node = context; node != null; node = node.enclosingContext()) {
             if (node instanceof MemberContext member) {
@@ -33,7 +33,7 @@ public final class MemberContext extends ContextNode {
         return null;
     }
 
-    /** Records that the calling code has paused a rate, if it runs on a member. */
+    /** Records that the calling code has paused a rate limit. Does nothing unless that code is running on a member. */
     public static void recordPause(RateLimiter limiter) {
         MemberContext member = enclosing(CurrentContext.node());
         if (member != null) {

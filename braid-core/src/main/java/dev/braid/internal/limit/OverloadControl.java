@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects that a pool or a rate is overloaded, and decides which waiting attempts are not worth starting. Thread-safe.
  *
- * <p>Under sustained overload, a FIFO queue grows until every attempt reaches its head just before the deadline. The attempt then uses the
- * resource and is cancelled, so goodput falls to zero. Skipping those attempts leaves the resource to others that can finish.
+ * <p>Under sustained overload, a FIFO queue grows until every attempt reaches the head of the queue just before the deadline. The attempt
+ * then uses the resource and is cancelled, so goodput falls to zero. Skipping those attempts leaves the resource to others that can finish.
  *
- * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline or is rejected, and ends when that has not
- * happened for a while. Outside an episode, nothing is estimated, stored or skipped.
+ * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline or is rejected. The episode ends when neither
+ * event has occurred for a while. Outside an episode, nothing is estimated, stored or skipped.
  *
  * <p><b>Pressure.</b> Skipping pays off only if the capacity goes to a call that would otherwise fail. In a long but stable queue, such as
- * that of a batch, it just turns a likely success into a certain failure. The time that a waiter must have left therefore grows with the
- * fraction of calls that miss their deadlines.
+ * that of a batch, skipping just turns a likely success into a certain failure. The time that a waiter must have left therefore grows with
+ * the fraction of calls that miss their deadlines.
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive
  * queries of a request, with or without timeouts of their own. They are therefore admitted together: once one attempt has been selected,
@@ -44,8 +44,8 @@ final class OverloadControl {
     private final Pricing pricing;
 
     /**
-     * The host whose clock times the current overload episode; null outside an episode. Written under the lock, and read without it as a
-     * quick check.
+     * The host whose clock times the current overload episode; null outside an episode. Written under the lock, and read without the lock
+     * as a quick check.
      */
     private volatile @Nullable Host episodeHost;
 
@@ -106,7 +106,7 @@ final class OverloadControl {
         return !entry.selected && entry.hasDeadline() && !callOf(entry).hasStarted() && isTooLate(entry, callOf(entry).history);
     }
 
-    /** Marks the call of a selected entry as started, if it is not already. */
+    /** Marks a selected entry's call as started, unless the call has already started. */
     synchronized void startCall(QueueEntry entry) {
         CallState call = entry.hasDeadline() ? callOf(entry) : null;
         if (call != null && !call.hasStarted()) {
@@ -131,7 +131,7 @@ final class OverloadControl {
         }
     }
 
-    /** Records that the attempt of {@code entry} has thrown, in the queue or later. */
+    /** Records that the attempt of {@code entry} has thrown an exception, either while queued or afterward. */
     void onThrew(QueueEntry entry) {
         // Ignore rejected attempts. They never queued, and would dilute the fraction of calls that time out.
         if (entry.hasDeadline() && entry.ticket != 0) {
@@ -176,7 +176,7 @@ final class OverloadControl {
         }
     }
 
-    /** Records a call that misses its deadline while none of its attempts is active, which would otherwise go unnoticed. */
+    /** Records a call that misses its deadline while none of its attempts is active. Such a miss would otherwise go unnoticed. */
     private synchronized void onExpired(CallState call) {
         if (call.isIdle() && call.hasFullResult()) {
             deadlineMissRatio.countHit();
@@ -188,8 +188,8 @@ final class OverloadControl {
     private boolean isTooLate(QueueEntry entry, CallHistory history) {
         long now = entry.host().nanoTime();
         long own = history.nanosNeeded(now, entry.budget(), pressure());
-        // If policies had different thresholds, the policy with the lowest would starve the others. The larger safety margin is therefore
-        // applied only to the estimate that all policies share, so that policies with similar durations get the same threshold.
+        // If policies had different thresholds, the policy with the lowest threshold would starve the others. The larger safety margin is
+        // therefore applied only to the estimate that all policies share, so that policies with similar durations get the same threshold.
         long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
         double threshold = Math.max(own * (1 + deadlineMissRatio.value() / 8), common * Math.min(2, 1 + 2 * deadlineMissRatio.value()));
         // Any call may spend a third of its slack in the queue. Otherwise a call with a tight deadline would be skipped however short the
@@ -239,8 +239,8 @@ final class OverloadControl {
     }
 
     /**
-     * Returns the context that identifies the entry's call. That is the outermost enclosing call, but the search stops below a call that is
-     * a batch or has missed a deadline, because the parts of such a call are independent.
+     * Returns the context that identifies the entry's call, normally the context of the outermost enclosing call. The outward search stops
+     * short of any call that is a batch or has missed a deadline, because the parts of such a call are independent.
      */
     @GuardedBy("this")
     private ContextNode ownerOf(QueueEntry entry) {

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of code that holds permits from one pool. It is used first by the thread that runs the code, and then by the thread that
- * records the outcome.
+ * The context of code that holds permits from one pool. This context is used first by the thread that runs the code, and then by the thread
+ * that records the outcome.
  */
 public final class PermitContext extends HoldingContext {
 
@@ -100,7 +100,10 @@ public final class PermitContext extends HoldingContext {
         return tryTake(List.of());
     }
 
-    /** Acquires the permits, or reacquires yielded permits, if that is possible without waiting. Returns whether the attempt holds them. */
+    /**
+     * Acquires the permits, or reacquires yielded permits, if that is possible without waiting. Returns whether the attempt now holds the
+     * permits.
+     */
     boolean tryTake(List<Object> laneKeys) {
         if (weight == 0 || holding == Holding.OWN || holding == Holding.BORROWED) {
             return true;
@@ -162,8 +165,8 @@ public final class PermitContext extends HoldingContext {
     }
 
     /**
-     * Lets other attempts use this attempt's permits while it waits for another limit, and records them as yielded in {@code lanes}. Does
-     * nothing if the attempt has no permits of its own.
+     * Yields this attempt's permits to other attempts while this attempt waits for another limit. Records the yielded permits in
+     * {@code lanes}. Does nothing if this attempt has no permits of its own.
      */
     void yieldIn(List<Object> lanes) {
         if (holding == Holding.OWN || hasYielded()) {
@@ -173,7 +176,10 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    /** Removes this attempt's yielded permits from their lanes and cancels its reservation, so that it no longer blocks other attempts. */
+    /**
+     * Removes this attempt's yielded permits from their lanes and cancels the reservation, so that this attempt no longer blocks other
+     * attempts.
+     */
     void leaveLanes() {
         if (hasYielded()) {
             setReserved(0);
@@ -182,7 +188,7 @@ public final class PermitContext extends HoldingContext {
         cancelReservation();
     }
 
-    /** Keeps others from taking the permits that the attempt has yielded, or is about to yield. */
+    /** Keeps other attempts from taking the permits that this attempt has yielded, or is about to yield. */
     void reserve() {
         setReserved(holding == Holding.OWN || hasYielded() ? weight : 0);
     }
@@ -228,7 +234,7 @@ public final class PermitContext extends HoldingContext {
 
     // Releasing
 
-    /** Records that the code has returned a result; otherwise {@link #end} records a failure. */
+    /** Records that the code has returned a result. Without this call, {@link #end} records a failure. */
     public void setSucceeded() {
         succeeded = true;
     }
@@ -254,8 +260,8 @@ public final class PermitContext extends HoldingContext {
     }
 
     /**
-     * Returns whether the attempt missed its deadline because the service was slow. An attempt that had little time, or spent most of it in
-     * the pool's queue, is no evidence of that.
+     * Returns whether the attempt missed its deadline because the service was slow. Returns false if the attempt had little time, or spent
+     * most of its time in the pool's queue.
      */
     private boolean hasTimedOutAtService() {
         long now = host().nanoTime();
@@ -281,8 +287,8 @@ public final class PermitContext extends HoldingContext {
             account.close();
         }
         if (previous != null) {
-            // Release the earlier pool last, so that the waiter that was just granted this pool's permits can also take back the permits
-            // that it yielded there.
+            // Release the earlier pool's permits last. The waiter that was just granted this pool's permits can then also take back the
+            // permits that it yielded in the earlier pool.
             previous.release();
         }
     }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a pool how many of an executor's tasks are on their way to it, so that a full queue can be predicted when a task is submitted.
+ * Tells a pool how many of an executor's tasks are about to arrive, so that a full queue can be predicted when a task is submitted.
  *
  * <p>A task is <em>pending</em> from its submission until its thread arrives at the pool, and <em>present</em> while it waits for permits
  * or holds them. The executor's other limits let only some of these tasks be <em>active</em>; the rest wait in the executor, and arrive
@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * them, whereas other executors count only the tasks that nothing else can delay ({@link ArrivalDelay}).
  *
  * <p>The counts change under the pool's lock, atomically with the pool's own state. Otherwise a task could briefly be counted twice,
- * causing a command that fits to be rejected. Or it could briefly go uncounted, allowing a whole burst to be accepted.
+ * causing a submission to be rejected although the queue has room. Or a task could briefly go uncounted, allowing a whole burst to be
+ * accepted.
  *
- * <p>Nothing is reserved, so another user of the pool may still take a predicted place. Taking the permits at submission would prevent
- * that, but could deadlock: the task that holds them might be queued behind one that needs them.
+ * <p>Nothing is reserved, so another user of the pool may still take a place in the queue that was predicted to be free. Taking the permits
+ * at submission would prevent that, but could deadlock: a task that holds permits might be queued behind a task that needs those permits.
  */
 public final class PermitDemand {
 
@@ -82,7 +83,7 @@ public final class PermitDemand {
         this.outlook = outlook;
     }
 
-    /** Creates a group of which at most {@code limit} tasks are active, such as the tasks with one key. */
+    /** Creates a group in which at most {@code limit} tasks are active at once. For example, the tasks that share a key form a group. */
     public DemandGroup newGroup(int limit) {
         return new DemandGroup(limit);
     }
@@ -92,7 +93,9 @@ public final class PermitDemand {
         return Math.max(0, Math.min(maxActive, eligible) - present);
     }
 
-    /** Estimates the total weight of the given number of pending tasks. Uses the average weight, because any of them may arrive next. */
+    /**
+     * Estimates the total weight of the given number of pending tasks. Uses the average weight, because any pending task may arrive next.
+     */
     @GuardedBy("pool")
     private long weightOf(int tasks) {
         return tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);
@@ -133,7 +136,8 @@ public final class PermitDemand {
         }
 
         /**
-         * Like {@link #add}, unless the queue would overflow. The task itself counts only if it would go straight to the pool.
+         * Like {@link #add}, but rejects the task if the queue would overflow. The new task counts toward the queue length only if it would
+         * go straight to the pool.
          *
          * @throws dev.braid.QueueFullException if the queue would overflow
          */
@@ -163,7 +167,7 @@ public final class PermitDemand {
         }
     }
 
-    /** One task's contribution to the demand. It must be closed when the task has finished or will never run. */
+    /** One task's contribution to the demand. The forecast must be closed when the task has finished or will never run. */
     public final class Forecast {
 
         private final DemandGroup group;
@@ -176,7 +180,8 @@ public final class PermitDemand {
         private boolean isStarted;
 
         /**
-         * Whether the task passed the queue bound check at submission. If so, it must not be rejected when it reacquires yielded permits.
+         * Whether the task passed the queue bound check at submission. If so, the task must not be rejected when it reacquires yielded
+         * permits.
          */
         private boolean isAccepted;
 

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A part that waits makes an offer for each pool in which it holds permits. An attempt that finds no free permits requests a loan, and
  * also joins the pool's queue. An offer serves one attempt at a time, and stays open for the next retry. A borrower can in turn lend the
- * permits. The pool is unaware of loans: the permits return to it when the last attempt in such a chain has finished.
+ * permits. The pool is unaware of loans: the permits return to the pool when the last attempt in such a chain has finished.
  *
- * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again, and every part that still holds
- * the resource while it waits would push usage above the pool size, even if the awaited part has permits of its own.
+ * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again. In addition, every waiting part
+ * that still holds the resource would push usage above the pool size, even if the awaited part has permits of its own.
  */
 public final class PermitLoans {
 
@@ -36,7 +36,7 @@ public final class PermitLoans {
         return new Borrower();
     }
 
-    /** Grants every loan that is possible now. Allocates nothing, because it is part of releasing permits. */
+    /** Grants every loan that is possible now. Allocates nothing, because this method runs while permits are being released. */
     @GuardedBy("this")
     private void matchOffers() {
         for (int i = 0; i < offers.size(); i++) {
@@ -54,7 +54,7 @@ public final class PermitLoans {
         }
     }
 
-    /** One part of a call. It also serves as the input element of the part's task, so all parts of a call have the same cost. */
+    /** One part of a call. This object also serves as the input element of the part's task, so all parts of a call have the same cost. */
     public final class Borrower {
 
         private final IntrusiveList<Account> requests = new IntrusiveList<>();
@@ -102,7 +102,7 @@ public final class PermitLoans {
         }
     }
 
-    /** Tracks the permits of one pool that one attempt of a part has borrowed or lent. */
+    /** Tracks the permits that a part has borrowed or lent, for one attempt and one pool. */
     final class Account extends IntrusiveList.Node<Account> {
 
         private final Borrower part;
@@ -122,7 +122,7 @@ public final class PermitLoans {
             this.holder = holder;
         }
 
-        /** Returns true if a loan is granted at once. Otherwise {@code waiter} is signaled if one is granted later. */
+        /** Returns true if a loan is granted at once. Otherwise {@code waiter} is signaled if a loan is granted later. */
         boolean requestLoan(Waiter waiter) {
             synchronized (PermitLoans.this) {
                 loanWaiter = waiter;
@@ -141,7 +141,8 @@ public final class PermitLoans {
         }
 
         /**
-         * Returns the permits to their lender or their pool. If they are currently lent out, this is deferred until the borrower finishes.
+         * Gives the permits back to their lender or their pool. If the permits are currently lent out, they are given back when the
+         * borrower finishes.
          */
         void close() {
             synchronized (PermitLoans.this) {
@@ -157,7 +158,7 @@ public final class PermitLoans {
             }
         }
 
-        /** Returns borrowed permits before the attempt has started. It may borrow again. */
+        /** Repays borrowed permits before the attempt has started. The attempt may borrow again later. */
         void repay() {
             synchronized (PermitLoans.this) {
                 close();

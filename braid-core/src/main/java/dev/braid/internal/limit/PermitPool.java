@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A weighted semaphore. Requests are served in {@link WaitQueue} order. As in Go's <a
  * href="https://pkg.go.dev/golang.org/x/sync/semaphore">semaphore</a>, a request for more permits than are free blocks all later requests,
- * so that it is not starved.
+ * so that the large request is not starved.
  *
  * <p>While no thread is waiting, permits are acquired and released with a CAS. A thread that has to wait disables this fast path
  * ({@link #QUEUED}) until the queue is empty again. All threads then use the lock, which preserves the order.
  *
  * <p>The pool can be resized. Shrinking it revokes no permits, so the number of held permits may exceed the size. A request that exceeds
- * the current size is served once no permits are held; otherwise it would block itself and all later requests forever.
+ * the current size is served once no permits are held; otherwise that request and all later requests would wait forever.
  */
 public final class PermitPool extends PermitSource {
 
@@ -28,7 +28,10 @@ public final class PermitPool extends PermitSource {
     private final long id = IDS.incrementAndGet();
     private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.BY_TIME);
 
-    /** See {@link #recordCombination}; 0 at first. Written by any thread, because a lost update only affects a heuristic. */
+    /**
+     * See {@link #recordCombination}; initially 0. Any thread may write this field without locking, because a lost update only affects a
+     * heuristic.
+     */
     private volatile long combination;
 
     /**
@@ -41,9 +44,9 @@ public final class PermitPool extends PermitSource {
     private final @Nullable AdaptiveLimit adaptive;
 
     /**
-     * The number of held permits, plus the {@link #QUEUED} bit. Any thread updates it with a CAS, but only under the lock while requests
-     * are waiting. This is not a VarHandle, because VarHandle call sites allocate on first use, so a release on a full heap could fail and
-     * leak the permits.
+     * The number of held permits, plus the {@link #QUEUED} bit. Any thread may update the value with a CAS. While requests are waiting, the
+     * thread must also hold the lock. This is not a VarHandle, because VarHandle call sites allocate on first use, so a release on a full
+     * heap could fail and leak the permits.
      */
     private final AtomicLong state = new AtomicLong();
 
@@ -101,7 +104,8 @@ public final class PermitPool extends PermitSource {
     }
 
     /**
-     * Records that this pool is used in the combination of pools with the given hash. Returns whether that is its only combination so far.
+     * Records that this pool is used in the combination of pools with the given hash. Returns whether that is the pool's only combination
+     * so far.
      */
     boolean recordCombination(long hash) {
         if (combination != hash && combination != SEVERAL_COMBINATIONS) {
@@ -190,8 +194,8 @@ public final class PermitPool extends PermitSource {
     }
 
     /**
-     * Predicts the queue length after the expected attempts, plus {@code attempts} more, have arrived. Returns 0 if none of them would
-     * wait.
+     * Predicts the queue length after the expected attempts, plus {@code attempts} more, have arrived. Returns 0 if none of those attempts
+     * would wait.
      */
     synchronized long predictWaiting(int attempts, long weight, List<Object> laneKeys) {
         long arriving = expected + (long) attempts;
@@ -259,7 +263,7 @@ public final class PermitPool extends PermitSource {
 
     /**
      * Returns a waiter that can be rejected instead of {@code entry} without wasting completed work, or null if there is none. A call that
-     * fills much of the queue by itself never displaces a waiter, because it would probably be rejected anyway.
+     * fills much of the queue by itself never displaces a waiter, because that call would probably be rejected anyway.
      */
     @GuardedBy("this")
     private @Nullable QueueEntry victimFor(QueueEntry entry, int maxWaiting) {
@@ -287,8 +291,8 @@ public final class PermitPool extends PermitSource {
     }
 
     /**
-     * Moves an attempt's {@code weight} yielded permits from one set of lanes to another, and releases the {@code held} permits that it
-     * still holds. Used while the attempt waits for another limit.
+     * Moves an attempt's {@code weight} yielded permits from one set of lanes to another, and releases the {@code held} permits that the
+     * attempt still holds. Used while the attempt waits for another limit.
      */
     synchronized void yieldPermits(int weight, List<Object> from, List<Object> to, int held) {
         lanes.moveYielded(weight, from, to);

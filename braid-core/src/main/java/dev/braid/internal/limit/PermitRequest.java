@@ -35,7 +35,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         return maxWaiting != Integer.MAX_VALUE;
     }
 
-    /** Returns how many permits the task with this element needs. May run user code. */
+    /** Returns how many permits are needed by the task for {@code element}. May run user code. */
     public int weightOf(Object element) {
         return (int) Math.min(cost.of(element), Integer.MAX_VALUE);
     }
@@ -58,7 +58,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         return holder;
     }
 
-    /** Takes the permits as {@link #acquire} does if they can be granted at once; otherwise returns null. */
+    /** Like {@link #acquire}, but returns null if the permits cannot be granted immediately. */
     public @Nullable PermitContext tryAcquire(ContextNode outer, Object element) throws InterruptedException {
         TaskWorker.releaseHeldByCaller();
         var holder = new PermitContext(outer, this, pool, element, null);
@@ -66,10 +66,10 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     }
 
     /**
-     * Checks that code in {@code context} can wait for permits without a deadlock. Called by the thread that is about to wait, or to start
-     * a run that will.
+     * Checks that code in {@code context} can wait for permits without a deadlock. Called by the thread that is about to wait, or about to
+     * start a run that will wait.
      *
-     * @throws IllegalStateException if that code, or code that waits for it, holds permits of the same pool
+     * @throws IllegalStateException if permits of the same pool are held by that code, or by code that is waiting for that code
      */
     public void requireNoneHeld(ContextNode context) {
         TaskWorker.releaseHeldByCaller();
@@ -91,7 +91,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         return "waiting for " + describe(entry.countedIn(pool.waiting()));
     }
 
-    /** Returns the exception for a full queue, given how many further attempts are on their way to it. */
+    /** Returns the exception for a full queue, given how many further attempts are expected to arrive. */
     QueueFullException rejection(int expected) {
         String detail = expected == 0 ? "" : ", counting " + expected + " already submitted";
         return new QueueFullException("the queue for " + describe(pool.waiting()) + " is full" + detail + ": at most " + maxWaiting

@@ -10,16 +10,20 @@ abstract class PermitSource {
     /** Takes {@code weight} permits if they are free and nobody is waiting for them. */
     abstract boolean tryTake(int weight, List<Object> laneKeys);
 
-    /** Queues {@code entry}, whose waiter is signaled once it has its permits. Returns false if too many requests would be waiting. */
+    /**
+     * Queues {@code entry}. The entry's waiter is signaled once the permits are granted. Returns false if too many requests would be
+     * waiting.
+     */
     abstract boolean tryEnqueue(QueueEntry entry, int maxWaiting);
 
-    /** Removes {@code entry} from the queue, or takes its permits back if it has been served. */
+    /** Removes {@code entry} from the queue. If the entry has already been granted its permits, takes them back instead. */
     abstract void abandon(QueueEntry entry);
 
     /**
      * Returns permits to the pool. Does not block.
      *
-     * @param latency how long the attempt that held them took, in nanoseconds, or one of the sentinel values in {@link AdaptiveLimit}
+     * @param latency the duration of the attempt that held the permits, in nanoseconds, or one of the sentinel values in
+     *     {@link AdaptiveLimit}
      */
     abstract void release(int weight, long latency);
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Prevents attempts that are delayed by another limit from blocking a pool's other users. Guarded by its pool.
  *
  * <p>An attempt <em>yields</em> its permits while it waits for another limit. The permits are then available to all attempts except those
- * that would end up waiting for the same limit. Such attempts wait in a side queue called a <em>lane</em>, where they are queued and
- * rejected as if the permits were still held, while other attempts overtake them. Without lanes, a whole backlog would move to the other
+ * that would end up waiting for the same limit. Such attempts wait in a side queue called a <em>lane</em>, and other attempts overtake
+ * them. A lane queues or rejects attempts as if the yielded permits were still held. Without lanes, a whole backlog would move to the other
  * limit's queue, and would escape the pool's queue bound.
  *
  * <p>Yielded permits are counted in two lanes: one for all attempts that need the awaited limit, and one for attempts with exactly the same
@@ -58,7 +58,7 @@ final class PoolLanes {
     }
 
     /**
-     * Returns the keys of the lanes that an attempt with these limits passes through at {@code pool}. There is one lane for each later
+     * Returns the keys of the lanes in {@code pool} that apply to an attempt with these limits. There is one lane for each later
      * limit. The attempt's first pool also has a lane for the whole set of limits.
      */
     static List<Object> keysAt(PermitPool pool, List<Object> limits) {
@@ -100,7 +100,7 @@ final class PoolLanes {
         }
     }
 
-    /** Extends the lease on yielded permits that waiting attempts with these limits inherit; see {@link JointAcquisition}. */
+    /** Extends the lease on yielded permits. Waiting attempts with these limits inherit the lease; see {@link JointAcquisition}. */
     void extendLease(List<Object> limits, long now, long nanos) {
         PoolLane lane = lanes.get(limits);
         if (lane != null) {
@@ -112,7 +112,7 @@ final class PoolLanes {
         List.copyOf(lanes.keySet()).forEach(key -> update(key, 0));
     }
 
-    /** Must be called when {@code entry} has left its line, or has changed its place in it. */
+    /** Must be called when {@code entry} has left its line, or has moved within the line. */
     void onMoved(QueueEntry entry) {
         if (entry.lane >= 0) {
             update(entry.laneKeys.get(entry.lane), 0);
@@ -158,9 +158,10 @@ final class PoolLanes {
     }
 
     /**
-     * Moves {@code entry} to the next lane in which it must wait, and returns false if there is none. It must wait in a lane that has
-     * waiters, or if its cost plus the lane's yielded permits would exceed {@code permits}. The second rule applies to an intermediate lane
-     * only if that lane has more yielded permits than the entry's final lane, so that the backlog of a single batch stays together.
+     * Moves {@code entry} to the next lane in which it must wait, and returns false if there is none. The entry must wait in a lane if the
+     * lane has waiters, or if the entry's cost plus the lane's yielded permits would exceed {@code permits}. The second rule applies to an
+     * intermediate lane only if that lane has more yielded permits than the entry's final lane, so that the backlog of a single batch stays
+     * together.
      */
     private boolean tryMoveToNextLane(QueueEntry entry, int permits) {
         for (int i = entry.lane + 1; i < entry.laneKeys.size(); i++) {

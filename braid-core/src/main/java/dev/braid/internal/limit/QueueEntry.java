@@ -7,7 +7,10 @@ import dev.braid.internal.host.IntrusiveList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A thread's entry in a queue for permits or tokens. Its mutable fields are written under the lock of that pool or rate limiter. */
+/**
+ * A thread's entry in a queue for permits or tokens. The mutable fields are written under the lock of the pool or rate limiter that owns
+ * the queue.
+ */
 final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
 
     final Waiter waiter;
@@ -21,10 +24,10 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** When the wait started. Times are recorded only if there is a deadline. */
     final long arrivedAt;
 
-    /** The position in arrival order, from 1; negative for {@link RemoteTokens}, and 0 until the entry is queued. */
+    /** The position in arrival order, starting at 1; negative for {@link RemoteTokens}, and 0 until the entry is queued. */
     long ticket;
 
-    /** The sort key in the queue: the ticket, or less if the entry was promoted. */
+    /** The sort key in the queue: the ticket, or a smaller value if the entry was promoted. */
     long position;
 
     /** Whether the entry has been chosen to be served next, at time {@link #selectedAt}. A selected entry is never skipped. */
@@ -48,7 +51,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Runs under the limit's lock when a pool grants the permits, or when a rate limiter cannot supply the tokens before the deadline. */
     Runnable listener = () -> {};
 
-    /** Whether the attempt waits to take back permits that it has yielded. */
+    /** Whether the attempt is waiting to take back permits that it has yielded. */
     boolean returning;
 
     // The keys from PoolLanes.keysAt, the index of the lane that the entry has reached, and the time at which that lane's lease expires.
@@ -60,7 +63,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     boolean displaceable;
     boolean displaced;
 
-    /** Whether the attempt has returned a result; written and read by its own thread. */
+    /** Whether the attempt has returned a result; written and read by the attempt's thread. */
     boolean succeeded;
 
     /** The call that the attempt belongs to; known only under overload. */
@@ -88,7 +91,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
         return deadline() - arrivedAt;
     }
 
-    /** Returns the position, for comparison with reservations. An entry that has been skipped ranks behind all of them. */
+    /** Returns the position, for comparison with reservations. An entry that has been skipped ranks behind all reservations. */
     long rank() {
         return skipped ? Long.MAX_VALUE : position;
     }
@@ -97,7 +100,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
         return context.host();
     }
 
-    /** Returns the queue length including this entry, which the current {@code length} omits if the entry is not queued yet. */
+    /** Returns the queue length including this entry. The given {@code length} excludes this entry if the entry is not queued yet. */
     int countedIn(int length) {
         return ticket == 0 ? length + 1 : length;
     }

@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes the tokens for one attempt from all of its rates. Used by the attempt's thread.
  *
- * <p>All rates are checked and charged in one step, under all their locks, when the attempt starts. If they were charged one after another,
- * attempts would pile up behind the second rate, and then exceed the first rate by starting together.
+ * <p>All rates are checked and charged in one step, under all their locks, when the attempt starts. If the rates were charged one after
+ * another, attempts would pile up behind the second rate, and then exceed the first rate by starting together.
  *
- * <p>An attempt that cannot start queues at the rate with the longest expected wait, gets a reservation there, and tries again. It may
- * then have to queue at another rate. Three rules make that safe:
+ * <p>An attempt that cannot start queues at the rate with the longest expected wait, gets a reservation there, and tries again. The attempt
+ * may then have to queue at another rate. Three rules make that safe:
  * <ul>
  * <li>The attempt keeps its ticket, so it queues ahead of later arrivals.
  * <li>The oldest attempt ignores all other reservations, so attempts that reserve in opposite orders cannot deadlock.
- * <li>A reservation is a lease that initially lasts for its rate's refill time. It is released immediately if the wait for the other rate
- *     will be longer. Waiting for tomorrow's quota therefore does not block the other users of a per-second rate. Each further lease is
- *     twice as long, so that the attempt cannot starve between two busy rates.
+ * <li>A reservation is a lease that initially lasts for its rate's refill time. The reservation is released immediately if the wait for the
+ *     other rate will be longer. Waiting for tomorrow's quota therefore does not block the other users of a per-second rate. Each further
+ *     lease is twice as long as the previous lease, so that the attempt cannot starve between two busy rates.
  * </ul>
  */
 public final class RateAcquisition implements AttemptTokens {
 
     /**
-     * If more than this time passes between charging an attempt and starting it, its thread is assumed to have been descheduled, and the
-     * charge is moved to the actual start time.
+     * If more than this time passes between charging an attempt and starting it, the attempt's thread is assumed to have been descheduled.
+     * The charge is then moved to the actual start time.
      */
     private static final long DESCHEDULED_NANOS = 10_000;
 
@@ -82,14 +82,15 @@ public final class RateAcquisition implements AttemptTokens {
         return claims;
     }
 
-    /** Returns the context that the function must run in so that it can settle its cost; null if it needs none. */
+    /** Returns the context in which the task's function must run in order to settle its cost, or null if no such context is needed. */
     public @Nullable ContextNode settlementContext() {
         return settlement;
     }
 
     /**
-     * Waits until the attempt may start, and charges it. Throws, without consuming any tokens, if the {@linkplain Waiter#await() wait} is
-     * interrupted or cancelled. Whether or not it throws, the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
+     * Waits until the attempt may start, and then charges the attempt its tokens. Throws, without consuming any tokens, if the
+     * {@linkplain Waiter#await() wait} is interrupted or cancelled. Whether or not this method throws, the caller must finish with
+     * {@link #onSucceeded} or {@link #onThrew}.
      */
     public void acquire(Requester requester) throws InterruptedException {
         Waiter.throwIfCancelled(context);
@@ -99,7 +100,7 @@ public final class RateAcquisition implements AttemptTokens {
         }
     }
 
-    /** Charges all rates, or none if the attempt may not start now. */
+    /** Charges all rates if the attempt may start now; otherwise charges no rate. */
     boolean tryCharge() {
         bottleneck = lockAndCharge(0);
         if (bottleneck != null) {
