@@ -22,7 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The {@link NestingTableTest} checks for options that wrap an attempt, and for the deadline that encloses them. */
+/** Checks used by {@link NestingTableTest}. They cover the options that wrap an attempt, and the deadline that encloses those options. */
 final class AttemptNestingChecks {
 
     private static final FanOut ANY = FanOut.unlimited();

@@ -58,8 +58,8 @@ class BadPolicyInputTest {
             Duration.ofNanos(Durations.MAX_NANOS + 1));
 
     /**
-     * A method that takes a duration, and its name in error messages. The {@code policy} function invokes the method and returns a policy
-     * to test.
+     * Describes a method that takes a duration. {@code name} identifies the method in error messages. The {@code policy} function invokes
+     * the method and returns a policy to test.
      */
     record DurationMethod(String name, Function<Duration, FanOut> policy) {
 
@@ -93,7 +93,7 @@ class BadPolicyInputTest {
 
     @ParameterizedTest
     @MethodSource("durationMethods")
-    void a_duration_that_is_not_positive_is_rejected_with_its_value(DurationMethod method) {
+    void a_nonpositive_duration_is_rejected_and_the_message_includes_the_value(DurationMethod method) {
         for (Duration problems : List.of(Duration.ZERO, Duration.ofNanos(-1), ofSeconds(Long.MIN_VALUE))) {
             assertThatThrownBy(() -> method.policy.apply(problems))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -111,7 +111,7 @@ class BadPolicyInputTest {
 
     @ParameterizedTest
     @MethodSource("backoffMethods")
-    void a_negative_backoff_is_rejected_with_its_value(DurationMethod method) {
+    void a_negative_backoff_is_rejected_and_the_message_includes_the_value(DurationMethod method) {
         for (Duration negative : List.of(Duration.ofNanos(-1), ofSeconds(Long.MIN_VALUE))) {
             assertThatThrownBy(() -> method.policy.apply(negative))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -170,7 +170,7 @@ class BadPolicyInputTest {
     }
 
     @Test
-    void each_null_argument_is_rejected_with_the_parameter_name_and_nothing_runs() throws Exception {
+    void each_null_argument_is_rejected_before_anything_runs_and_the_message_names_the_parameter() throws Exception {
         var ran = new AtomicInteger();
         List<String> problems = new ArrayList<>();
         List<String> checked = new ArrayList<>();
@@ -199,8 +199,8 @@ class BadPolicyInputTest {
     }
 
     /**
-     * Passes null as the argument at {@code index}. Returns null if the method rejects it and names the parameter, or else a description of
-     * the problem.
+     * Passes null as the argument at {@code index}. Returns null if the method rejects the argument and names the parameter. Otherwise
+     * returns a description of the problem.
      */
     private static String problem(Method method, Object object, int index, AtomicInteger ran) {
         Object[] arguments = new Object[method.getParameterCount()];
@@ -269,7 +269,7 @@ class BadPolicyInputTest {
     // Numbers
 
     @Test
-    void numbers_out_of_range_are_rejected_with_the_allowed_range() {
+    void out_of_range_numbers_are_rejected_and_the_message_states_the_allowed_range() {
         for (int weight : new int[] {0, -1, Integer.MIN_VALUE, 4}) {
             assertThatThrownBy(() -> Permits.of(3).weighing(weight))
                     .isInstanceOf(IllegalArgumentException.class)

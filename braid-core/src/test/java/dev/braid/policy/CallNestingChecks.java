@@ -20,7 +20,10 @@ import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.List;
 
-/** The {@link NestingTableTest} checks for options that apply to the whole call: the deadline, partial outcomes and failure tolerance. */
+/**
+ * Checks used by {@link NestingTableTest}. They cover the options that apply to the whole call: the deadline, partial outcomes and failure
+ * tolerance.
+ */
 final class CallNestingChecks {
 
     private static final FanOut ANY = FanOut.unlimited();
@@ -190,7 +193,7 @@ final class CallNestingChecks {
         assertThat(simulation.notes()).containsExactly("next at 20");
     }
 
-    /** With a limit of 1, the first task exceeds its timeout after 5 seconds; the deadline cancels the second after 10. */
+    /** With a limit of 1, the first task exceeds its timeout after 5 seconds; the deadline cancels the second task after 10 seconds. */
     static void a_timeout_before_the_deadline_is_a_failure(Simulation simulation) throws Exception {
         FanOut policy = PARTIAL.withLimit(1).withTaskTimeout(ofSeconds(5));
 

@@ -91,12 +91,12 @@ class PolicyTextTest {
 
     @ParameterizedTest
     @MethodSource("options")
-    void each_option_is_shown(UnaryOperator<FanOut> option, String text) {
+    void toString_includes_each_option(UnaryOperator<FanOut> option, String text) {
         assertThat(option.apply(FanOut.limit(4))).hasToString("FanOut[limit 4, " + text + "]");
     }
 
     @Test
-    void a_retry_shows_its_delays_and_exceptions() {
+    void the_string_form_of_a_retry_includes_its_delays_and_exception_types() {
         Retry retry = Retry.times(3)
                 .backoff(ofMillis(50), 2, ofSeconds(1))
                 .jitter(0.2)

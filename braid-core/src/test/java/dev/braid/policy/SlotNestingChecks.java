@@ -14,7 +14,10 @@ import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.util.List;
 
-/** The {@link NestingTableTest} checks for the concurrency limit and the per-key limit. Tasks are strings, keyed by their first letter. */
+/**
+ * Checks used by {@link NestingTableTest}. They cover the concurrency limit and the per-key limit. Tasks are strings, keyed by their first
+ * letter.
+ */
 final class SlotNestingChecks {
 
     private static final FanOut ONE = FanOut.limit(1);

@@ -3,7 +3,9 @@ package dev.braid.property;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Records one invocation of a task's function or a scope's block: its result, and any reasons why it may have been cancelled. */
+/**
+ * Records one invocation of a task's function or a scope's block: the result, and any reasons why the invocation may have been cancelled.
+ */
 final class Attempt {
 
     /** The task index that denotes a scope's block. */
@@ -77,7 +79,7 @@ final class Attempt {
 
     // Cancellation
 
-    /** Records that the attempt is about to interrupt its own thread, or that a thread outside Braid is about to interrupt it. */
+    /** Records that the attempt's thread is about to be interrupted, either by the attempt itself or by a thread outside Braid. */
     void recordUserInterrupt() {
         interruptedByUser = true;
     }
@@ -86,7 +88,7 @@ final class Attempt {
         return interruptedByUser;
     }
 
-    /** Records that the other attempt of this hedged task has succeeded, which cancels this attempt. */
+    /** Records that the other attempt of this hedged task has succeeded. That success cancels this attempt. */
     void supersede() {
         superseded = true;
     }

@@ -17,8 +17,8 @@ class BlockingIteratorTest {
     /**
      * A worker that claims several tasks keeps them reserved while it blocks in the iterator. A spare worker that finds no task must not
      * start another spare because of that reservation, or the chain would create about a million threads in three seconds. Each new thread
-     * would go to the carrier's local queue, which would never drain, and threads woken from elsewhere, including the one in the iterator,
-     * would starve. One such run per carrier would stall all virtual threads permanently.
+     * would go to the carrier's local queue, so that queue would never drain. Threads woken from elsewhere, including the thread in the
+     * iterator, would then starve. One such run per carrier would stall all virtual threads permanently.
      */
     @Test
     void P4_a_blocked_iterator_does_not_cause_endless_thread_starts() {

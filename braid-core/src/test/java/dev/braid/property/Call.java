@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models one call in a {@link Tree} under test. It records the externally visible events of the call and its tasks, and checks Braid's
- * guarantees at each event.
+ * Models one call in a {@link Tree} under test. The model records the externally visible events of the call and its tasks, and checks
+ * Braid's guarantees at each event.
  *
  * <p>The model is incomplete, because the test cannot observe exactly when a deadline or a cancellation reaches the tasks. There are
  * therefore two kinds of query: {@link #isCancelled} means that the call is definitely cancelled, whereas {@link #mayBeCancelled} means
@@ -81,7 +81,7 @@ final class Call {
 
     /**
      * Records the start of a call in the current thread and context. A nested call passes the enclosing call as {@code parent}, and the
-     * attempt that it runs in as {@code parentAttempt}.
+     * enclosing attempt as {@code parentAttempt}.
      */
     Call(
             VirtualTimeHost host,
@@ -161,7 +161,7 @@ final class Call {
         return deadline;
     }
 
-    /** Returns whether the trace shows the order in which tasks completed, which is the case unless they are hedged. */
+    /** Returns whether the trace shows the order in which tasks completed. That is the case unless the tasks are hedged. */
     boolean isOrderObservable() {
         return !run.policy().attemptPolicy().isHedged();
     }
@@ -355,8 +355,8 @@ final class Call {
         if (!consequence || !mayBeCancelled()) {
             recordCompletion(new Completion(-1, null, thrown, false, position, host.time()));
         } else {
-            // The exception probably just reports the scope's cancellation. However, it may come from a nested run that was cancelled
-            // independently, in which case it is this exception that cancels the scope.
+            // The exception probably just reports the scope's cancellation. However, the exception may come from a nested run that was
+            // cancelled independently. In that case, the exception itself cancels the scope.
             recordPossibleCancel(position);
         }
     }
@@ -484,7 +484,7 @@ final class Call {
         return startedTasks;
     }
 
-    /** Returns the time by which the task is known to have been cancelled, or its start time if that is later. */
+    /** Returns the time by which the task is known to have been cancelled, or the task's start time if that is later. */
     long notifiedAt(int task) {
         return Math.max(tasks.get(task).startedAt, tasksNotifiedAt);
     }

@@ -43,8 +43,8 @@ class CancellationRaceTest {
     }
 
     /**
-     * A run records its cancellation cause before it notifies each task. A task that checks its context in between throws because of that
-     * cause, and the exception must not be reported as the task's own failure.
+     * A run records its cancellation cause before notifying each task. A task that checks its context between those two steps sees the
+     * cancellation and throws. That exception must not be reported as the task's own failure.
      */
     @Test
     void P6_a_task_that_throws_because_its_context_is_cancelled_does_not_count_as_failed() {
@@ -57,7 +57,7 @@ class CancellationRaceTest {
     }
 
     /**
-     * An attempt leaves its thread interrupted, and the run is then cancelled, but has not notified the task yet. The wait before the retry
+     * An attempt leaves its thread interrupted. The run is then cancelled, but has not notified the task yet. The wait before the retry
      * must not mistake the old interrupt for a new one, or the task would be reported as failed instead of cancelled.
      */
     @Test
@@ -75,8 +75,8 @@ class CancellationRaceTest {
     }
 
     /**
-     * A hedged task starts its first attempt even if its run is cancelled, because its element has already been taken from the source. That
-     * exemption must not extend to retries.
+     * A hedged task starts its first attempt even if its run is cancelled, because the task's element has already been taken from the
+     * source. That exemption must not extend to retries.
      */
     @Test
     void P3_a_hedged_task_is_not_retried_after_its_run_is_cancelled() {

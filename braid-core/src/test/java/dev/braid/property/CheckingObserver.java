@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Observes one call, if the tree specifies an observer for it, and checks each callback against the recorded events. */
+/** Observes one call, if the tree specifies an observer for that call, and checks each callback against the recorded events. */
 final class CheckingObserver implements Observer {
 
     private static final Duration GRACE = Duration.ofSeconds(5);

@@ -76,7 +76,7 @@ final class Completions {
 
     // Early termination
 
-    /** Returns whether {@code end} stops the run, because it is a failure that is not tolerated or the last required success. */
+    /** Returns whether {@code end} stops the run. A run stops at the last required success, or at a failure that is not tolerated. */
     boolean decidesRun(Completion end) {
         boolean tooMany = !isToleranceUnknown() && end.isFailure() && failures() > toleratedFailures();
         return end.task() < 0 || tooMany || (run.form().isQuorum() && succeeded == run.successesNeeded());
@@ -112,7 +112,10 @@ final class Completions {
         return Optional.empty();
     }
 
-    /** Returns whether the run's outcome may already be decided, even if the run has not noticed or the observer has not reported it. */
+    /**
+     * Returns whether the run's outcome may already be decided, even if the run has not noticed or the observer has not reported the
+     * deciding completion.
+     */
     boolean mayBeDecided() {
         return isQuorumImpossible() || mayExceedTolerance() || mayBeDecidedByUnreportedTasks();
     }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class FalseViolationTest {
 
     /**
-     * An exception that many calls share accumulates their later failures, up to the 16 suppressed exceptions that P2 allows.
-     * {@link CheckingObserver} must not report further failures as lost.
+     * When many calls throw the same exception instance, each call adds its later failures to that instance as suppressed exceptions. P2
+     * allows at most 16 suppressed exceptions. {@link CheckingObserver} must not report further failures as lost.
      */
     @Test
     void P2_a_failure_may_be_omitted_once_16_exceptions_are_suppressed() {
@@ -36,8 +36,8 @@ class FalseViolationTest {
     }
 
     /**
-     * The observer learns that a task has finished only after the collector has consumed its result. The check must not count the task as
-     * running in the meantime.
+     * The observer learns that a task has finished only after the collector has consumed the task's result. The check must not count the
+     * task as running in the meantime.
      */
     @Test
     void P8_a_task_whose_result_is_in_the_collector_does_not_count_toward_the_limit() {

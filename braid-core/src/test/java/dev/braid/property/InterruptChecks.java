@@ -58,7 +58,7 @@ final class InterruptChecks {
         return outermost.userInterrupts - userInterruptsBefore;
     }
 
-    /** Records that the test is about to interrupt the caller, which may cancel every call on that thread. */
+    /** Records that the test is about to interrupt the caller. The interrupt may cancel every call on the caller's thread. */
     void recordUserInterrupt() {
         outermost.userInterrupts++;
         outermost.callsOnThread.stream().filter(other -> !other.hasReturned()).forEach(Call::recordPossibleCancel);
@@ -103,7 +103,10 @@ final class InterruptChecks {
         }
     }
 
-    /** Checks an interrupt that a waiting attempt has received. Returns whether it came from Braid, and thus signals cancellation. */
+    /**
+     * Checks an interrupt that a waiting attempt has received. Returns whether the interrupt came from Braid, and thus signals
+     * cancellation.
+     */
     boolean checkInterrupt(Attempt attempt, boolean inShield) {
         boolean fromUser = attempt.wasInterruptedByUser() || (attempt.isBlock() && userInterrupts() > 0);
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
@@ -113,8 +116,8 @@ final class InterruptChecks {
     }
 
     /**
-     * Returns whether the attempt's next wait must be interrupted by its deadline. This is not required if the attempt may already be
-     * cancelled, because it may have consumed its interrupt.
+     * Returns whether the attempt's next blocking call must be interrupted no later than the attempt's deadline. That is not required of an
+     * attempt that may already be cancelled, because such an attempt may have consumed its interrupt.
      */
     boolean mustWakeInTime(Attempt attempt) {
         boolean cancelled = call.mayBeCancelled() || call.mayBeCancelledAlone(attempt);
@@ -124,7 +127,7 @@ final class InterruptChecks {
     /**
      * Checks that a wait ended no later than the attempt's deadline.
      *
-     * @param spent the CPU time, in nanoseconds, that threads used during the wait, which may have delayed the timer
+     * @param spent the CPU time, in nanoseconds, that threads used during the wait; that work may have delayed the timer
      */
     void checkWakeUp(Attempt attempt, long spent) {
         call.require(host.time() - spent - MAX_TIMER_PAUSE_NANOS <= attempt.due(),

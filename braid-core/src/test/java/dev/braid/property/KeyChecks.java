@@ -19,7 +19,7 @@ final class KeyChecks {
         this.bounds = bounds;
     }
 
-    /** Records that the key function is called for {@code task}. */
+    /** Records that the key function has been called for {@code task}. */
     void keyRequested(int task) {
         call.require(!busy, "one thread at a time calls the key function");
         call.require(!call.hasReturned(), "P1 the key function is not called after the return");
@@ -45,13 +45,13 @@ final class KeyChecks {
         return IntStream.range(0, call.size()).allMatch(task -> !call.hasStarted(task) || isNext(task));
     }
 
-    /** Returns whether the limit per key allows another task with the key of {@code task}. */
+    /** Returns whether the per-key limit allows another task with the same key as {@code task}. */
     boolean hasFreeSlot(int task) {
         return bounds.keys() == 0
                 || tasksWithKeyOf(task).filter(other -> call.hasStarted(other) && !call.hasEnded(other)).count() < bounds.perKey();
     }
 
-    /** Returns whether all earlier tasks with the key of {@code task} have started. */
+    /** Returns whether all earlier tasks with the same key as {@code task} have started. */
     boolean isNext(int task) {
         return bounds.keys() == 0 || tasksWithKeyOf(task).allMatch(other -> other >= task || call.hasStarted(other));
     }

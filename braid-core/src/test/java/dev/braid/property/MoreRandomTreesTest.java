@@ -4,7 +4,7 @@ import dev.braid.test.internal.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks more trees than {@link RandomTreesTest} has time for. Use that class to replay a seed that fails here. */
+/** Checks more trees than {@link RandomTreesTest} has time to check. Use that class to replay a seed that fails here. */
 @Tag("slow")
 class MoreRandomTreesTest {
 

@@ -96,7 +96,7 @@ final class Player {
         }
     }
 
-    /** Schedules an action to run on its own thread, so that it may block. */
+    /** Schedules an action to run on its own thread, so that the action may block. */
     private Timer scheduleInThread(Duration time, Runnable action) {
         return host.schedule(time.toNanos(), () -> host.execute(action));
     }

@@ -8,8 +8,8 @@ final class ProgressChecks {
     private ProgressChecks() {}
 
     /**
-     * Checks that a call is running as many tasks as its limits allow, and at least one if its caller is waiting. Called when all threads
-     * are blocked.
+     * Checks that a call is running as many tasks as its limits allow, and at least one task if its caller is waiting. Called when all
+     * threads are blocked.
      */
     static void checkIdle(Call call) {
         boolean isScope = call.run().form() == Tree.Form.SCOPE; // a scope's forks run even while its block is not waiting

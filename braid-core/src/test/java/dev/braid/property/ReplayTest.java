@@ -36,7 +36,7 @@ class ReplayTest {
     }
 
     @Test
-    void different_seeds_complete_the_same_tasks_in_different_orders() {
+    void different_seeds_make_the_same_tasks_complete_in_different_orders() {
         Set<List<Integer>> orders = LongStream.range(0, 1_000)
                 .mapToObj(seed -> Player.play(fourTasks(seed)).events().stream()
                         .filter(event -> event.what().startsWith("returns"))

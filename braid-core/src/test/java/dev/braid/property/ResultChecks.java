@@ -84,7 +84,7 @@ final class ResultChecks {
         }
     }
 
-    /** Returns whether {@code result} is a prefix of the successes or, if their order cannot be observed, a subset of them. */
+    /** Returns whether {@code result} is a prefix of the successes. If the completion order cannot be observed, any subset is accepted. */
     private static boolean startsWith(Call call, List<?> result, List<@Nullable Integer> successes) {
         if (call.isOrderObservable()) {
             return successes.size() >= result.size() && successes.subList(0, result.size()).equals(result);
@@ -189,7 +189,7 @@ final class ResultChecks {
             return;
         }
         if (thrown == null) {
-            // A reader may close the stream before it reaches the failure.
+            // A reader may close the stream before reaching the failure.
             boolean enough = closedEarly && call.run().resultsWanted() <= call.deliveredResults();
             call.require(call.isPartial() || enough, "P2 a failure is thrown", first);
         } else if (call.isBeforeCancel(first.get()) && !matches(first.get(), thrown)) {
@@ -207,20 +207,21 @@ final class ResultChecks {
     }
 
     /**
-     * Returns whether {@code failure} represents {@code thrown}. It may be the same exception, a wrapper around it, or the timeout that
-     * expired before it was thrown.
+     * Returns whether {@code failure} represents {@code thrown}. The failure may be {@code thrown} itself, a wrapper around {@code thrown},
+     * or the exception for a timeout that expired before the task threw.
      */
     static boolean matches(Throwable thrown, Throwable failure) {
         boolean wrapped = failure instanceof FanOutException wrapper && wrapper.getCause() == thrown;
-        // An exception that a task throws after its timeout is suppressed in the TaskTimeoutException, unless that would create a cycle.
+        // If a task throws after its timeout, the exception is added to the TaskTimeoutException as a suppressed exception, unless that
+        // would create a cycle.
         boolean timedOut = failure instanceof TaskTimeoutException
                 && (Arrays.asList(failure.getSuppressed()).contains(thrown) || refersTo(thrown, failure));
         return failure == thrown || wrapped || timedOut;
     }
 
     /**
-     * Returns whether {@code failure} is reachable from {@code thrown}, or is legitimately omitted. It may be omitted if {@code thrown}
-     * already has the maximum number of suppressed exceptions, or if adding it would create a cycle.
+     * Returns whether {@code failure} is reachable from {@code thrown}, or is legitimately omitted. The failure may be omitted if
+     * {@code thrown} already has the maximum number of suppressed exceptions, or if adding the failure would create a cycle.
      */
     static boolean isReported(Throwable thrown, Throwable failure) {
         Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
@@ -228,7 +229,7 @@ final class ResultChecks {
                 || Stream.of(thrown, bare).anyMatch(each -> each.getSuppressed().length >= MAX_SUPPRESSED || refersTo(failure, each));
     }
 
-    /** Returns whether {@code target} is {@code thrown}, or can be reached from it through causes and suppressed exceptions. */
+    /** Returns whether {@code target} is {@code thrown}, or can be reached from {@code thrown} through causes and suppressed exceptions. */
     static boolean refersTo(Throwable thrown, Throwable target) {
         return thrown == target
                 || (thrown.getCause() != null && refersTo(thrown.getCause(), target))
@@ -254,7 +255,7 @@ final class ResultChecks {
     static void checkInterrupts(Call call, @Nullable Throwable thrown) {
         boolean interruptThrown = thrown != null && isInterrupt(thrown);
         boolean interrupted = Thread.currentThread().isInterrupted();
-        // A shield defers the interrupt until the caller leaves it, so the interrupt is not lost.
+        // A shield defers the interrupt until the caller leaves the shield, so the interrupt is not lost.
         boolean reported = interruptThrown || interrupted || call.interruptChecks().isInShield();
         call.require(call.interruptChecks().userInterrupts() == 0 || reported, "P2 no interrupt of the caller is lost", thrown);
         call.require(!interrupted || call.interruptChecks().mayBeInterrupted(), "P5 no interrupt leaks out of a call");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Executes a {@link Run} with a source, a collector and a stream reader that report their events to its {@link Call}. */
+/** Executes a {@link Run} with a source, a collector and a stream reader that report their events to the run's {@link Call}. */
 final class RunDriver {
 
     private final VirtualTimeHost host;
@@ -57,7 +57,7 @@ final class RunDriver {
         };
     }
 
-    /** Reads the requested number of results, letting other threads run after each, and then closes the stream. */
+    /** Reads the requested number of results, letting other threads run after each read, and then closes the stream. */
     private List<@Nullable Integer> read(Stream<@Nullable Integer> results) {
         List<@Nullable Integer> read = new ArrayList<>();
         try (results) {

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the block of a scope. It forks, joins and cancels as the {@link Tree} specifies, and checks the result of each join. */
+/** Executes the block of a scope. The block forks, joins and cancels as the {@link Tree} specifies, and checks the result of each join. */
 final class ScopeBlock {
 
     private final VirtualTimeHost host;
@@ -251,7 +251,7 @@ final class ScopeBlock {
         }
     }
 
-    /** Returns whether {@code get} threw because the fork missed the deadline, as it does in a scope that allows partial results. */
+    /** Returns whether {@code get} threw because the fork missed the deadline. That happens in a scope that allows partial results. */
     private boolean isLate(Throwable cause, @Nullable Throwable thrown) {
         return call.isPartial() && cause instanceof DeadlineExceededException && thrown instanceof DeadlineExceededException;
     }

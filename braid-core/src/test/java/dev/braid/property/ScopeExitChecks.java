@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks how a scope exited. If its block threw, the scope must throw that exception. Otherwise, it must throw the first failure, unless a
- * join has already reported that failure.
+ * Checks how a scope exited. If its block threw, the scope must throw that exception. Otherwise, the scope must throw the first failure,
+ * unless a join has already reported that failure.
  */
 final class ScopeExitChecks {
 
@@ -58,7 +58,7 @@ final class ScopeExitChecks {
                 "P2 nothing hides the first failure", thrown, end));
     }
 
-    /** Returns the failure that cancelled the scope, if it is known for certain. */
+    /** Returns the failure that cancelled the scope, if that failure is known for certain. */
     private static Optional<Completion> firstFailure(Call call) {
         boolean unknown = call.completions().isToleranceUnknown() || !call.isOrderObservable();
         return unknown ? Optional.empty() : call.completions().decidingFailure().filter(call::isBeforeCancel);

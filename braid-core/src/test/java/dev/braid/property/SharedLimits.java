@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds the permits, rate limit and retry budget that all runs in a tree share, and checks that the runs never exceed them. */
+/** Holds the permits, rate limit and retry budget that all runs in a tree share, and checks that the runs never exceed those limits. */
 final class SharedLimits {
 
     /** The maximum decorrelated backoff, as a multiple of the initial backoff. */
@@ -76,7 +76,8 @@ final class SharedLimits {
         turns.add(new RateLimitedStart(now(), host.spent()));
         double interval = (double) RATE_PERIOD.toNanos() / RATE_PERMITS;
         for (int i = 0; i < turns.size(); i++) {
-            // Allow for CPU time: a busy thread delays attempts that already have their tokens, so they may start closer together.
+            // Allow for CPU time: a busy thread delays attempts that already have their tokens, so those attempts may start closer
+            // together.
             double window = (double) now() - turns.get(i).at() + turns.get(i).spent();
             int begun = turns.size() - i;
             boolean isWithinRate = (begun - burst) * interval <= window + 1;

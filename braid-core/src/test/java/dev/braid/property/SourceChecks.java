@@ -15,7 +15,7 @@ final class SourceChecks {
         this.call = call;
     }
 
-    /** Records that a thread enters the source. */
+    /** Records that a thread has entered the source. */
     void pullStarted() {
         call.require(!busy, "one thread at a time is in a source");
         call.require(!call.hasReturned(), "P1 nothing is pulled after the return");

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the steps of a tree's tasks and blocks, and checks their waits and interrupts. */
+/** Runs the steps of a tree's tasks and blocks, and checks how those steps wait and are interrupted. */
 final class StepRunner {
 
     private final VirtualTimeHost host;
@@ -191,8 +191,8 @@ final class StepRunner {
     }
 
     /**
-     * Waits until {@code done} is true or the attempt is cancelled. A task normally detects cancellation by being interrupted. Blocks, and
-     * tasks with interrupts disabled, check their context instead.
+     * Waits until {@code done} is true or the attempt is cancelled. A task normally detects cancellation by being interrupted. A scope's
+     * block checks its context instead, and so does a task with interrupts disabled.
      */
     private void await(Call call, Attempt attempt, BooleanSupplier done) throws InterruptedException {
         if (call.run().policy().interrupts() && !attempt.isBlock()) {

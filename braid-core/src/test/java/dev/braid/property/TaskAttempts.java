@@ -43,7 +43,7 @@ final class TaskAttempts {
     /** How many attempts the task's outcome reports. */
     private int reportedAttempts;
 
-    /** Records that {@code task} starts. */
+    /** Records that {@code task} has started. */
     TaskAttempts(Call call, SharedLimits shared, int task) {
         this.call = call;
         this.shared = shared;
@@ -86,8 +86,8 @@ final class TaskAttempts {
     }
 
     /**
-     * Returns whether the task may have finished even though the observer has not reported it. That is possible if no attempt is running
-     * and a retry is not guaranteed.
+     * Returns whether the task may have finished even though the observer has not reported the completion. That is possible if no attempt
+     * is running and a retry is not guaranteed.
      */
     boolean mayHaveFinished() {
         return !ended && attemptsInRound() > 0 && !isAnyRunning() && !isCertainlyRetried(attempts.getLast());
@@ -116,7 +116,7 @@ final class TaskAttempts {
 
     // Observer callbacks
 
-    /** Records the start of a hedge, and checks that it is allowed. */
+    /** Records the start of a hedge, and checks that the hedge is allowed. */
     void hedged(Duration after) {
         call.require(policy.isHedged(), "no hedge unless the policy has one", task);
         call.require(!ended, "no hedge after the end of the task", task);
@@ -130,7 +130,7 @@ final class TaskAttempts {
                 "no hedge after a success", task);
     }
 
-    /** Records that a retry will follow after {@code backOff}, and checks that it is allowed. */
+    /** Records that a retry will follow after {@code backOff}, and checks that the retry is allowed. */
     void retried(Outcome<?> attempt, Duration backOff) {
         RetryPolicy retry = policy.retry();
         call.require(round <= retry.times(), "no more retries than allowed", task, round);
@@ -224,7 +224,7 @@ final class TaskAttempts {
         return wrapped || ResultChecks.matches(thrown, failure);
     }
 
-    /** Checks, after the call, that the task was retried whenever its policy required it, unless the run may have been cancelled. */
+    /** Checks, after the call, that the task was retried whenever the policy required a retry, unless the run may have been cancelled. */
     void check() {
         call.require(!notRetried || call.mayBeCancelled(), "a task is retried as often as its policy says", task, round);
     }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class TaskTimeoutRaceTest {
 
     /**
-     * A task with a timeout must publish its result as soon as its function returns, even if the run is already cancelled. If it handled
-     * its own cancellation first, a task that returned later could overtake it.
+     * A task with a timeout must publish its result as soon as its function returns, even if the run is already cancelled. If the task
+     * handled its own cancellation before publishing, a later result could arrive first.
      */
     @Test
     void P7_results_of_tasks_with_a_timeout_arrive_in_completion_order() {
@@ -53,8 +53,8 @@ class TaskTimeoutRaceTest {
     }
 
     /**
-     * When an attempt throws after its timeout, its failure must be recorded before it interrupts its own thread. Otherwise, another thread
-     * could read from the source in between.
+     * When an attempt throws after its timeout, the failure must be recorded before the attempt interrupts its own thread. Otherwise,
+     * another thread could read from the source in between.
      */
     @Test
     void P3_nothing_is_taken_from_the_source_after_an_overdue_attempt_has_thrown() {

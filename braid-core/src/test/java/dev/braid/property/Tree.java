@@ -33,7 +33,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
     /**
      * One call to a method such as {@code map}. For a scope, {@code tasks} contains only the block, which forks the actual tasks.
      *
-     * @param resultsWanted the size of the quorum, or how many results of a stream are read before it is closed
+     * @param resultsWanted the size of the quorum, or how many results are read from a stream before the stream is closed
      * @param barrier whether each task first waits until all tasks have started
      */
     record Run(Form form, int resultsWanted, Policy policy, Source source, boolean barrier, List<Body> tasks) {
@@ -74,7 +74,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return this == QUORUM || this == STREAM;
         }
 
-        /** Returns whether the first task failure cancels the run, unless the policy tolerates it. */
+        /** Returns whether the first task failure cancels the run, unless the policy tolerates that failure. */
         boolean isFailFast() {
             return this == MAP || this == FOR_EACH || this == COLLECT || this == STREAM || this == SCOPE || this == CALL;
         }
@@ -93,7 +93,7 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
      * The options of a run. A value of 0 leaves an option unset, so a {@code limit} of 0 means unlimited.
      *
      * @param contextTimeoutMillis the timeout of the context in which the run is called
-     * @param batchSize how many tasks a worker claims at once, if the run allows it
+     * @param batchSize how many tasks a worker claims at once, if the run allows batching
      */
     record Policy(
             int limit,
@@ -222,7 +222,10 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
         THROWS
     }
 
-    /** The source of a run's tasks. It sleeps, throws or blocks once, before the task at index {@code at}, or yields before every task. */
+    /**
+     * The source of a run's tasks. Depending on {@code behavior}, the source may sleep, throw or block once, before the task at index
+     * {@code at}. Alternatively, it may yield before every task.
+     */
     record Source(Kind kind, Behavior behavior, int at) {
         enum Kind {
             COLLECTION,

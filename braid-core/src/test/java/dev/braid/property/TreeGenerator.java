@@ -99,7 +99,8 @@ final class TreeGenerator {
             return new Run(form, resultsWanted, policy, new Source(Kind.COLLECTION, Behavior.PLAIN, 0), false, tasks.subList(0, 1));
         }
         int n = tasks.size();
-        // Braid rejects a quorum of 0 or one that exceeds the number of tasks, and argument validation is not tested here.
+        // Braid rejects a quorum that is 0 or exceeds the number of tasks. Avoid such quorums, because argument validation is not tested
+        // here.
         int possibleResultsWanted = switch (form) {
             case QUORUM -> Math.clamp(resultsWanted, 1, Math.max(1, n));
             default -> resultsWanted;

@@ -4,23 +4,23 @@
  *
  * <ol>
  * <li><em>Generator.</em> {@link dev.braid.property.TreeGenerator} generates a {@link dev.braid.property.Tree} from a seed. A tree is plain
- *     data: a run with its policy and source, the steps of its tasks, which may start nested runs, and external cancellations and
- *     interrupts.</li>
+ *     data. It describes a run's policy and source, the steps of each task, and any external cancellations and interrupts. A step may start
+ *     a nested run.</li>
  * <li><em>Run.</em> {@link dev.braid.property.Player} executes the tree in virtual time, where the tree's schedule determines the
  *     thread interleaving. {@code PolicyFactory} and {@code RunDriver} make the actual calls to Braid, while {@code StepRunner} and {@code
  *     ScopeBlock} run the steps of tasks and blocks.</li>
- * <li><em>Checks.</em> Each run has a {@link dev.braid.property.Call}, which records its events and checks each event when it
+ * <li><em>Checks.</em> Each run has a {@link dev.braid.property.Call}, which records the run's events and checks each event when it
  *     happens. Each class whose name ends in {@code Checks} verifies one group of guarantees, and {@code CheckingObserver} compares
  *     observer callbacks with the recorded events. {@link dev.braid.property.Trace} collects all events and violations.</li>
  * </ol>
  *
- * <p>{@code RandomTreesTest} does this for many seeds. Regression tests such as {@code CancellationRaceTest} use fixed trees. Violations
- * do not stop a tree, so a failure shows all of them.
+ * <p>{@code RandomTreesTest} repeats these steps for many seeds. Regression tests such as {@code CancellationRaceTest} use fixed trees.
+ * Violations do not stop a tree, so a failure shows all violations.
  *
  * <p>One run in five is a scope, whose block and tasks fork, join, cancel, sleep, start other runs and throw. One run in three has options
  * that affect attempts. All runs in a tree share one {@code Permits}, one {@code Rate} and one {@code RetryBudget}.
  *
- * <p>These invariants are checked. P11 is not covered, and P12 cannot be, because there is only one carrier.
+ * <p>The following invariants are checked. P11 is not covered. P12 cannot be checked, because there is only one carrier.
  *
  * <ul>
  * <li>P1: Nothing starts, runs or pulls after the call returns. No fork outlives a join, and no thread, timer or permit leaks.
@@ -32,9 +32,9 @@
  * <li>P5: Interrupts reach only cancelled tasks, never the next task or the caller. An interrupt deferred by a shield arrives when the
  *     shield exits. A stuck task is reported once.
  * <li>P6: Every outcome and fork matches what its task did, including the number of attempts.
- * <li>P7: Results arrive in input or completion order, and at most one window of them is buffered.
- * <li>P8: Concurrency reaches the limit but never exceeds it, and nothing is pulled beyond it. Permits, the rate limit and the retry budget
- *     hold across all runs.
+ * <li>P7: Results arrive in input or completion order, and at most one window of results is buffered.
+ * <li>P8: Concurrency reaches the limit but never exceeds it, and nothing is pulled beyond the limit. Permits, the rate limit and the retry
+ *     budget hold across all runs.
  * <li>P9: Tasks see the earliest enclosing deadline, and waits time out at that deadline and no earlier.
  * <li>P10: Every task that can run does run.
  * </ul>

@@ -135,7 +135,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void adding_an_observer_does_not_cause_the_predicate_to_consume_the_final_response_body() throws Exception {
+    void adding_an_observer_does_not_make_the_predicate_consume_the_final_response_body() throws Exception {
         Retry retry = Retry.times(2).onResult(result -> result instanceof ByteArrayInputStream body && body.readAllBytes().length > 0);
 
         var last = FanOut.limit(1).withRetry(retry).withObserver(observer).call(() -> new ByteArrayInputStream(new byte[5]));
@@ -200,7 +200,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void a_last_attempt_that_throws_fails_with_its_own_exception() {
+    void if_the_last_attempt_throws_the_task_fails_with_that_exception() {
         var refused = new IOException("connection refused");
 
         assertThatThrownBy(() -> FanOut.limit(1).withRetry(WHILE_BUSY.failWhenExhausted()).call(() -> {
@@ -240,7 +240,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void P3_permits_released_by_the_failed_task_do_not_start_another_task() {
+    void P3_no_other_task_starts_when_the_failed_task_releases_its_permits() {
         Simulation.inManySchedules(_ -> {
             var started = new AtomicInteger();
             FanOut policy = FanOut.limit(4).withPermits(Permits.of(1)).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
@@ -253,7 +253,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void the_discard_handler_can_use_the_permits_of_the_attempt() {
+    void the_discard_handler_can_acquire_the_permits_that_the_attempt_held() {
         Simulation.withSchedule(0, _ -> {
             Permits connection = Permits.of(1);
             FanOut policy = FanOut.limit(1)
@@ -283,7 +283,7 @@ class ExhaustedRetriesTest {
     }
 
     @Test
-    void the_message_shows_only_results_that_cannot_hold_a_secret() {
+    void the_message_includes_the_result_only_if_the_result_cannot_contain_a_secret() {
         FanOut policy = FanOut.limit(1).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
 
         assertThatThrownBy(() -> policy.call(() -> 503)).hasMessage("retries exhausted after 1 attempt: returned 503");

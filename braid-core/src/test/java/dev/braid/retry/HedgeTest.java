@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests hedging, which starts a second attempt for a slow task, using a manual clock. */
+/** Uses a manual clock to test hedging, which starts a second attempt for a slow task. */
 class HedgeTest {
 
     private static final FanOut HEDGED = FanOut.limit(1).withName("crawl").withHedge(ofSeconds(1));
@@ -68,7 +68,7 @@ class HedgeTest {
         };
     }
 
-    /** Advances the clock to trigger the hedge, and waits for it to start. Called from the first attempt. */
+    /** Advances the clock to trigger the hedge, and waits for the second attempt to start. Called from the first attempt. */
     private void startSecondAttempt() throws InterruptedException {
         host.advance(ofSeconds(1));
         second.await();
@@ -330,8 +330,8 @@ class HedgeTest {
     }
 
     /**
-     * If the delay started earlier, it could expire on a busy machine before the first attempt had a thread, and the hedge would never
-     * start.
+     * If the hedge delay started before the first attempt had a thread, the delay could expire too early on a busy machine. The hedge would
+     * then never start.
      */
     @Test
     void the_hedge_delay_starts_only_when_the_first_attempt_is_running() throws Exception {

@@ -76,7 +76,7 @@ class RetryAfterHeaderTest {
 
     @Test
     @SuppressWarnings("NullAway") // passes null on purpose
-    void null_is_rejected_with_the_parameter_name() {
+    void null_is_rejected_and_the_message_names_the_parameter() {
         assertThatThrownBy(() -> RetryAfterHeader.parse(null)).isInstanceOf(NullPointerException.class).hasMessage("value");
     }
 }

@@ -29,7 +29,7 @@ class RetryJitterTest {
     }
 
     @Test
-    void a_delay_that_the_service_asks_for_is_not_capped() {
+    void a_delay_requested_by_the_service_is_not_capped() {
         assertThat(delays(CAPPED.delayFrom(Object.class, _ -> Optional.of(ofSeconds(2)))))
                 .hasSize(300)
                 .allSatisfy(delay -> assertThat(delay).isBetween(ofSeconds(2), ofSeconds(3)));

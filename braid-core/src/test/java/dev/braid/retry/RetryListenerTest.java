@@ -36,7 +36,7 @@ class RetryListenerTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @Test
-    void the_listener_gets_each_retried_attempt_with_its_outcome_and_delay_before_the_backoff() {
+    void before_each_backoff_the_listener_receives_the_attempt_number_outcome_and_delay() {
         var refused = new IOException("refused");
         var attempts = new AtomicInteger();
 
@@ -109,7 +109,7 @@ class RetryListenerTest {
     }
 
     @Test
-    void a_listener_that_throws_is_logged_and_stops_neither_the_retry_nor_later_listeners() throws Exception {
+    void a_listener_failure_is_logged_and_stops_neither_the_retry_nor_later_listeners() throws Exception {
         var attempts = new AtomicInteger();
         Retry retry = ONCE.onRetry((_, _, _) -> {
                     throw new AssertionError("no logger");

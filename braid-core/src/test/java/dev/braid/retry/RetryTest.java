@@ -84,7 +84,7 @@ class RetryTest {
     }
 
     @Test
-    void P2_every_attempt_may_throw_the_same_exception() {
+    void P2_an_exception_shared_by_all_attempts_is_rethrown_with_at_most_16_suppressed_exceptions() {
         var constant = new IOException("no");
 
         for (int call = 0; call < 20; call++) {
@@ -125,7 +125,7 @@ class RetryTest {
     }
 
     @Test
-    void jitter_varies_within_its_fraction() throws Exception {
+    void jitter_varies_the_delay_by_up_to_the_given_fraction() throws Exception {
         host.call(() -> with(Retry.times(200).backoff(ofMillis(100)).jitter(0.2)).map(List.of(1), failing(200)));
 
         assertThat(host.waits()).hasSize(200).allSatisfy(wait -> assertThat(wait).isBetween(ofMillis(80), ofMillis(120)));
@@ -160,7 +160,7 @@ class RetryTest {
     }
 
     @Test
-    void delays_of_any_length_do_not_overflow() throws Exception {
+    void huge_delays_do_not_overflow() throws Exception {
         Duration huge = ofSeconds(Long.MAX_VALUE);
         for (Retry retry : List.of(
                 Retry.times(3).backoff(huge, 1e300).jitter(1),
@@ -229,7 +229,7 @@ class RetryTest {
     }
 
     @Test
-    void a_nonpositive_requested_delay_retries_immediately_and_a_huge_delay_is_accepted() throws Exception {
+    void a_nonpositive_requested_delay_causes_an_immediate_retry_and_a_huge_delay_is_accepted() throws Exception {
         Retry retry = Retry.times(9).backoff(ofSeconds(1)).jitter(1).delayFrom(BusyException.class, BusyException::delay);
 
         assertThat(pausesBetween(
@@ -550,7 +550,7 @@ class RetryTest {
     }
 
     @Test
-    void P5_an_interrupt_flag_left_by_an_attempt_does_not_reach_the_next_one() throws Exception {
+    void P5_an_interrupt_flag_left_by_an_attempt_does_not_reach_the_next_attempt() throws Exception {
         List<Integer> results = host.call(() -> with(Retry.times(3).backoff(ofMillis(1))).map(List.of(1), task -> {
             assertThat(Thread.currentThread().isInterrupted()).isFalse();
             Thread.currentThread().interrupt();
@@ -637,7 +637,7 @@ class RetryTest {
     }
 
     @Test
-    void invalid_numbers_and_delays_are_rejected_with_their_value() {
+    void invalid_numbers_and_delays_are_rejected_and_the_message_includes_the_value() {
         Retry retry = Retry.times(1);
         for (int times : new int[] {-1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> Retry.times(times)).hasMessageStartingWith("Retry.times(" + times + "): ");
@@ -672,7 +672,7 @@ class RetryTest {
     }
 
     @Test
-    void P2_earlier_failures_are_suppressed_in_an_exception_from_the_result_predicate() {
+    void P2_an_exception_from_the_result_predicate_carries_earlier_failures_as_suppressed_exceptions() {
         var first = new IOException("first");
         var attempts = new AtomicInteger();
         Retry retry = Retry.times(3).onResult(result -> {

@@ -98,7 +98,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void a_failure_does_not_interrupt_the_block_if_join_has_already_thrown_it() {
+    void a_failure_already_thrown_by_join_does_not_interrupt_the_block() {
         Simulation.inManySchedules(simulation -> CALLS.scopeRun((Scope<IOException> scope) -> {
             scope.forkRun(() -> {
                 Simulation.sleep(1);
@@ -129,7 +129,7 @@ class InterruptingBlockTest {
     }
 
     @Test
-    void a_failure_still_interrupts_the_block_if_joinOutcomes_did_not_return_it() {
+    void a_failure_that_joinOutcomes_did_not_return_still_interrupts_the_block() {
         Simulation.inManySchedules(simulation -> {
             var failure = new IOException("disk on fire");
 
@@ -183,9 +183,12 @@ class InterruptingBlockTest {
         });
     }
 
-    /** The enclosing scope or task and the block's own scope are both cancelled, but they must not both interrupt the block. */
+    /**
+     * The block's own scope is cancelled together with the enclosing scope or task. Only one of the two cancellations may interrupt the
+     * block.
+     */
     @Test
-    void P5_an_enclosing_cancellation_interrupts_a_block_only_once_so_that_it_can_clean_up() {
+    void P5_an_enclosing_cancellation_interrupts_a_block_only_once_so_that_the_block_can_clean_up() {
         Simulation.inManySchedules(simulation -> {
             List<Boolean> cleanUps = new ArrayList<>();
             ScopeConsumer<Exception> waitingBlock = scope -> {
@@ -219,7 +222,7 @@ class InterruptingBlockTest {
     // Interrupts of the calling thread that Braid did not cause
 
     @Test
-    void P2_an_interrupt_of_the_caller_is_thrown_with_the_failure_suppressed() {
+    void P2_an_interrupted_caller_gets_an_InterruptedException_with_the_failure_suppressed() {
         var failure = new IOException("disk on fire");
         Thread caller = Thread.currentThread();
 
@@ -259,7 +262,7 @@ class InterruptingBlockTest {
         assertThat(thrown).isInstanceOf(InterruptedException.class);
     }
 
-    /** The failure races with the block as it joins, waits or returns. */
+    /** The failure races with a block that is joining, waiting or returning. */
     @Test
     void P5_no_interrupt_is_left_pending_after_the_call() throws InterruptedException {
         var failure = new IOException("disk on fire");

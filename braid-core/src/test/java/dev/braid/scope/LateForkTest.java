@@ -38,7 +38,10 @@ class LateForkTest {
         return () -> () -> {};
     });
 
-    /** Starts a thread and returns it once it is paused inside {@code fork}. Counting down {@link #mayFork} resumes it. */
+    /**
+     * Starts a thread, waits until it is paused inside {@code fork}, and returns the thread. Counting down {@link #mayFork} resumes the
+     * thread.
+     */
     private Thread startFork(Scope<RuntimeException> scope, TaskCallable<Integer, RuntimeException> call) throws InterruptedException {
         Context context = Context.current();
         Thread user = Thread.ofVirtual().start(() -> {
@@ -141,7 +144,7 @@ class LateForkTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_ended_event_waits_for_a_taskForked_callback_that_is_in_progress(boolean cancelled) throws InterruptedException {
+    void the_ended_event_is_delayed_until_a_running_taskForked_callback_returns(boolean cancelled) throws InterruptedException {
         mayFork.countDown();
         var telling = new CountDownLatch(1);
         var received = new CountDownLatch(1);

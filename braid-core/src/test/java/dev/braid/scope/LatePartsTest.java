@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests late parts, which are started by other parts. They are treated like parts started by the block, even if the block has already
+ * Tests late parts, which are started by other parts. Late parts are treated like parts started by the block, even if the block has already
  * returned.
  */
 class LatePartsTest {
@@ -78,7 +78,7 @@ class LatePartsTest {
     }
 
     @Test
-    void Parts_missing_includes_parts_that_are_started_while_it_is_waiting() {
+    void Parts_missing_includes_parts_that_are_started_while_the_method_is_waiting() {
         inManySchedules(_ -> {
             List<String> missing = POLICY.parts(parts -> {
                 order(parts, Kind.OPTIONAL, Kind.OPTIONAL, 60);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** While one part waits for another, it lends its permits to the part that it is waiting for. */
+/** A part that waits for another part lends its permits to that other part. */
 class PartsLendingTest {
 
     private static final FanOut PAGES = FanOut.unlimited().withRetry(Retry.times(2).backoff(ofSeconds(1)).on(IOException.class));

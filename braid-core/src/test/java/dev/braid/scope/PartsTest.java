@@ -141,7 +141,7 @@ class PartsTest {
     }
 
     @Test
-    void P10_a_part_may_wait_for_another_one() throws Exception {
+    void P10_a_part_may_wait_for_another_part() throws Exception {
         String result = PAGE.parts(page -> {
             var product = page.required("product", PartsTest::product);
             var similar = page.optional("similar", () -> "like " + product.get());

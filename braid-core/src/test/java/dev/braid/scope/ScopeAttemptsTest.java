@@ -118,7 +118,7 @@ class ScopeAttemptsTest {
     }
 
     @Test
-    void both_attempts_of_a_hedged_fork_can_fork() {
+    void both_attempts_of_a_hedged_fork_can_fork_more_tasks() {
         Simulation.inManySchedules(simulation -> {
             ANY.withHedge(ofSeconds(3)).scopeRun((Scope<RuntimeException> scope) -> scope.forkRun(() -> {
                 scope.forkRun(() -> simulation.note("forked"));
@@ -132,7 +132,7 @@ class ScopeAttemptsTest {
     // Task timeouts
 
     @Test
-    void P6_each_fork_has_its_own_task_timeout_and_fails_when_it_expires() {
+    void P6_each_fork_has_its_own_task_timeout_and_fails_when_that_timeout_expires() {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = ANY.withTaskTimeout(ofSeconds(5)).toleratingAll();
 
@@ -197,7 +197,7 @@ class ScopeAttemptsTest {
     // Propagated values
 
     @Test
-    void P11_each_attempt_of_a_fork_sees_the_values_that_were_bound_where_it_was_forked() {
+    void P11_each_attempt_of_a_fork_sees_the_values_that_were_bound_when_fork_was_called() {
         Simulation.inManySchedules(simulation -> {
             FanOut policy = ANY.withScopedValues(USER)
                     .withPropagator(Propagator.of(LOCAL))

@@ -111,7 +111,7 @@ class ScopeBlockWaitTest {
         }
     }
 
-    /** The fork's failure is thrown for every kind of wait, even if the cancellation closes the channel that the block is waiting on. */
+    /** The fork's failure is thrown for every kind of wait, even if the cancellation closes the channel on which the block is waiting. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("waits")
     void P2_a_waiting_block_throws_the_first_failure_of_its_forks(String name, Wait wait) {
@@ -234,7 +234,7 @@ class ScopeBlockWaitTest {
     }
 
     @Test
-    void a_block_can_wait_for_something_else_after_a_join_has_thrown_the_failure() throws Exception {
+    void a_block_can_still_wait_on_a_channel_after_join_has_thrown_the_failure() throws Exception {
         Thread block = Thread.currentThread();
 
         String result = CRAWL.scope((Scope<IOException> scope) -> {

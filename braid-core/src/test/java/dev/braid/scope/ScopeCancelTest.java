@@ -64,7 +64,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void an_enclosing_cancellation_is_thrown_and_the_exception_from_the_block_is_added_as_suppressed() throws InterruptedException {
+    void a_scope_cancelled_by_its_parent_throws_CancelledException_with_the_block_exception_suppressed() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var thrownByBlock = new AtomicReference<Throwable>();
 

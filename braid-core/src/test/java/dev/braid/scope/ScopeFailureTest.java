@@ -125,7 +125,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P1_a_block_that_throws_cancels_and_joins_its_forks() {
+    void P1_the_scope_cancels_and_joins_its_forks_if_the_block_throws() {
         var started = new CountDownLatch(1);
         var fork = new AtomicReference<Fork<?>>();
         var failure = new IOException("changed my mind");
@@ -223,7 +223,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P2_interrupting_the_owner_cancels_the_scope_and_throws_with_any_failure_suppressed() {
+    void P2_if_the_owner_is_interrupted_the_scope_is_cancelled_and_throws_with_any_failure_suppressed() {
         var owner = Thread.currentThread();
         var failure = new IOException("while stopping");
 
@@ -277,7 +277,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void P9_the_deadline_cancels_the_forks_and_is_thrown_even_without_a_join() throws InterruptedException {
+    void P9_at_the_deadline_the_scope_cancels_its_forks_and_throws_even_without_a_join() throws InterruptedException {
         FanOut hour = ANY.withTimeout(Duration.ofHours(1));
 
         host.<Object, RuntimeException>call(() -> {
@@ -330,7 +330,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void joinOutcomes_returns_each_failure_and_the_scope_does_not_throw_it_again() throws IOException, InterruptedException {
+    void the_scope_does_not_throw_a_failure_that_joinOutcomes_has_returned() throws IOException, InterruptedException {
         List<Outcome<Integer>> outcomes = ANY.scope((Scope<IOException> scope) -> {
             var first = new CountDownLatch(1);
             Fork<Integer> good = scope.fork(() -> {
@@ -350,7 +350,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void joinOutcomes_includes_forks_that_are_added_to_the_collection_while_it_waits() throws InterruptedException {
+    void joinOutcomes_includes_forks_that_are_added_to_the_collection_during_the_join() throws InterruptedException {
         List<Fork<Integer>> forks = new ArrayList<>(); // not synchronized, because the block is parked while the task adds to the list
         Thread block = Thread.currentThread();
         var added = new CountDownLatch(1);
@@ -383,7 +383,7 @@ class ScopeFailureTest {
     }
 
     @Test
-    void the_failure_of_a_nested_scope_fails_the_outer_task_unless_it_is_caught() throws InterruptedException {
+    void the_failure_of_a_nested_scope_fails_the_outer_task_unless_that_task_catches_the_exception() throws InterruptedException {
         var failure = new IOException("deep inside");
         ScopeConsumer<IOException> failing = inner -> {
             inner.forkRun(() -> {

@@ -101,7 +101,7 @@ class ScopeMisuseTest {
     }
 
     @Test
-    void any_thread_can_cancel() throws InterruptedException {
+    void any_thread_can_cancel_a_scope() throws InterruptedException {
         var canceller = new AtomicReference<Thread>();
 
         String result = CRAWL.scope(scope -> {
@@ -126,7 +126,7 @@ class ScopeMisuseTest {
     }
 
     @Test
-    void a_null_argument_is_rejected_with_its_parameter_name() throws InterruptedException {
+    void a_null_argument_is_rejected_and_the_message_names_the_parameter() throws InterruptedException {
         assertThatThrownBy(() -> CRAWL.scope(null)).isInstanceOf(NullPointerException.class).hasMessage("block");
         assertThatThrownBy(() -> CRAWL.scopeRun(null)).isInstanceOf(NullPointerException.class).hasMessage("block");
         CRAWL.scopeRun(scope -> {

@@ -85,7 +85,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void a_fork_without_an_argument_fails_with_an_explanation_under_a_per_key_limit() {
+    void under_a_per_key_limit_a_fork_without_an_argument_fails_with_a_clear_message() {
         assertThatThrownBy(() -> ANY.withLimitPer(String::length, 1).scopeRun(scope -> {
                     scope.fork(() -> 1);
                     scope.join();
@@ -180,7 +180,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void a_fork_is_retried_and_counts_its_attempts() throws IOException, InterruptedException {
+    void a_fork_is_retried_and_its_outcome_reports_the_number_of_attempts() throws IOException, InterruptedException {
         var tries = new AtomicInteger();
 
         ANY.withRetry(Retry.times(2)).scopeRun((Scope<IOException> scope) -> {
@@ -203,7 +203,7 @@ class ScopePoliciesTest {
     }
 
     @Test
-    void P9_the_deadline_keeps_the_results_of_finished_forks_and_cancels_the_rest() throws InterruptedException {
+    void P9_at_the_deadline_finished_forks_keep_their_results_and_the_other_forks_are_cancelled() throws InterruptedException {
         FanOut hour = ANY.withTimeout(Duration.ofHours(1)).withPartialOnDeadline();
 
         List<Outcome<Integer>> outcomes = host.call(() -> hour.scope(scope -> {

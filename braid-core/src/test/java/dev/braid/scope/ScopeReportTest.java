@@ -89,7 +89,7 @@ class ScopeReportTest {
 
     /** Repeated joins must not attach duplicate call sites to the failure. */
     @Test
-    void P2_a_failure_records_only_one_call_site_even_if_join_throws_it_repeatedly() throws Exception {
+    void P2_a_failure_that_join_throws_repeatedly_records_only_one_call_site() throws Exception {
         FanOut.unlimited().scopeRun((Scope<IOException> scope) -> {
             var failure = new IOException("disk on fire");
             scope.forkRun(() -> {

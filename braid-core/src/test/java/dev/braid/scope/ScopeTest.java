@@ -43,7 +43,7 @@ class ScopeTest {
     }
 
     @Test
-    void tasks_can_fork_and_the_join_waits_for_these_forks_too() throws InterruptedException {
+    void join_also_waits_for_tasks_that_were_forked_by_other_tasks() throws InterruptedException {
         Set<Integer> visited = ConcurrentHashMap.newKeySet();
 
         FanOut.limit(3).scopeRun(scope -> {
@@ -63,7 +63,7 @@ class ScopeTest {
     }
 
     @Test
-    void P1_scope_exit_waits_for_all_forks_including_those_added_while_it_waits() throws InterruptedException {
+    void P1_an_exiting_scope_waits_for_all_forks_including_forks_added_during_the_wait() throws InterruptedException {
         var blockLeft = new CountDownLatch(1);
         var done = new AtomicInteger();
 
@@ -108,7 +108,7 @@ class ScopeTest {
     }
 
     @Test
-    void P10_ten_thousand_unlimited_forks_can_wait_for_one_another() throws Exception {
+    void P10_without_a_limit_ten_thousand_forks_can_wait_for_one_another() throws Exception {
         var all = new CyclicBarrier(10_000);
         var passed = new AtomicInteger();
 
@@ -201,7 +201,7 @@ class ScopeTest {
     }
 
     @Test
-    void code_nested_in_a_scope_can_fork_into_it() throws InterruptedException {
+    void code_nested_in_a_scope_can_fork_tasks_into_that_scope() throws InterruptedException {
         var ran = new AtomicInteger();
 
         Context elsewhere = Context.current().withTimeout(Duration.ofHours(1));

@@ -67,7 +67,7 @@ class BoundSpecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 64})
-    void P8_tasks_that_wait_for_the_next_task_finish_at_any_limit_of_at_least_2(int limit)
+    void P8_tasks_that_wait_for_their_successor_do_not_deadlock_if_the_limit_is_at_least_2(int limit)
             throws InterruptedException {
         // Tasks that are claimed in a batch but not yet started must not count toward the limit. Otherwise, each running task would wait
         // for a neighbor that no thread is allowed to start.

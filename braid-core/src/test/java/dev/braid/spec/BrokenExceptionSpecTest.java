@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An exception is reported normally even if its own methods, such as {@code getMessage}, throw. The call throws it either directly or as a
- * cause (P2).
+ * An exception is reported normally even if its own methods, such as {@code getMessage}, throw. The call throws that exception either
+ * directly or as a cause (P2).
  */
 class BrokenExceptionSpecTest {
 

@@ -81,7 +81,7 @@ class CancelSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#ofLimit4")
-    void P5_cleanup_is_not_interrupted_inside_a_shield_or_right_after_it(Combination combination)
+    void P5_cleanup_is_not_interrupted_inside_a_shield_or_right_after_the_shield_exits(Combination combination)
             throws Exception {
         var started = new CountDownLatch(4);
         var inShield = new AtomicInteger();

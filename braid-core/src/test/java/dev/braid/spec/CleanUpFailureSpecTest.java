@@ -46,7 +46,7 @@ class CleanUpFailureSpecTest {
 
     private final AssertionError rollback = new AssertionError("rollback failed");
 
-    /** Blocks until cancelled, and then throws {@code cleanUp} from a {@code finally} block, which masks the interrupt. */
+    /** Blocks until cancelled, and then throws {@code cleanUp} from a {@code finally} block. That exception masks the interrupt. */
     private static void waitAndFail(CountDownLatch waiting, Throwable cleanUp) throws Exception {
         waiting.countDown();
         try {
@@ -72,7 +72,7 @@ class CleanUpFailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void P2_a_cleanup_failure_is_suppressed_in_the_first_failure(Combination combination, Throwable cleanUp) {
+    void P2_a_cleanup_failure_is_added_to_the_first_failure_as_a_suppressed_exception(Combination combination, Throwable cleanUp) {
         var waiting = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> combination.run(2, task -> {
@@ -117,7 +117,7 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_errors_are_suppressed_in_preference_to_exceptions_and_any_excess_errors_are_logged() {
+    void P2_errors_take_priority_over_exceptions_in_the_suppressed_list_and_excess_errors_are_logged() {
         Throwable[] cleanUps = IntStream.range(0, 40)
                 .mapToObj(i -> i % 2 == 0 ? new IOException("copy " + i) : new AssertionError("rollback " + i))
                 .toArray(Throwable[]::new);
@@ -131,7 +131,7 @@ class CleanUpFailureSpecTest {
     }
 
     @Test
-    void P2_a_cleanup_error_in_a_nested_run_reaches_the_caller_inside_the_exception_of_that_run() {
+    void P2_a_cleanup_error_in_a_nested_run_is_attached_to_the_exception_of_that_run_and_reaches_the_caller() {
         var waiting = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().forEach(List.of(1, 2), task -> {

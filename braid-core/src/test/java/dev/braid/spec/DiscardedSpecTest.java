@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * However a call terminates, each result goes either to the caller or to the discard action, exactly once. The test uses small, randomized
- * runs on real threads.
+ * No matter how a call terminates, each result goes either to the caller or to the discard action, exactly once. The test uses small,
+ * randomized runs on real threads.
  */
 class DiscardedSpecTest {
 
@@ -68,7 +68,7 @@ class DiscardedSpecTest {
         }
     }
 
-    /** Runs a form or a pipeline, and passes every result that the caller gets to {@code receiver}. */
+    /** Runs a form or a pipeline. Every result that reaches the caller is passed to {@code receiver}. */
     @FunctionalInterface
     private interface Call {
 

@@ -122,7 +122,7 @@ class EarlyTerminationSpecTest {
         assertThat(combination.unwrapped(thrown)).isInstanceOf(InterruptedException.class);
         assertThat(running).hasValue(0);
         assertThat(kept).as("interrupt flag").isEqualTo(combination.form() == Form.STREAM);
-        if (combination.form() != Form.STREAM) { // a stream's first read starts the run before it notices the interrupt
+        if (combination.form() != Form.STREAM) { // a stream's first read starts the run before noticing the interrupt
             assertThat(started).hasValue(0);
         }
     }

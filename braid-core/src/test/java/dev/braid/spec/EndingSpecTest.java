@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * However a call terminates, it waits for all its tasks, never exceeds its concurrency limit, and starts no task once it is cancelled (P1,
- * P3, P4, P8).
+ * No matter how a call terminates, it waits for all its tasks, never exceeds its concurrency limit, and starts no task after cancellation
+ * (P1, P3, P4, P8).
  */
 class EndingSpecTest {
 
@@ -140,7 +140,7 @@ class EndingSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFastLimited")
-    void P3_no_more_tasks_than_the_limit_start_if_the_first_task_fails(Combination combination) {
+    void P3_if_the_first_task_fails_the_number_of_started_tasks_does_not_exceed_the_limit(Combination combination) {
         var started = new AtomicInteger();
 
         Throwable thrown = catchThrowable(() -> combination.run(20_000, task -> {

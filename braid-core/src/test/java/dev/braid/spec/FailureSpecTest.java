@@ -76,7 +76,7 @@ class FailureSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.spec.Combination#failFast")
-    void P2_an_error_is_a_failure(Combination combination) {
+    void P2_an_Error_thrown_by_a_task_is_rethrown_by_the_call(Combination combination) {
         var error = new StackOverflowError("too deep");
 
         assertThat(catchThrowable(() -> combination.run(10, task -> {
@@ -131,7 +131,7 @@ class FailureSpecTest {
     }
 
     @Test
-    void P2_two_failures_are_both_visible() throws InterruptedException {
+    void P2_when_two_tasks_fail_outcomes_returns_normally_and_quorum_reports_both_failures() throws InterruptedException {
         var firstThrown = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> FanOut.unlimited().outcomes(List.of(1, 2), task -> {
@@ -174,7 +174,7 @@ class FailureSpecTest {
     }
 
     @Test
-    void P2_one_instance_thrown_by_many_tasks_is_not_suppressed_in_itself() {
+    void P2_an_exception_instance_thrown_by_many_tasks_does_not_suppress_itself() {
         var shared = new IllegalStateException("constant");
 
         assertThatThrownBy(() -> FanOut.unlimited().map(TASKS, task -> {
@@ -225,7 +225,7 @@ class FailureSpecTest {
                 task -> {
                     if (task == 0) {
                         firstStarted.countDown();
-                        new CountDownLatch(1).await(); // until cancelled
+                        new CountDownLatch(1).await(); // blocks until cancelled
                     }
                     firstStarted.await();
                     throw new IOException("disk on fire");

@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs random pipelines under random thread schedules, and checks their results and guarantees P1 to P10, however the runs terminate.
+ * Runs random pipelines under random thread schedules. Checks that the results are correct and that guarantees P1 to P10 hold, no matter
+ * how the runs terminate.
  *
  * <p>A seed determines the pipeline and the schedule. The {@link ScenarioGenerator} creates a {@link Scenario} from the seed, the {@link
- * ScenarioRunner} runs it in virtual time, and the {@link ReferenceModel} computes the expected output. A failure prints the seed and the
- * smallest pipeline that still fails.
+ * ScenarioRunner} runs the scenario in virtual time, and the {@link ReferenceModel} computes the expected output. A failure prints the seed
+ * and the smallest pipeline that still fails.
  *
  * <pre>
  *   -Dbraid.property.tries=100000    more pipelines

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** A list-based model that computes the expected output of a random pipeline, to the extent that its {@link Graph} determines it. */
+/**
+ * A list-based model that computes the expected output of a random pipeline, to the extent that the pipeline's {@link Graph} determines
+ * that output.
+ */
 final class ReferenceModel {
 
     private ReferenceModel() {}
@@ -204,8 +207,8 @@ final class ReferenceModel {
     }
 
     /**
-     * Returns the flow after the branches have joined. If their input fails, they deliver the elements that they already have before the
-     * failure is thrown.
+     * Returns the flow after the branches have joined. If the input fails, the branches first deliver the elements that they already have,
+     * and then the failure is thrown.
      */
     private static Flow flowAfterJoin(Flow in, Flow joined, boolean early) {
         if (!joined.known() || in.failures().isEmpty()) {
@@ -274,7 +277,7 @@ final class ReferenceModel {
         return flowAfterJoin(routed, withFailed, false);
     }
 
-    /** Stages whose result for an element depends on the elements before it. */
+    /** Stages whose result for an element depends on the preceding elements. */
     private static final class Sequences {
 
         private static Flow counting(Stage.CountStage stage, Flow in) {
@@ -393,7 +396,7 @@ final class ReferenceModel {
         return in.known() ? Sequences.take(in, n) : in;
     }
 
-    /** Returns the part of a flow that the consumer {@code fn} processes before it fails, or the whole flow if it never fails. */
+    /** Returns the part of a flow that the consumer {@code fn} processes before failing, or the whole flow if {@code fn} never fails. */
     static Flow consumed(Flow in, Fn fn) {
         return in.each(values(fn, false, List::of));
     }

@@ -155,7 +155,7 @@ final class RunMonitor {
         }
     }
 
-    /** Returns a short tag for an exception, which is used to compare a run with the {@link ReferenceModel}. */
+    /** Returns a short tag for an exception. The tag is used to compare a run with the {@link ReferenceModel}. */
     static @Nullable String tag(@Nullable Throwable thrown) {
         return switch (thrown) {
             case null -> null;

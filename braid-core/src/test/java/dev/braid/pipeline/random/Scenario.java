@@ -1,7 +1,7 @@
 package dev.braid.pipeline.random;
 
 /**
- * A random pipeline with its sink, and how its run is cancelled.
+ * Describes a random pipeline, its sink, and the way in which the run is cancelled.
  *
  * @param schedule the seed that determines the order in which threads run
  */

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the sink of a random pipeline, and records the elements that it receives. */
+/** Runs the sink of a random pipeline, and records the elements that the sink receives. */
 final class SinkRunner {
 
     private final VirtualTimeHost host;

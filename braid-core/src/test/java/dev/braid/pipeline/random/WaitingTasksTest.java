@@ -101,12 +101,12 @@ class WaitingTasksTest {
     }
 
     /**
-     * Adds a map stage that sometimes blocks until the sink has received an earlier element. It runs on the thread that pulls elements for
-     * the next stage.
+     * Adds a map stage that sometimes blocks until the sink has received an earlier element. The map stage runs on the thread that pulls
+     * elements for the next stage.
      */
     private static Pipeline<Integer> addWaitingSource(
             Pipeline<Integer> in, Random random, List<CountDownLatch> received, List<String> stages) {
-        // To avoid a deadlock, this distance must exceed the distance between a task and any later task that it waits for.
+        // To avoid a deadlock, this distance must exceed the longest distance from a waiting task to the later task that it awaits.
         int behind = 8 + random.nextInt(20);
         stages.add("source waits for " + behind + " behind");
         return in.map(element -> {
@@ -122,8 +122,8 @@ class WaitingTasksTest {
         int limit = random.nextInt(5); // 0 means unlimited
         int window = 1 + random.nextInt(8);
         int order = random.nextInt(3);
-        // A task may wait only for later tasks that can start before it finishes. With per-key ordering, it never waits for a later task,
-        // which might have the same key and so be unable to start.
+        // A task may wait only for later tasks that can start before it finishes. With per-key ordering, a task never waits for a later
+        // task, because the later task might have the same key and so be unable to start.
         int ahead = order == 2 ? 0 : random.nextInt(limit == 0 ? window + 1 : Math.min(limit, window));
         int behind = 1 + random.nextInt(3);
         List<Boolean> waits = Stream.generate(random::nextBoolean).limit(ELEMENTS).toList();
