@@ -26,7 +26,7 @@ public final class ScopeStress {
 
     private ScopeStress() {}
 
-    /** P12: after a join the owner sees the writes and results of all forks, including forks of forks. */
+    /** P12: after a join, the owner sees the writes and results of all forks, including forks of forks. */
     @JCStressTest
     @Outcome(id = "3, 3", expect = ACCEPTABLE, desc = "the owner sees all writes and results")
     @Outcome(expect = FORBIDDEN, desc = "the owner misses a fork's write")
@@ -90,7 +90,9 @@ public final class ScopeStress {
         }
     }
 
-    /** P1, P3: if a scope is cancelled while its forks are running, they all finish before the join does, and none runs afterward. */
+    /**
+     * P1, P3: if a scope is cancelled while its forks are running, all forks finish before the join completes, and no fork runs afterward.
+     */
     @JCStressTest
     @Outcome(id = "true, 2, 0", expect = ACCEPTABLE, desc = "the join throws, and all forks have ended")
     @Outcome(expect = FORBIDDEN, desc = "a fork has not ended at the join, or runs after it")
@@ -131,8 +133,8 @@ public final class ScopeStress {
     }
 
     /**
-     * P1: if a user thread forks a task while the scope is closing, the fork runs before the scope closes, is cancelled, or is rejected. It
-     * never stays queued forever.
+     * P1: if a user thread forks a task while the scope is closing, the fork is cancelled, is rejected, or runs before the scope closes.
+     * The fork never stays queued forever.
      */
     @JCStressTest
     @Outcome(id = {"SUCCEEDED, false", "CANCELLED, false", "refused, false"}, expect = ACCEPTABLE, desc = "it has ended or was refused")
@@ -180,7 +182,7 @@ public final class ScopeStress {
         }
     }
 
-    /** P12: a thread that sees that a fork has failed also sees its exception. */
+    /** P12: if a thread sees that a fork has failed, the fork's exception is also visible to that thread. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "the fork's exception")
     @Outcome(expect = FORBIDDEN, desc = "no exception, or another one")

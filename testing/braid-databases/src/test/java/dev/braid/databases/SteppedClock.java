@@ -16,7 +16,7 @@ final class SteppedClock extends ManualHost {
 
     /**
      * Held while the clock advances. An action triggered partway through an advance waits here, so that the rest of the advance does not
-     * count as its running time.
+     * count as the action's running time.
      */
     private final Semaphore turnstile = new Semaphore(1);
 
@@ -44,7 +44,7 @@ final class SteppedClock extends ManualHost {
         });
     }
 
-    /** Runs the timers that are due, and advances a little unless an action is running. */
+    /** Runs the timers that are due, and advances the clock slightly unless an action is running. */
     void step() {
         advance(runningActions() == 0 ? Duration.ofMillis(5) : Duration.ZERO);
     }

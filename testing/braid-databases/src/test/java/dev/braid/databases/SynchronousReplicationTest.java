@@ -80,7 +80,7 @@ class SynchronousReplicationTest {
         INSERT, INSERT + " returning id", "with paid as (" + INSERT + " returning id) select id from paid", "call pay()",
         "begin; " + INSERT + "; commit"
     })
-    void an_unreplicated_write_throws_and_keeps_its_connection(String sql) throws Exception {
+    void an_unreplicated_write_throws_and_leaves_the_connection_valid(String sql) throws Exception {
         assertUnacknowledged(() -> statement.execute(sql));
 
         assertThat(driver.isValid(0)).isTrue();
@@ -165,7 +165,7 @@ class SynchronousReplicationTest {
 
         cancelDuringReplication(() -> PATIENT.run(() -> thrown.set(catchThrowable(write::run))));
 
-        // Also accept 57014 (query cancelled), because a repeated cancel request may fail the statement after it has committed.
+        // Also accept 57014 (query cancelled), because a repeated cancel request may make the statement fail after the commit.
         assertThat(thrown.get()).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isIn("08007", "57014"));
     }
 

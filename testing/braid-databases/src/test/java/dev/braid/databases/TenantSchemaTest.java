@@ -84,7 +84,7 @@ class TenantSchemaTest {
     @AfterEach
     void close() throws SQLException {
         try (Ledger _ = ledger; Pool.Open _ = pool) {
-            // Closes both resources, which are null if the server is not installed.
+            // Closes both resources. They are null if the server is not installed.
         }
     }
 
@@ -161,7 +161,7 @@ class TenantSchemaTest {
     }
 
     @Test
-    void as_with_a_bare_pool_cancellation_outside_a_driver_call_does_not_evict_the_connection() throws Exception {
+    void cancellation_outside_a_driver_call_leaves_the_schema_selected_as_an_unwrapped_pool_would() throws Exception {
         open(Product.POSTGRESQL);
 
         run(statement -> {
@@ -242,7 +242,8 @@ class TenantSchemaTest {
     }
 
     /**
-     * Cancels a scope's block while it executes {@code sql}, and returns whether Braid then closes the connection that the block left open.
+     * Cancels a scope's block while the block is executing {@code sql}, and returns whether Braid then closes the connection that the block
+     * left open.
      */
     private boolean isClosedAfterCancelledBlock(Borrowed borrowed, String sql) throws Exception {
         open(Product.POSTGRESQL);

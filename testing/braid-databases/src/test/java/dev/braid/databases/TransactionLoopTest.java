@@ -24,14 +24,14 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * Tests the transaction loop shown in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores its
- * event.
+ * Tests the transaction loop shown in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores that
+ * order's event.
  */
 class TransactionLoopTest {
 
     private static final int CANCELLED_ORDER = 3;
 
-    /** The offset that is added to an order's row ID to get its event's row ID. */
+    /** The offset that is added to an order's row ID to get the row ID of the order's event. */
     private static final int EVENT = 100;
 
     enum Point { BEFORE_ORDER, IN_ORDER, AFTER_ORDER, BEFORE_EVENT, IN_EVENT, AFTER_EVENT }

@@ -13,7 +13,7 @@ import javax.management.ObjectName;
 
 /**
  * A snapshot of this JVM's reachable objects by class, as reported by {@code jcmd GC.class_histogram}. Unlike a traversal from a single
- * root, it includes objects that are reachable only from stacks, thread-locals, timers or static fields.
+ * root, a census includes objects that are reachable only from stacks, thread-locals, timers or static fields.
  */
 final class Census {
 
@@ -25,7 +25,7 @@ final class Census {
     /** The instance count of one class. Bytes are counted only for arrays, to detect a list or string that grows without adding objects. */
     record Count(String type, long objects, long arrayBytes) {}
 
-    /** The classes that have grown. Classes that have shrunk are ignored, so that garbage from an earlier test cannot hide a leak. */
+    /** The classes whose counts have increased. Decreases are ignored, so that garbage from an earlier test cannot hide a leak. */
     record Growth(long objects, long arrayBytes, List<Count> suspects) {}
 
     Growth growthSince() {

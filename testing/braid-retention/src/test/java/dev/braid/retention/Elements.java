@@ -21,7 +21,7 @@ final class Elements {
         }
     }
 
-    /** A result that Braid tracks by identity, unlike a numeric ID. */
+    /** A result that Braid tracks by identity. Numeric IDs are not tracked that way. */
     private record Resource(long id) implements AutoCloseable {
 
         @Override

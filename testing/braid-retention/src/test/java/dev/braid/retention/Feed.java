@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Supplies a program with distinct numbers until it is clear whether the program retains them. Thread-safe.
  *
  * <p>The feed counts the reachable objects after N and 10 N elements, while the program is running. A leak grows with the input, whereas
- * the contents of buffers depend on the scheduler but are bounded. If the count has grown, the feed therefore pauses to let buffers drain.
- * If the growth persists, it continues to 200 N elements, where the tolerated growth exceeds what any program here can buffer.
+ * buffer usage varies with scheduling but is bounded. If the count has grown, the feed therefore pauses to let buffers drain. If the growth
+ * persists, the feed continues to 200 N elements. At that point, the tolerated growth exceeds what any program here can buffer.
  */
 final class Feed {
 
@@ -27,7 +27,7 @@ final class Feed {
      */
     private static final int ELEMENTS_PER_OBJECT = 5;
 
-    /** The tolerated array growth per element. It is less than the size of a reference, so a growing list is detected. */
+    /** The tolerated array growth per element. This value is less than the size of a reference, so a growing list is detected. */
     private static final int ARRAY_BYTES_PER_ELEMENT = 3;
 
     private static final long POLL_NANOS = 50_000_000;

@@ -22,8 +22,8 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /**
- * Programs that run each fan-out method over an endless iterator, both locally and on a cluster. They also run {@code forEach} with each
- * stateful policy option.
+ * Programs that run each fan-out method over an endless iterator, both locally and on a cluster. These programs also run {@code forEach}
+ * with each stateful policy option.
  */
 final class FormPrograms {
 

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>This test runs every source, stage, sink, form and observer on an endless input, as well as long-lived objects such as executors,
  * channels and permits. It counts the JVM's reachable objects after 1,000 and 10,000 elements, and fails if a program that should use
- * constant memory keeps growing. Stages also run with failed elements, with discard handlers, and inside evicted groups. A new source,
- * stage, sink or form fails the test until it has a program here.
+ * constant memory keeps growing. Stages also run with failed elements, with discard handlers, and inside evicted groups. The test also
+ * fails if a source, stage, sink or form has no program here.
  */
 class RetentionTest {
 
@@ -75,7 +75,7 @@ class RetentionTest {
         assertCalls(FormPrograms.class, RemoteFanOut.class, takesIterator);
     }
 
-    /** Asserts that {@code programs} refers to each wanted public method of {@code api}, including each overload. */
+    /** Asserts that {@code programs} refers to each public method of {@code api} that matches {@code isWanted}, including each overload. */
     private static void assertCalls(Class<?> programs, Class<?> api, Predicate<Method> isWanted) throws IOException {
         List<String> methods = Arrays.stream(api.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && isWanted.test(method))

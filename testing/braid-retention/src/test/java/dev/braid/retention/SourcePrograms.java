@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 
-/** Programs that run each source and adapter for a long time. Where possible, they also open the source afresh for each element. */
+/** Programs that run each source and adapter for a long time. Where possible, the programs also open the source afresh for each element. */
 final class SourcePrograms {
 
     /** More elements than any {@link Feed} supplies. */

@@ -15,14 +15,14 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 
 /**
- * A waiting thread is interrupted or times out just as the other side arrives. Both must agree on the outcome, and neither may remain in a
- * queue.
+ * A waiting thread is interrupted or times out just as the other side arrives. Both threads must agree on the outcome, and neither may
+ * remain in a queue.
  */
 public final class AbandonedWaitStress {
 
     private AbandonedWaitStress() {}
 
-    /** A receiver is interrupted while an element is sent to it. */
+    /** A receiver is interrupted while an element is being sent. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received and not sent, or an entry stays queued")
@@ -46,7 +46,7 @@ public final class AbandonedWaitStress {
         }
     }
 
-    /** A sender is interrupted while its element is received. */
+    /** A sender is interrupted while its element is being received. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received and not sent, or an entry stays queued")
@@ -100,7 +100,7 @@ public final class AbandonedWaitStress {
         }
     }
 
-    /** A receiver times out while an element is sent to it. */
+    /** A receiver times out while an element is being sent. */
     @JCStressTest
     @Outcome(id = {"true, true, false", "false, false, false"}, expect = ACCEPTABLE, desc = "sent and received, or neither; nothing stays queued")
     @Outcome(expect = FORBIDDEN, desc = "sent and lost, or received and not sent, or an entry stays queued")
@@ -179,7 +179,10 @@ public final class AbandonedWaitStress {
         }
     }
 
-    /** Coordinates a blocked thread and a second thread that interrupts it, either before or after the operation that would unblock it. */
+    /**
+     * Coordinates a blocked thread and an interrupting thread. The interrupt arrives either before or after the operation that would
+     * unblock the first thread.
+     */
     abstract static class WaitingThread {
         private static int round; // varies the order and the timing; not atomic, because a lost update does no harm
 

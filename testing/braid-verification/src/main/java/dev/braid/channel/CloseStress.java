@@ -140,7 +140,7 @@ public final class CloseStress {
                     r.r2 = true;
                 }
             }
-            r.r2 |= r.r1; // The close may not happen until after the last attempt, so having received the element is enough.
+            r.r2 |= r.r1; // The channel may be closed only after the last attempt, so receiving the element is enough.
         }
 
         @Actor
@@ -202,7 +202,7 @@ public final class CloseStress {
         }
     }
 
-    /** Although {@code isClosed} takes no lock, the cause is visible once it has returned true. */
+    /** Although {@code isClosed} takes no lock, the cause is visible once that method has returned true. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "closed with its cause")
     @Outcome(expect = FORBIDDEN, desc = "closed, but without its cause")
@@ -225,7 +225,7 @@ public final class CloseStress {
         }
     }
 
-    /** When two threads close a channel concurrently, one cause wins and both threads see it. */
+    /** When two threads close a channel concurrently, one cause wins and both threads see that cause. */
     @JCStressTest
     @Outcome(id = {"true, true, true", "false, false, true"}, expect = ACCEPTABLE, desc = "both see the same cause")
     @Outcome(expect = FORBIDDEN, desc = "the cause changes, or there is none")

@@ -163,7 +163,7 @@ public final class HandOverStress {
         }
     }
 
-    /** An element with a plain field, written without synchronization before it is sent. */
+    /** An element with a plain field. The field is written without synchronization before the element is sent. */
     static final class Element {
         int number;
     }

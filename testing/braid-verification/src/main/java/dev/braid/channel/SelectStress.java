@@ -14,8 +14,9 @@ import org.openjdk.jcstress.infra.results.IIZ_Result;
 import org.openjdk.jcstress.infra.results.II_Result;
 
 /**
- * Races selects against other selects, sends and receives, and checks that each performs exactly one case. This includes selects over the
- * same channels in opposite orders, and two threads that simultaneously reach a select waiting in two queues.
+ * Races selects against other selects, sends and receives, and checks that each select performs exactly one case. In some tests, two
+ * selects list the same channels in opposite orders. In others, a select waits in two queues, and two threads try to complete that select
+ * simultaneously.
  */
 public final class SelectStress {
 
@@ -23,7 +24,9 @@ public final class SelectStress {
 
     private SelectStress() {}
 
-    /** Two selects over the same two channels, in opposite orders: they exchange elements and do not deadlock on the channels' locks. */
+    /**
+     * Two selects list the same two channels in opposite orders. The selects exchange elements without deadlocking on the channels' locks.
+     */
     @JCStressTest
     @Outcome(id = "4, 4", expect = ACCEPTABLE, desc = "all elements are received, with their contents visible")
     @Outcome(expect = FORBIDDEN, desc = "an element is lost, or its contents are not visible")

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks abandoned waits against a sequential specification. Each blocking call is split into three nonblocking steps: try to send or
- * receive and otherwise enqueue; check the outcome; and abandon the wait, as a thread does after an interrupt or a timeout.
+ * Checks abandoned waits against a sequential specification. Each blocking call is split into three nonblocking steps. The first step tries
+ * to send or receive, and enqueues the thread if that is not possible. The second checks the outcome. The third abandons the wait, as a
+ * thread does after an interrupt or a timeout.
  *
  * <p>The model is a FIFO queue of waiters, in which a thread that abandons its wait leaves the queue without transferring an element.
  * Spinning and parking are not covered.

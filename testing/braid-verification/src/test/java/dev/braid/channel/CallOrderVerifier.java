@@ -9,9 +9,9 @@ import org.jetbrains.lincheck.datastructures.verifier.CachedVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for a sequential ordering of the calls that is consistent with their reported effects. Unlike Lincheck's own verifier, it allows
- * a call to have several possible effects, as a select does. It also treats a matching send and receive on an unbuffered channel as a
- * single step, so the two calls must have overlapped.
+ * Searches for a sequential ordering of the calls that is consistent with their reported effects. Unlike Lincheck's own verifier, this
+ * class allows a call to have several possible effects, as a select does. This class also treats a matching send and receive on an
+ * unbuffered channel as a single step, so the two calls must have overlapped.
  */
 public final class CallOrderVerifier extends CachedVerifier {
 

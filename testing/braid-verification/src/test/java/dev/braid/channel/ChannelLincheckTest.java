@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks sends, receives, {@code trySend}, {@code tryReceive}, both ways to close, {@code isClosed} and {@code size} on each kind of
- * channel. The model is {@link SuspendableChannelSpec}: waiters are served in order, and each is resumed by the call that serves it.
+ * channel. The model is {@link SuspendableChannelSpec}: waiters are served in order, and each waiter is resumed by the call that serves it.
  *
  * <p>Calls wait as suspended coroutines, so spinning and parking are not covered. In return, this test detects lost wakeups. Tests with
- * real threads detect them only by hanging in stress mode, because the model checker lets a parked thread wake spuriously.
+ * real threads detect a lost wakeup only by hanging in stress mode, because the model checker lets a parked thread wake spuriously.
  *
  * <p>The channel tests use two threads with two or three calls each, because the checker reaches too few interleavings of longer programs.
- * Such programs never fill a segment of an unlimited channel, so only {@code HandOverStress} covers the link between segments.
+ * These short programs never fill a segment of an unlimited channel, so only {@code HandOverStress} covers the link between segments.
  */
 class ChannelLincheckTest {
 
@@ -40,7 +40,8 @@ class ChannelLincheckTest {
     }
 
     private static void check(Class<?> channel, Class<?> spec) {
-        // Short scenarios, so that the model checker covers many interleavings of each. The stress test has time for longer ones.
+        // Use short scenarios, so that the model checker covers many interleavings of each scenario. The stress test has time for longer
+        // scenarios.
         check(new ModelCheckingOptions().invocationsPerIteration(120).iterations(scenarios(5)).threads(2).actorsPerThread(2), channel, spec);
         check(new StressOptions().invocationsPerIteration(100).iterations(scenarios(4)).threads(3).actorsPerThread(3), channel, spec);
     }

@@ -13,7 +13,7 @@ import org.jetbrains.lincheck.datastructures.CTestConfiguration;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 
 /**
- * Generates random programs of blocking calls that always terminate, because the last thread never blocks and finishes by closing all
+ * Generates random programs of blocking calls. Every program terminates, because its last thread never blocks and finishes by closing all
  * channels.
  */
 public final class ClosingPrograms extends ExecutionGenerator {

@@ -5,17 +5,17 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * The operations on a channel {@code a}. Each returns a description of its effect:
+ * The operations on a channel {@code a}. Each operation returns a description of its effect:
  *
  * <table>
  * <caption>Effects</caption>
- * <tr><td>{@code a<1}</td><td>sent 1 into a</td></tr>
- * <tr><td>{@code a>1}</td><td>received 1 from a</td></tr>
- * <tr><td>{@code a!}</td><td>could not send, because a is closed</td></tr>
- * <tr><td>{@code a.}</td><td>could not receive, because a is drained</td></tr>
- * <tr><td>{@code ax}</td><td>closed a</td></tr>
- * <tr><td>{@code -a<}</td><td>could not send into a at once</td></tr>
- * <tr><td>{@code -a>}</td><td>could not receive from a at once</td></tr>
+ * <tr><td>{@code a<1}</td><td>sent 1 to channel a</td></tr>
+ * <tr><td>{@code a>1}</td><td>received 1 from channel a</td></tr>
+ * <tr><td>{@code a!}</td><td>could not send, because channel a is closed</td></tr>
+ * <tr><td>{@code a.}</td><td>could not receive, because channel a is drained</td></tr>
+ * <tr><td>{@code ax}</td><td>closed channel a</td></tr>
+ * <tr><td>{@code -a<}</td><td>could not send to channel a immediately</td></tr>
+ * <tr><td>{@code -a>}</td><td>could not receive from channel a immediately</td></tr>
  * </table>
  */
 @Param(name = "element", gen = IntGen.class, conf = "1:1000")

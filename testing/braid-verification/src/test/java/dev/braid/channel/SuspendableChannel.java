@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A channel whose waiters are suspended coroutines instead of parked threads.
  *
- * <p>Lincheck checks a suspended call in two parts: up to its suspension, and its result after it is resumed. It therefore detects a waiter
- * that was claimed but never woken. It could not detect this with parked threads, which may wake up spuriously.
+ * <p>Lincheck checks a suspended call in two parts: the execution up to the suspension, and the result after resumption. Lincheck therefore
+ * detects a waiter that was claimed but never woken. That would be impossible with parked threads, which may wake up spuriously.
  */
 public abstract class SuspendableChannel {
 
@@ -90,7 +90,7 @@ public abstract class SuspendableChannel {
         return "closed" + (cause == null ? "" : " with " + cause.getMessage());
     }
 
-    /** A waiter that is resumed instead of unparked. It never spins, so waiters are served first come, first served. */
+    /** A waiter that is resumed instead of unparked. It never spins, so waiters are served in FIFO order. */
     private static final class SuspendedWaiter extends ChannelWaiter {
         private final SafeContinuation<Object> continuation;
         private final Function<Object, Object> result;

@@ -9,7 +9,7 @@ import kotlin.coroutines.intrinsics.IntrinsicsKt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification of {@link SuspendableChannel}: a call that has to wait is suspended, and resumed by the call that unblocks
+ * The sequential specification of {@link SuspendableChannel}. A call that has to wait is suspended until another call unblocks and resumes
  * it.
  */
 public abstract class SuspendableChannelSpec {

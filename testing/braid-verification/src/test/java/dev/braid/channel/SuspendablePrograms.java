@@ -56,8 +56,8 @@ public final class SuspendablePrograms extends ExecutionGenerator {
     }
 
     /**
-     * Returns the calls to make before the threads start. Suspendable calls are excluded, because the threads would never start if one of
-     * them suspended.
+     * Returns the calls to make before the threads start. Suspendable calls are excluded, because the threads would never start if such a
+     * call suspended.
      */
     private List<Actor> before() {
         List<Actor> actors = randomActors(testConfiguration.getActorsBefore());

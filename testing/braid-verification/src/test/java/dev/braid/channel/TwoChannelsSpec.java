@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable model of the channels in {@link OneChannel} and {@link TwoChannels}, which determines the effects that are possible in each
- * state.
+ * An immutable model of the channels in {@link OneChannel} and {@link TwoChannels}. The model determines the effects that are possible in
+ * each state.
  */
 public class TwoChannelsSpec {
 

@@ -7,8 +7,8 @@ import org.jetbrains.lincheck.datastructures.Options;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 
 /**
- * Runs Lincheck: several threads make random calls, and a plain sequential class must be able to return the same results for some order of
- * these calls.
+ * Runs Lincheck. Several threads make random calls. A plain sequential class must then be able to return the same results for some ordering
+ * of those calls.
  */
 public final class Linearizability {
 
@@ -33,8 +33,9 @@ public final class Linearizability {
     }
 
     /**
-     * Checks a two-thread protocol with the model checker. Compared with {@link #checkModel}, this runs more scenarios, because few short
-     * scenarios cover every step of a protocol. It tries fewer interleavings per scenario, because there are only two threads.
+     * Checks a two-thread protocol with the model checker. Compared with {@link #checkModel}, this method runs more scenarios, because a
+     * short scenario rarely covers every step of a protocol. This method also tries fewer interleavings per scenario, because there are
+     * only two threads.
      */
     public static void checkProtocol(Class<?> concurrent, Class<?> sequential) {
         modelChecking()

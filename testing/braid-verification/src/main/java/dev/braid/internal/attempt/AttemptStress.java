@@ -91,7 +91,7 @@ public final class AttemptStress {
         }
     }
 
-    /** A single-threaded run whose first attempt times out just as it finishes. */
+    /** A single-threaded run whose first attempt finishes just as the timeout fires. */
     abstract static class TimeoutState extends AttemptState {
         private volatile boolean timedOut; // written by the timer's actor when the timeout has fired
         private boolean secondRan;
@@ -109,7 +109,7 @@ public final class AttemptStress {
             if (!begun) {
                 begun = true;
                 work();
-                host.moveTo(TIMEOUT.toNanos()); // so that the next attempt's timeout is later than this one
+                host.moveTo(TIMEOUT.toNanos()); // makes the next attempt time out later than this attempt
                 first();
                 return task;
             }
@@ -188,7 +188,7 @@ public final class AttemptStress {
     }
 
     /**
-     * P1, P5: when two hedged attempts finish simultaneously, one of them supplies the result. When the run finishes, neither attempt is
+     * P1, P5: when two hedged attempts finish simultaneously, one attempt supplies the result. When the run finishes, neither attempt is
      * still running and no interrupt is pending.
      */
     @JCStressTest

@@ -32,7 +32,7 @@ public final class CancelStress {
 
     private CancelStress() {}
 
-    /** P3: no task starts after {@code cancel} has returned, except one that was claimed earlier and is interrupted. */
+    /** P3: no task starts after {@code cancel} has returned, unless the task was claimed earlier. Such a task is interrupted. */
     @JCStressTest
     @Outcome(id = "0", expect = ACCEPTABLE, desc = "no task began, or it was interrupted")
     @Outcome(expect = FORBIDDEN, desc = "a task began that the cancel did not reach")
@@ -128,7 +128,10 @@ public final class CancelStress {
         }
     }
 
-    /** A listener that is removed while its context is being cancelled is either called or removed, and {@code remove} reports which. */
+    /**
+     * If removing a listener races with cancelling the context, the listener is either called or removed. The result of {@code remove}
+     * tells which happened.
+     */
     @JCStressTest
     @Outcome(id = {"1, false", "0, true"}, expect = ACCEPTABLE, desc = "either called or removed")
     @Outcome(expect = FORBIDDEN, desc = "called although it was removed, or neither")

@@ -11,10 +11,11 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.III_Result;
 
 /**
- * Checks that each task in a batch runs exactly once, either on the worker that claimed the batch or on a worker that steals from it (a
- * thief), and that no task stays reserved.
+ * Checks that each task in a batch runs exactly once, and that no task stays reserved. A task runs either on the worker that claimed the
+ * batch or on a thief, which is a worker that steals tasks.
  *
- * <p>Each result consists of three counts: lost tasks, extra executions plus tasks that are still reserved, and stolen tasks.
+ * <p>Each result consists of three counts. The first is the number of lost tasks. The second is the sum of extra executions and tasks that
+ * are still reserved. The third is the number of stolen tasks.
  */
 public final class BatchStress {
 
@@ -25,7 +26,7 @@ public final class BatchStress {
 
     private BatchStress() {}
 
-    /** No task is lost or run twice when a thief steals from a worker that advances to its next task. */
+    /** No task is lost or run twice when a thief steals from a worker that is advancing to its next task. */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -87,7 +88,10 @@ public final class BatchStress {
     public static class StealAgainstAssign extends StealState {
         private static final int BORDER = FIRST + COUNT / 2;
 
-        /** Runs two batches, starting with the higher indices, so that a thief that mixes up their state computes wrong indices. */
+        /**
+         * Runs two batches, starting with the higher indices. A thief that mixes up the state of the two batches then computes wrong
+         * indices.
+         */
         @Actor
         public void worker() {
             claim(BORDER, END - BORDER);
@@ -137,7 +141,9 @@ public final class BatchStress {
         }
     }
 
-    /** Cancelling a worker's current task while a thief steals from it does not lose or duplicate the remaining tasks in the batch. */
+    /**
+     * Cancelling a worker's current task while a thief steals from that worker does not lose or duplicate the remaining tasks in the batch.
+     */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -165,7 +171,7 @@ public final class BatchStress {
         }
     }
 
-    /** Cancelling a worker while a batch is being assigned cancels its first task and keeps the others. */
+    /** Cancelling a worker while a batch is being assigned cancels the batch's first task and keeps the other tasks. */
     @JCStressTest
     @Outcome(id = "0, 0, 5", expect = ACCEPTABLE, desc = "the first task was cancelled, and all others remain")
     @Outcome(expect = FORBIDDEN, desc = "the cancel was lost or is not complete, or tasks were lost")
@@ -204,7 +210,7 @@ public final class BatchStress {
         final TaskRunCounts workers = new TaskRunCounts();
         final TaskRunCounts thieves = new TaskRunCounts();
 
-        /** Assigns a batch to the worker and reserves all its tasks but the first, as a real claim does. */
+        /** Assigns a batch to the worker and reserves every task in the batch except the first, as a real claim does. */
         void claim(int first, int count) {
             worker.begin();
             reserve(count);

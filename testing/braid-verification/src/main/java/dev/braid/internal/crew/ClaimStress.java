@@ -23,7 +23,7 @@ public final class ClaimStress {
 
     private ClaimStress() {}
 
-    /** P3: either a claim from a list fails, or the thread that closes the source sees that the worker is busy and cancels it. */
+    /** P3: either a claim from a list fails, or the thread that closes the source sees the busy worker and cancels that worker. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -44,7 +44,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: either a claim from an iterator fails, or the thread that closes the source sees that the worker is busy and cancels it. */
+    /** P3: either a claim from an iterator fails, or the thread that closes the source sees the busy worker and cancels that worker. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -65,7 +65,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: either claiming a fork fails, or the thread that closes the source sees that the worker is busy and cancels it. */
+    /** P3: either claiming a fork fails, or the thread that closes the source sees the busy worker and cancels that worker. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -92,7 +92,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: either claiming a keyed task fails, or the thread that closes the source sees that the worker is busy and cancels it. */
+    /** P3: either claiming a keyed task fails, or the thread that closes the source sees the busy worker and cancels that worker. */
     @JCStressTest
     @Outcome(id = "true, false", expect = FORBIDDEN, desc = "a task was claimed and not cancelled")
     @Outcome(expect = ACCEPTABLE, desc = "the task was not claimed, or was cancelled")
@@ -113,7 +113,7 @@ public final class ClaimStress {
         }
     }
 
-    /** Claims and cancels the way a crew does. */
+    /** Claims and cancels tasks in the same way as a crew. */
     abstract static class ClaimState {
         private final Worker worker = CrewFixture.worker();
         private final Source source;
@@ -147,7 +147,7 @@ public final class ClaimStress {
             worker.begin();
             while (CrewFixture.claim(source, worker, 3) == Claim.TASK) {
                 r.r1 += worker.claimed();
-                while (worker.advance()) {} // drain the batch, because the next claim would otherwise be added to its remaining tasks
+                while (worker.advance()) {} // drain the batch, because the next claim would otherwise be added to the remaining tasks
                 worker.end();
                 worker.begin();
             }
@@ -198,7 +198,7 @@ public final class ClaimStress {
         private final Worker worker = CrewFixture.worker();
         private final Worker other = CrewFixture.worker();
 
-        /** How many tasks the second thread claimed with the right index, and with a wrong one; written by that thread. */
+        /** How many tasks the second thread claimed with the right index, and how many with a wrong index. Written by that thread. */
         private int right;
 
         private int wrong;

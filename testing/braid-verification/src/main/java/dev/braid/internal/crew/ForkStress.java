@@ -22,8 +22,8 @@ public final class ForkStress {
     private ForkStress() {}
 
     /**
-     * P3: a fork that is added or claimed while the source is closing is handled exactly once: it is either claimed before the source
-     * closes or dropped.
+     * P3: a fork that is added or claimed while the source is closing is handled exactly once. The fork is either dropped, or claimed
+     * before the source closes.
      */
     @JCStressTest
     @Outcome(id = "3, 0, true", expect = ACCEPTABLE, desc = "each fork ended once, and the source is quiet")
@@ -105,7 +105,9 @@ public final class ForkStress {
         }
     }
 
-    /** If the only running task forks a new task and then finishes, the source does not briefly report that all forks have finished. */
+    /**
+     * If the only running task forks a new task and then finishes, the source never reports, even briefly, that all forks have finished.
+     */
     @JCStressTest
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never quiet")
     @Outcome(expect = FORBIDDEN, desc = "quiet though a fork had not ended")
@@ -195,7 +197,7 @@ public final class ForkStress {
         }
     }
 
-    /** A source whose forks are integers. It counts how many times each fork finishes or is dropped. */
+    /** A source whose forks are integers. This class counts how many times each fork finishes or is dropped. */
     abstract static class ForkState {
         private final AtomicIntegerArray ends = new AtomicIntegerArray(FORKS);
         private final AtomicIntegerArray indices = new AtomicIntegerArray(FORKS);

@@ -11,7 +11,7 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.JI_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Races a worker that is going idle against a thread that needs to wake it. A lost wakeup hangs the test. */
+/** Races a worker that is going idle against a thread that needs to wake that worker. A lost wakeup hangs the test. */
 public final class IdleStress {
 
     private IdleStress() {}

@@ -13,9 +13,9 @@ import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
 /**
- * P5: an interrupt reaches the task that it is meant for and no other, and does not outlast it.
+ * P5: an interrupt reaches only the intended task, and does not outlast that task.
  *
- * <p>The race between a canceller and a finishing task spans only a few instructions, so no other test covers it.
+ * <p>The race between a canceller and a finishing task spans only a few instructions, so no other test covers that race.
  */
 public final class InterruptStress {
 
@@ -182,16 +182,16 @@ public final class InterruptStress {
         }
     }
 
-    /** A worker that runs in one actor while another actor cancels its first task. */
+    /** A worker that runs in one actor while another actor cancels the worker's first task. */
     abstract static class InterruptState {
         private static int turn; // varies how long the task spins; written by the task's thread
 
         final Worker worker = CrewFixture.worker();
         final long epoch = worker.epoch();
 
-        private volatile boolean begun; // written by the worker's thread when the canceller may start
+        private volatile boolean begun; // set by the worker's thread to signal that the canceller may start
 
-        /** Set by the cancelling actor when it is done, after which no further interrupt can arrive. */
+        /** Set by the cancelling actor to signal that no further interrupt can arrive. */
         volatile boolean cancelled;
 
         /** The number of tasks in the worker's batch. */

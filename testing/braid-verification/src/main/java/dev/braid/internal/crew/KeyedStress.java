@@ -16,7 +16,7 @@ import org.openjdk.jcstress.infra.results.IIZ_Result;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Stress tests for per-key concurrency limits, in which one thread releases a key's slot while others scan ahead for runnable tasks. */
+/** Stress tests for per-key concurrency limits. One thread releases a key's slot while other threads scan ahead for runnable tasks. */
 public final class KeyedStress {
 
     private static final int TASKS = 6;
@@ -59,8 +59,8 @@ public final class KeyedStress {
     }
 
     /**
-     * P3: a task that is deferred or becomes ready while the source is closing is handled exactly once: it is either claimed before the
-     * source closes or dropped.
+     * P3: a task that is deferred or becomes ready while the source is closing is handled exactly once. The task is either dropped, or
+     * claimed before the source closes.
      */
     @JCStressTest
     @Outcome(id = "6, true", expect = ACCEPTABLE, desc = "each task ended once, and the source is quiet")

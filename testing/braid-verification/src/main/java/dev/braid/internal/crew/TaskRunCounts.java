@@ -11,7 +11,7 @@ final class TaskRunCounts {
         times[(int) worker.index() & (MAX_TASKS - 1)]++;
     }
 
-    /** Runs the task that {@code worker} has already started, followed by the rest of its batch. */
+    /** Runs the task that {@code worker} has already started, followed by the rest of the batch. */
     void runAll(Worker worker) {
         run(worker);
         while (worker.advance()) {

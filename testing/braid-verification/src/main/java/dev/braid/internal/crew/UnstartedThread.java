@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** A thread that never starts, for tests that run a crew's worker loops on their own threads. */
+/** A thread that never starts. Lets a test run a crew's worker loops on the test's own threads. */
 public final class UnstartedThread extends Thread {
 
     @Override

@@ -119,8 +119,8 @@ public final class FanInStress {
     }
 
     /**
-     * One thread delivers the even results and another the odd ones. The last result is delivered early, which forces a growable ring
-     * buffer to expand.
+     * One thread delivers the even results and another delivers the odd results. The last result is delivered early, which forces a
+     * growable ring buffer to expand.
      */
     abstract static class CollectorState {
         static final List<Integer> ORDERED = IntStream.range(0, 18).boxed().toList();

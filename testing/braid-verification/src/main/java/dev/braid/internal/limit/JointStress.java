@@ -19,8 +19,8 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 
 /**
- * Stress tests for attempts that need permits from two pools. While an attempt waits for one pool, it may lend its permits from the other
- * pool to other tasks (yield them), take them back, or reserve them.
+ * Stress tests for attempts that need permits from two pools. While an attempt waits for one pool, the attempt may yield its permits from
+ * the other pool, which lends them to other tasks. The attempt may also reclaim or reserve those permits.
  */
 public final class JointStress {
 
@@ -62,7 +62,7 @@ public final class JointStress {
         }
     }
 
-    /** An attempt leaks no permits if it is cancelled after yielding its permits, or while it is getting them back. */
+    /** An attempt leaks no permits if it is cancelled after yielding its permits, or while reclaiming them. */
     @JCStressTest
     @Outcome(id = {"1, true", "3, true"}, expect = ACCEPTABLE, desc = "the attempt ran or gave up, and both pools are free")
     @Outcome(expect = FORBIDDEN, desc = "a permit was lost or added, or still counts as yielded")
@@ -77,7 +77,7 @@ public final class JointStress {
 
         @Actor
         public void other() {
-            PermitContext yielded = take(first); // would deadlock if the attempt kept its permit while it waits
+            PermitContext yielded = take(first); // would deadlock if the attempt kept its permit while waiting
             writes[0]++;
             blocker.close();
             yielded.close();

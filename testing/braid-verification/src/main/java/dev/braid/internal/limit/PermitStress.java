@@ -25,7 +25,7 @@ public final class PermitStress {
 
     private PermitStress() {}
 
-    /** If a waiter is cancelled just as a permit is released, it either acquires the permit or leaves it free. */
+    /** If a waiter is cancelled just as a permit is released, the waiter either acquires the permit or leaves it free. */
     @JCStressTest
     @Outcome(id = "true, 0, 0", expect = ACCEPTABLE, desc = "the waiting task has the permit")
     @Outcome(id = "false, 1, 0", expect = ACCEPTABLE, desc = "the waiting task gave up, and the permit is free")
@@ -124,7 +124,7 @@ public final class PermitStress {
         }
     }
 
-    /** Creates pools with one permit taken, and contexts to wait in. */
+    /** Creates pools in which one permit is already taken. Also creates contexts for the waiting tasks. */
     abstract static class WaitState {
 
         static PermitPool pool(int permits) {

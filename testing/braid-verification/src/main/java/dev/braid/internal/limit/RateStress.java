@@ -28,14 +28,14 @@ public final class RateStress {
 
     private RateStress() {}
 
-    /** If a waiter is cancelled just as its token becomes available, it either takes the token or leaves it for the next task. */
+    /** If a waiter is cancelled just as its token becomes available, the waiter either takes the token or leaves it for the next task. */
     @JCStressTest
     @Outcome(id = "true, false, 0", expect = ACCEPTABLE, desc = "the waiting task took the turn")
     @Outcome(id = "false, true, 0", expect = ACCEPTABLE, desc = "the waiting task gave up, and the turn is free")
     @Outcome(expect = FORBIDDEN, desc = "a turn was lost or added, or a queue entry or timer is left of a task that gave up")
     @State
     public static class TokenAgainstAbandonedWait extends WaitState {
-        private static int turn; // alternates the order of token and cancellation; lost updates do no harm
+        private static int turn; // alternates whether the token or the cancellation comes first; lost updates do no harm
 
         private final CancellableContext context = context();
 

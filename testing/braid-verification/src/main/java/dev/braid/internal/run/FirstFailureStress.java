@@ -69,7 +69,7 @@ public final class FirstFailureStress {
         }
     }
 
-    /** P2: a failure is recorded before the other tasks are interrupted, so their exceptions cannot mask it. */
+    /** P2: a failure is recorded before the other tasks are interrupted, so exceptions from those tasks cannot mask the failure. */
     @JCStressTest
     @Outcome(id = "true, true, true", expect = ACCEPTABLE, desc = "interrupted, and the failure was recorded")
     @Outcome(id = "false, false, true", expect = ACCEPTABLE, desc = "the other task ended before, or never ran")
@@ -132,8 +132,8 @@ public final class FirstFailureStress {
     }
 
     /**
-     * P2: if a task fails just as the run is cancelled, the run throws either the failure or a cancellation exception with the failure
-     * suppressed.
+     * P2: if a task fails just as the run is cancelled, the run throws either that failure or a cancellation exception. In the latter case,
+     * the failure is attached as a suppressed exception.
      */
     @JCStressTest
     @Outcome(id = {"true, true", "false, true"}, expect = ACCEPTABLE, desc = "the failure was thrown or suppressed")

@@ -69,7 +69,7 @@ public final class JoinStress {
         }
     }
 
-    /** P1: after a run is cancelled and joined, no task runs, and none starts. */
+    /** P1: after a run is cancelled and joined, no task is running and no task starts. */
     @JCStressTest
     @Outcome(id = "0, 0", expect = ACCEPTABLE, desc = "each task ended before the join, or never runs")
     @Outcome(expect = FORBIDDEN, desc = "a task ran after the join")

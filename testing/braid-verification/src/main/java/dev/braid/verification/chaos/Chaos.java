@@ -16,8 +16,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Runs randomly generated {@linkplain History fault histories} against a cluster until one violates a guarantee. Exits with status 0 if
- * none does.
+ * Runs randomly generated {@linkplain History fault histories} against a cluster until a history violates a guarantee. Exits with status 0
+ * if there is no violation.
  */
 public final class Chaos {
 

@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the journal of one history against the guarantees P1 to P9, as they apply to clusters, and checks resources, shared
- * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains it. A slow link does not count as
- * an explanation. After each history, every caller must reach every member again. In addition:
+ * Checks the journal of one history against the guarantees P1 to P9, as they apply to clusters. Also checks resources, shared
+ * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains that behavior. A slow link does
+ * not count as an explanation. After each history, every caller must reach every member again. In addition:
  *
  * <ul>
  * <li>No task starts for a caller without the right secret, and no other caller is rejected.
- * <li>A caller without the right secret gets an error that mentions the secret, unless it reaches no member.
- * <li>A task's exception identifies the member that threw it.
- * <li>Tasks start no faster than their rate limit allows, reruns and retries included, unless a fault has delayed them in transit.
+ * <li>A caller without the right secret gets an error that mentions the secret, unless the caller cannot reach any member.
+ * <li>A task's exception identifies the member on which the task failed.
+ * <li>Tasks start no faster than their rate limit allows, reruns and retries included, unless a fault has delayed the tasks in transit.
  * <li>A retry avoids the members where its task has failed, unless the task is hedged or the other members are unreachable, slow or
  *     recently broken. If the other members may be busy, a task with attempts to spare may be retried anywhere.
  * <li>A task with affinity stays on its key's owner even after failing there, unless another fault is in effect.
@@ -228,8 +228,8 @@ final class Checker {
     }
 
     /**
-     * P1, P3, P5: checks that the task did not outlive its call. If the caller lost contact with the member, the task may run until its
-     * lease expires.
+     * P1, P3, P5: checks that the task did not outlive its call. If the caller lost contact with the member, the task may run until the
+     * caller's lease expires.
      */
     private void checkJoin(Span call, Span run) {
         long late = run.until() - call.until();
@@ -300,7 +300,8 @@ final class Checker {
     }
 
     /**
-     * Checks that, while the cluster is stable, retries and later tasks stay on the member that owns their key even if its disk is full.
+     * Checks that retries and later tasks stay on the member that owns their key, even if that member's disk is full. This rule applies
+     * only while the cluster is stable.
      */
     private void checkAffinity(List<Span> keyed) {
         Map<String, Span> latestByKey = new HashMap<>();
@@ -318,8 +319,8 @@ final class Checker {
     }
 
     /**
-     * Reports tasks that ran on the wrong member, unless a single stall could explain them all. On a busy machine, even a healthy member
-     * may briefly stop responding.
+     * Reports tasks that ran on the wrong member, unless a single stall could explain every misplaced task. On a busy machine, even a
+     * healthy member may briefly stop responding.
      */
     private void reportMisplaced() {
         LongSummaryStatistics times = misplaced.keySet().stream().mapToLong(Span::from).summaryStatistics();

@@ -17,15 +17,15 @@ record Entry(long time, Type type, String node, String subject, String text) {
         UP,
         DOWN,
 
-        /** A node's view of the cluster has changed. The text lists the members that it now sees. */
+        /** A node's view of the cluster has changed. The text lists the members that the node now sees. */
         VIEW,
 
-        /** All of a node's calls have finished, and it can reach every member. */
+        /** All of a node's calls have finished, and the node can reach every member. */
         SETTLED,
 
         /**
-         * A call has started. The text contains its kind, its concurrency limit, its timeout in milliseconds, and the members that can run
-         * its tasks.
+         * A call has started. The text contains the call's kind, concurrency limit and timeout in milliseconds, followed by the members
+         * that can run the tasks.
          */
         CALL,
 
@@ -41,7 +41,7 @@ record Entry(long time, Type type, String node, String subject, String text) {
         /** A call has finished with a result that no fault can explain. The text describes the problem. */
         WRONG,
 
-        /** A task has started. The text contains the name of its call, its index and its attempt number. */
+        /** A task has started. The text contains the call's name, the task's index and the attempt number. */
         BEGUN,
         ENDED,
 
@@ -49,8 +49,8 @@ record Entry(long time, Type type, String node, String subject, String text) {
         DISK_FULL,
 
         /**
-         * A caller has received a task's exception. The text contains the task's name, the member on which it failed, and the messages of
-         * the suppressed exceptions.
+         * A caller has received a task's exception. The text contains the task's name, the member on which the task failed, and the
+         * messages of the suppressed exceptions.
          */
         CAUGHT
     }

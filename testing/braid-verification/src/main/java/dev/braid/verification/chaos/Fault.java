@@ -35,7 +35,7 @@ record Fault(Kind kind, String node, String other, long from, long until) {
         /** Every task on a member fails immediately, so that member always has a free slot. */
         FULL_DISK,
 
-        /** The node submits a task that crashes every member that runs it. */
+        /** The node submits a poison task. Any member that runs the task crashes. */
         POISON
     }
 

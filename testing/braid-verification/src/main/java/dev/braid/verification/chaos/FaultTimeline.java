@@ -82,8 +82,8 @@ final class FaultTimeline {
     }
 
     /**
-     * Adds a disruption for each interval during which the member is absent, from a journal entry that omits it until the next entry that
-     * lists it.
+     * Adds a disruption for each interval during which the member is absent. An absence lasts from a journal entry that omits the member
+     * until the next entry that lists the member.
      */
     private void addAbsences(String caller, String member, List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {

@@ -38,7 +38,7 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
      */
     record Reply(String call, int index, boolean isWhole, long remainingMillis, Serializable luggage) implements Serializable {}
 
-    /** An exception that records the member on which it was thrown, so that the caller can verify the member that Braid reports. */
+    /** An exception that records which member threw it, so that the caller can check that Braid reports the correct member. */
     abstract static class JobException extends Exception {
 
         private static final long serialVersionUID = 1;

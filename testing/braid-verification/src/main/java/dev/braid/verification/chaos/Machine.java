@@ -12,8 +12,8 @@ import java.lang.classfile.attribute.ConstantValueAttribute;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The environment of a node, from when it starts until it dies. It doubles as the member's class loader, so that tasks can find it through
- * the context class loader.
+ * The environment of a node, from the node's start until its death. A machine doubles as the member's class loader, so that tasks can find
+ * their machine through the context class loader.
  */
 abstract class Machine extends ClassLoader {
 

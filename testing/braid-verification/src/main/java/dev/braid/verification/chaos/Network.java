@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Gives each node its own network namespace and connects them all to a bridge. This process must itself run in a private network namespace,
- * such as the one that {@code bench/chaos} creates, because nothing is cleaned up until that namespace is destroyed.
+ * Gives each node its own network namespace and connects all the namespaces to a bridge. This process must itself run in a private network
+ * namespace, such as the one that {@code bench/chaos} creates, because nothing is cleaned up until that namespace is destroyed.
  */
 final class Network {
 
     private static final String PREFIX = "10.55.0.";
 
-    /** A MAC address that no node uses, so packets sent to it are silently dropped. */
+    /** A MAC address that no node uses. Packets sent to this address are silently dropped. */
     private static final String NOWHERE = "02:00:00:00:00:ff";
 
     private static final String SLOW = "root tbf rate 10mbit burst 32kb latency 200ms";

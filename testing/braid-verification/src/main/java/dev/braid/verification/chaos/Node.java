@@ -30,7 +30,7 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
     /** The member that has a different version of {@link Machine.Parcel}. */
     static final String UPDATED = "c";
 
-    /** The client whose unauthorized caller has no secret at all. On the other client, that caller has the wrong secret. */
+    /** The client whose unauthorized caller has no secret at all. On the other client, the unauthorized caller has the wrong secret. */
     static final String WITHOUT_SECRET = "x";
 
     static final int SLOTS = 8;
@@ -62,7 +62,7 @@ record Node(Machine machine, List<? extends Engine> engines, List<? extends Engi
      * Makes this node's calls for one history, and then waits until the node can reach every member.
      *
      * @param until the latest time at which a call may start, on the journal's clock
-     * @param poisonAt the time at which the first caller submits a poison task, or {@code until} if it should not submit one
+     * @param poisonAt the time at which the first caller submits a poison task, or {@code until} for no poison task
      */
     void play(long seed, long until, long poisonAt) throws InterruptedException {
         List<Engine> all = Stream.<Engine>concat(engines.stream(), outsiders.stream()).toList();

@@ -51,7 +51,9 @@ final class NodeProcess extends Machine {
         super(node, start);
     }
 
-    /** Runs a node until standard input is closed. The arguments are the node's name and the number of times that it has been started. */
+    /**
+     * Runs a node until standard input is closed. The arguments are the node's name and the number of times that the node has been started.
+     */
     static void main(String[] arguments) throws IOException {
         var process = new NodeProcess(arguments[0], Integer.parseInt(arguments[1]));
         try {
@@ -88,14 +90,14 @@ final class NodeProcess extends Machine {
     }
 
     /**
-     * Returns an engine that lacks the correct secret. It shares an already connected client, so it is rejected only by Braid's
-     * authentication and not because of the cluster name.
+     * Returns an engine that lacks the correct secret. The engine shares an already connected client, so any rejection comes from Braid's
+     * authentication and not from a wrong cluster name.
      */
     private HazelcastEngine outsider(HazelcastInstance client) {
         return getName().equals(Node.WITHOUT_SECRET) ? HazelcastEngine.of(client) : HazelcastEngine.of(client, Node.WRONG_SECRET);
     }
 
-    /** Runs {@code work} on a new thread. If it fails, the process exits and the testbed restarts it. */
+    /** Runs {@code work} on a new thread. If the work fails, the process exits and the testbed restarts the node. */
     private void start(TaskRunnable<RuntimeException> work) {
         Thread.ofPlatform().start(() -> {
             try {

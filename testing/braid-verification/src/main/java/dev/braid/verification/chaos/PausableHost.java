@@ -8,7 +8,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
-/** The host of one simulated process in virtual time. While it is paused, its timers do not fire and its new threads do not start. */
+/**
+ * The host of one simulated process in virtual time. While this host is paused, its timers do not fire and its new threads do not start.
+ */
 final class PausableHost implements Host {
 
     private final Host host = Host.ofCaller();

@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A randomly generated cluster call. The call verifies its own result, while {@link Checker} verifies how its tasks were executed. */
+/**
+ * A randomly generated cluster call. The call verifies its own result, while {@link Checker} verifies how the call's tasks were executed.
+ */
 final class PlannedCall {
 
     static final int SHARED_LIMIT = 3;
@@ -66,7 +68,7 @@ final class PlannedCall {
         /** A call with an input that no member can deserialize, and occasionally a result that is too large to send. */
         MISFITS,
 
-        /** Local tasks that each make a cluster call, and are retried as a whole, as in {@code braid run --cluster}. */
+        /** A call whose local tasks each make a cluster call, as in {@code braid run --cluster}. Each local task is retried as a whole. */
         NESTED,
 
         /** A call from a caller that has no cluster secret or the wrong one. */
@@ -96,8 +98,8 @@ final class PlannedCall {
     private final Map<Long, Integer> ends = new ConcurrentHashMap<>();
 
     /**
-     * Cancels a quorum call if a fault fails one of the two tasks that should succeed. The call would otherwise wait forever for its other
-     * tasks, which never finish.
+     * Cancels a quorum call if one of the two tasks that should succeed fails because of a fault. The call would otherwise wait forever for
+     * its other tasks, which never finish.
      */
     private final CancellableContext quorum = Context.current().withCancel();
 
@@ -118,7 +120,7 @@ final class PlannedCall {
             case MAP, STREAM, OUTCOMES -> random.nextInt(1, 100);
             case LARGE -> 2;
             case RATED -> 60;
-            default -> random.nextInt(3, Node.SLOTS + 1); // few enough to all run at once, even on a single member
+            default -> random.nextInt(3, Node.SLOTS + 1); // few enough tasks that all can run at once, even on a single member
         };
         this.jobs = IntStream.range(0, size).mapToObj(this::job).toList();
     }

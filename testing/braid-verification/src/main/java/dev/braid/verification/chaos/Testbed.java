@@ -19,7 +19,7 @@ abstract class Testbed {
     /** How long to wait after a history for all calls to finish and for the members to reconnect. */
     private static final Duration MAX_SETTLING = Duration.ofMinutes(3);
 
-    /** The additional time that orphaned tasks, whose callers were lost, may take to finish after the nodes have settled. */
+    /** How long orphaned tasks may keep running after the nodes have settled. A task is orphaned if its caller was lost. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(15);
 
     /**
@@ -50,7 +50,7 @@ abstract class Testbed {
     /** Starts a node. When the node exits, a {@link Entry.Type#DOWN} entry is recorded. */
     abstract void start(String node, int start) throws InterruptedException;
 
-    /** Tells a node to call {@link Node#play}, without waiting for it to finish. */
+    /** Tells a node to call {@link Node#play}, without waiting for that call to finish. */
     abstract void play(String node, long seed, long until, long poisonAt);
 
     /** Injects a fault into a running node and returns promptly. Network faults are applied by {@link #setNetwork} instead. */

@@ -21,7 +21,7 @@ final class VirtualTestbed extends Testbed {
 
     private static final long SLOW_BYTES_PER_SECOND = 300_000;
 
-    /** One in this many histories runs on a cluster without a secret, where messages are not wrapped for authentication. */
+    /** One in this many histories runs on a cluster without a secret. In those histories, messages are not wrapped for authentication. */
     private static final int OPEN_CLUSTER = 4;
 
     private final boolean hasSecret;
@@ -141,8 +141,8 @@ final class VirtualTestbed extends Testbed {
         });
         machines.put(node, machine);
         all.add(machine);
-        // Record the membership only once. A simulated member drops out of it only while down or unreachable, and the checker already knows
-        // about those intervals.
+        // Record the membership only once. A simulated member leaves the cluster view only while down or unreachable, and the checker
+        // already knows about those intervals.
         machine.record(Entry.Type.VIEW, "", String.join(" ", Node.MEMBERS));
     }
 

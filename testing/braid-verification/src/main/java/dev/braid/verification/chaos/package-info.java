@@ -8,11 +8,11 @@
  *
  * <p>A history lasts 30 seconds and contains up to five faults: a kill, a graceful restart, a pause, a slow or broken link, a network
  * partition among members or between members and a caller, a full heap, a full disk that makes every task on a member fail immediately, or
- * a task that crashes its member. Meanwhile, the three members and seven callers in two clients make calls of all kinds. Half of the calls
- * retry after a full disk. Each call checks that it got every result, in order, with one outcome per task.
+ * a task that crashes its member. Meanwhile, the three members and seven callers in two client processes make calls of all kinds. Half of
+ * the calls retry tasks that failed because of a full disk. Each call checks that it got every result, in order, with one outcome per task.
  *
  * <p>One member has a different version of a class. The cluster has a secret, except in every fourth virtual history, and two additional
- * callers have the wrong secret or none.
+ * callers have the wrong secret or no secret.
  */
 @NullMarked
 package dev.braid.verification.chaos;

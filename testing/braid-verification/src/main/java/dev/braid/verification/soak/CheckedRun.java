@@ -285,8 +285,8 @@ final class CheckedRun {
             failed += outcome instanceof Outcome.Failure ? 1 : 0;
         }
         int tolerated = shape.policies().tolerated();
-        // Allow for running tasks that fail just as the deadline stops the run. They are reported as failures, but the run still returns
-        // partial results.
+        // Allow for running tasks that fail just as the deadline stops the run. Those tasks are reported as failures, but the run still
+        // returns partial results.
         int racing = !partial ? 0 : shape.limit() == 0 ? shape.tasks() : shape.limit();
         require(tolerated < 0 || failed <= tolerated + racing, "P2 more failures than tolerated: " + failed);
     }

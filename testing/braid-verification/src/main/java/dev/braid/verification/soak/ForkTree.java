@@ -17,7 +17,7 @@ final class ForkTree {
 
     private final Shape shape;
 
-    /** The fork for each task; written by whichever attempt of the parent task forks it first. */
+    /** The fork for each task. Written by the first attempt of the parent task to create that fork. */
     private final AtomicReferenceArray<@Nullable Fork<Integer>> forks;
 
     private final AtomicReferenceArray<@Nullable Boolean> claimed; // true once an attempt of the parent task has forked the task
@@ -36,7 +36,7 @@ final class ForkTree {
                 case NOT_JOINED, CANCELLED -> {}
                 case JOINED -> scope.join();
                 case SETTLED -> {
-                    scope.joinOutcomes(all()); // these tasks may fork more, so a second join is needed
+                    scope.joinOutcomes(all()); // these tasks may fork more tasks, so a second join is needed
                     return scope.joinOutcomes(all());
                 }
             }

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
  * none.
  *
  * @param retries how many times a failed task is retried
- * @param backOff the delay before the first retry; later ones wait longer
+ * @param backOff the delay before the first retry; later retries wait longer
  * @param budget whether the run's retries have a budget
  * @param hedge the delay before a second attempt
  * @param weight how many of the shared permits each attempt takes
@@ -39,10 +39,10 @@ record PolicyShape(
     /**
      * Generates a random policy.
      *
-     * @param waiting whether tasks wait for one another, in which case permits and per-key limits are omitted because they could cause a
+     * @param waiting whether tasks wait for one another. If so, permits and per-key limits are omitted because they could cause a
      *     deadlock
      * @param outermost whether this is a top-level run; nested runs do not use the shared permits, because Braid rejects a run whose caller
-     *     already holds them
+     *     already holds those permits
      */
     static PolicyShape draw(SplittableRandom random, boolean waiting, boolean outermost) {
         boolean anyPermits = random.nextInt(6) == 0;
@@ -109,7 +109,7 @@ record PolicyShape(
 
     /**
      * Returns whether observers may see a task start before its function is called. This happens if the task first waits for permits or a
-     * rate limit, or if it is hedged, because hedged attempts execute in a nested run.
+     * rate limit, or if the task is hedged. Hedged attempts execute in a nested run.
      */
     boolean mayStartEarly() {
         return weight != 0 || rate || hedge != 0;

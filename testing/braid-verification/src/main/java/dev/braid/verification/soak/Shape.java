@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
  * @param nests the chance that a task starts a nested run
  * @param sleeps the chance that a task sleeps
  * @param slow the chance that the source sleeps before a task
- * @param cancelAt when the run's context is cancelled from outside; -1 for before the call
+ * @param cancelAt when the run's context is cancelled from outside; -1 to cancel before the call
  * @param interruptAt when the caller is interrupted
  * @param end how a scope ends
  */

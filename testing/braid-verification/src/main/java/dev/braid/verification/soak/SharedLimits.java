@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The permits and the rate limit that all runs in a soak test share. Their use is counted independently, to check that Braid enforces them.
+ * The permits and the rate limit that all runs in a soak test share. This class counts usage independently of Braid, to check that both
+ * limits are enforced.
  */
 final class SharedLimits {
 

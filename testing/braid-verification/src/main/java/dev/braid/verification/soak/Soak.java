@@ -12,7 +12,7 @@ import java.util.logging.Logger;
 
 /**
  * Executes random runs from several concurrent callers until the time is up or a guarantee is violated. The test proceeds in phases. No
- * threads may remain after a phase, and the final heap must not be significantly larger than it was after the first phase.
+ * threads may remain after a phase, and the final heap must not be significantly larger than the heap after the first phase.
  *
  * <p>The exit status is 0 if all guarantees held, 1 if any was violated, and 2 if the arguments are invalid.
  */
@@ -27,7 +27,7 @@ public final class Soak {
     private static final long HEAP_SLACK = 16 << 20;
 
     // This logger is disabled because Braid logs observers that throw and tasks that ignore interrupts, and the soak test has many of both.
-    // The field keeps it from being garbage-collected.
+    // The field keeps the logger from being garbage-collected.
     private static final Logger LOGGER = Logger.getLogger("dev.braid");
 
     private final Options options;

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Shows, without Braid, that JDK 25 loses virtual threads that park while the heap is full. They stay {@code RUNNABLE} forever, even after
- * the heap is freed and they are interrupted. Run it with {@code java -Xmx64m LostVirtualThread.java} to check a newer JDK.
+ * Shows, without Braid, that JDK 25 loses virtual threads that park while the heap is full. Such threads stay {@code RUNNABLE} forever,
+ * even after the heap is freed and the threads are interrupted. Run this program with {@code java -Xmx64m LostVirtualThread.java} to check
+ * a newer JDK.
  */
 public final class LostVirtualThread {
 

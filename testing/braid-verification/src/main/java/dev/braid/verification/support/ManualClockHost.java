@@ -34,7 +34,7 @@ public final class ManualClockHost implements Host {
     private final AtomicLong now = new AtomicLong();
     private volatile boolean refusesTimers; // written by refuseTimers()
 
-    /** Runs the body of one started thread on the calling thread. Returns false if there is still none after a brief spin. */
+    /** Runs the body of one started thread on the calling thread. Returns false if no thread is pending after a brief spin. */
     public boolean runThread() {
         for (int spins = 0; spins < SPINS; spins++) {
             Runnable threadBody = threadBodies.poll();
@@ -58,7 +58,7 @@ public final class ManualClockHost implements Host {
         fire();
     }
 
-    /** Advances the clock to {@code nanos}, unless it is already past that time. Fires no timers. */
+    /** Advances the clock to {@code nanos}, unless the clock is already past that time. Fires no timers. */
     public void moveTo(long nanos) {
         now.accumulateAndGet(nanos, Math::max);
     }

@@ -9,7 +9,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A stub for the run and the crew that a fan-in controls. It counts calls to {@link #cancelRest} and records the reported failures. */
+/**
+ * A stub for the run and the crew that a fan-in controls. The stub counts calls to {@link #cancelRest} and records the reported failures.
+ */
 public final class RecordingControl implements FanIn.Control, CrewControl {
     public final AtomicInteger cancelRestCalls = new AtomicInteger();
     public final Collection<Throwable> failures = Collections.synchronizedList(new ArrayList<>());

@@ -1,6 +1,6 @@
 package dev.braid.verification.support;
 
-/** A task's failure without a stack trace, so that it is cheap to create. */
+/** A task failure that omits its stack trace and is therefore cheap to create. */
 public final class StacklessException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -15,13 +15,13 @@ public final class ThreadlessHost implements Host {
     private static final Timer NEVER = () -> {};
     private static final Thread UNSTARTED_THREAD = new UnstartedThread();
 
-    /** How many threads were started and have not run yet; written by the threads that start and run them. */
+    /** The number of threads that have been started but have not run yet. Written by the test threads that start or run a thread body. */
     private final AtomicInteger startedThreads = new AtomicInteger();
 
     /** The body that all threads of a run share; written before {@link #startedThreads} is first incremented. */
     private @Nullable Runnable threadBody;
 
-    /** Runs the body of one started thread on the calling thread. Returns false if there is still none after a brief spin. */
+    /** Runs the body of one started thread on the calling thread. Returns false if no thread is pending after a brief spin. */
     public boolean runThread() {
         for (int spins = 0; spins < SPINS; spins++) {
             int now = startedThreads.get();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run in which the test's threads stand in for worker threads. Its tasks are consecutive integers starting at 0. */
+/** A run in which the test's threads stand in for worker threads. The run's tasks are consecutive integers starting at 0. */
 public final class ThreadlessRun<A extends @Nullable Object> {
 
     private static final Object[] TASKS = IntStream.range(0, 64).boxed().toArray();
@@ -35,7 +35,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         return new ListSource(Arrays.asList(Arrays.copyOf(TASKS, tasks)));
     }
 
-    /** Returns a source with a slow iterator, so that threads often contend for it. */
+    /** Returns a source with a slow iterator, so that threads often contend for the iterator. */
     public static Source slowIterator(int tasks) {
         Iterator<Object> quick = Arrays.asList(TASKS).subList(0, tasks).iterator();
         return new IteratorSource(new Iterator<Object>() {
@@ -54,7 +54,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         });
     }
 
-    /** Runs one of the run's threads, if any is started within a brief spin, and then waits for all threads to exit. */
+    /** Runs one of the run's threads, if a thread is started within a brief spin. Then waits for all threads to exit. */
     public void runThreadAndJoin() {
         host.runThread();
         actual.join();
@@ -68,7 +68,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         }
     }
 
-    /** Returns the exception that the run throws, or null if it returns a result. */
+    /** Returns the exception that the run throws, or null if the run returns a result. */
     public @Nullable Throwable thrown() {
         try {
             actual.result();

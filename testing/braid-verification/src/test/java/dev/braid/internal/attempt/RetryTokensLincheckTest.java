@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RetryTokensLincheckTest {
 
     @Test
-    void deposits_to_and_withdrawals_from_a_retry_budget_are_linearizable() {
+    void retry_budget_deposits_and_withdrawals_are_linearizable() {
         Linearizability.check(Tokens.class, SequentialTokens.class);
     }
 

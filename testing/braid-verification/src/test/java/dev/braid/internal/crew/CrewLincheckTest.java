@@ -18,7 +18,7 @@ class CrewLincheckTest {
 
         private final SingleTaskCrew crew = new SingleTaskCrew();
 
-        /** Runs one crew thread and returns whether it had exclusive use of its worker throughout. */
+        /** Runs one crew thread and returns whether that thread had exclusive use of its worker throughout. */
         @Operation
         public boolean runThread() {
             return crew.runThread();

@@ -29,7 +29,7 @@ class SourceLincheckTest {
     }
 
     @Test
-    void P3_forks_are_claimed_in_order_until_the_source_closes_and_then_dropped() {
+    void P3_forks_are_claimed_in_order_and_unclaimed_forks_are_dropped_when_the_source_closes() {
         Linearizability.check(Forks.class, ForksSpec.class);
     }
 
@@ -176,7 +176,7 @@ class SourceLincheckTest {
 
         /**
          * Checks that no fork is still queued after the source has closed. This is checked only once all calls to {@link #add} and
-         * {@link #close} have returned, because the count may lag while they run.
+         * {@link #close} have returned, because the count may lag during those calls.
          */
         @Validate
         public void allWaitingForksAreDropped() {

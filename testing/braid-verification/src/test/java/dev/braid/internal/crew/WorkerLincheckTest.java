@@ -7,7 +7,8 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares a worker's state transitions with sequential models. One thread acts as the worker, while the others cancel or steal its tasks.
+ * Compares a worker's state transitions with sequential models. One thread acts as the worker, while other threads cancel or steal the
+ * worker's tasks.
  */
 class WorkerLincheckTest {
 

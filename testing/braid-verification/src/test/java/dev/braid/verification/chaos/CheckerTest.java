@@ -77,7 +77,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @CsvSource({"MAP 9 0 a b c, abca", "MAP 9 0 a b, aba", "TAGGED 9 0 a, aa", "AFFINITY 9 0 a b c, aa"})
-    void a_retry_may_return_to_a_failing_member_if_it_owns_the_key_or_all_others_have_been_tried(String call, String members) {
+    void a_retry_may_return_to_a_failing_member_if_that_member_owns_the_key_or_all_others_have_been_tried(String call, String members) {
         String attempts = IntStream.range(0, members.length())
                 .mapToObj(i -> "1 BEGUN %1$s t%2$d c 0 1, 1 DISK_FULL %1$s t%2$d, ".formatted(members.charAt(i), i))
                 .collect(Collectors.joining());
@@ -97,7 +97,7 @@ class CheckerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PAUSE", "SLOW_LINK"})
-    void a_paused_caller_or_a_slow_link_does_not_excuse_a_failed_call(Fault.Kind kind) {
+    void neither_a_paused_caller_nor_a_slow_link_excuses_a_failed_call(Fault.Kind kind) {
         var history = new History(0, List.of(new Fault(kind, "x", "x", 1_000, 21_000)));
 
         assertThat(check(history, "0 CALL x c MAP 9 0 a b c, 21 FAILED x c no member")).singleElement().asString().contains("without a reason");
