@@ -14,9 +14,9 @@ public final class Rendezvous {
 
     private Rendezvous() {}
 
-    /** Returns the member for {@code key}; empty if there is none. */
+    /** Returns the member for {@code key}, or empty if there are no members. */
     public static <M> Optional<M> choose(Object key, Collection<M> members, Function<M, String> name) {
-        // Hash an enum constant by its name, because its own hash code differs between JVMs.
+        // Hash an enum constant by name, because Enum.hashCode() differs between JVMs.
         long hash = (long) (key instanceof Enum<?> constant ? constant.name() : key).hashCode() << 32;
         return members.stream().max(Comparator.comparingLong(member -> new SplittableRandom(hash + name.apply(member).hashCode()).nextLong()));
     }

@@ -44,7 +44,7 @@ public record Requirements(List<String> tags, SortedMap<String, Long> resources)
                 .toList();
     }
 
-    /** Describes what a member lacks, worded to follow the member's name; null if it meets all requirements. */
+    /** Returns a phrase such as "does not have the tag gpu" to append to the member's name, or null if all requirements are met. */
     @Nullable String missingIn(Event.Offer offer) {
         if (tags.isEmpty() && resources.isEmpty()) {
             return null;

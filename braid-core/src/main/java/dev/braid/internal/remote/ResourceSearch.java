@@ -9,18 +9,18 @@ import java.util.function.Predicate;
 /**
  * Finds resources for the tasks of a {@link Backlog} by placing reservations on members. Used under the lock of the {@link Cluster}.
  *
- * <p>A <em>queued</em> reservation is guaranteed to be granted, but blocks smaller reservations while it waits, which leaves resources
- * idle. There is therefore only one per waiting task. <em>Standby</em> reservations block nothing, and pick up resources that become free
- * sooner on other members. A backlog has at most one reservation on each member, so runs take turns.
+ * <p>A <em>queued</em> reservation is guaranteed to be granted, but it blocks smaller reservations in the meantime and so leaves resources
+ * idle. Each waiting task therefore gets only one queued reservation. <em>Standby</em> reservations block nothing, and pick up resources
+ * that become free sooner on other members. A backlog has at most one reservation on each member, so runs take turns.
  *
  * <p>A queued reservation may be stuck behind a very long task. If nothing is granted for {@link #PATIENCE_NANOS}, an extra reservation is
- * queued, and is moved to another member each time the wait has doubled.
+ * queued. The extra reservation moves to another member each time the total wait doubles.
  */
 final class ResourceSearch {
 
     private static final int MAX_STANDBY = 15;
 
-    /** How many standby reservations move to other members with each tick, if the cluster is too large to ask them all. */
+    /** How many standby reservations move to other members on each tick, if there are too many members to ask all at once. */
     private static final int ROTATION = 4;
 
     private static final long PATIENCE_NANOS = 10_000_000_000L;
@@ -31,8 +31,8 @@ final class ResourceSearch {
     private final AwakeClock clock;
     private final SequencedMap<MemberLink, SentReservation> queued = new LinkedHashMap<>();
     private final SequencedMap<MemberLink, SentReservation> standby = new LinkedHashMap<>();
-    private int cursor; // the position in the group for the next standby reservation
-    private int unsuitable; // how many members were rejected since the last review; avoids repeating the scan
+    private int cursor; // the index in the member group at which the scan for standby reservations resumes
+    private int unsuitable; // how many members were found unsuitable since the last prune(); avoids repeating the scan
     private long lastGrant;
     private long patienceNanos = PATIENCE_NANOS;
 
@@ -66,7 +66,7 @@ final class ResourceSearch {
             }
             queueAt(link, changes);
         }
-        // The scan is bounded, because nearly all members may have a reservation already. The next call continues it.
+        // The scan is bounded, because nearly all members may have a reservation already. The next call resumes the scan.
         for (int left = Math.min(run.group.size(), 2 * MAX_STANDBY); left > 0 && standby.size() < MAX_STANDBY && unasked() > 0; left--) {
             MemberLink link = run.group.at(cursor++);
             if (canQueueAt(link) && !standby.containsKey(link)) {

@@ -7,14 +7,15 @@ import dev.braid.internal.run.TriedMembers;
 import java.util.Set;
 
 /**
- * Decides how long a retry waits for a member that has not run its task yet.
+ * Decides how long a retry waits for a member on which the task has not yet run.
  *
- * <p>The retry waits indefinitely if the task needs all its remaining attempts to cover the untried members. Otherwise it waits only as
- * long as another failed attempt and its backoff would take, so that retries do not all queue for a small or slow member. Not waiting at
- * all would waste the spare attempts, because the member on which the task has just failed is usually the only one with a free slot.
+ * <p>The retry waits indefinitely if the task needs all its remaining attempts to try each of the other members once. Otherwise it waits
+ * only as long as another failed attempt and its backoff would take, so that retries do not all queue for a small or slow member. Not
+ * waiting at all would waste the spare attempts, because the member on which the task has just failed is usually the only one with a free
+ * slot.
  *
  * @param tried the members on which earlier attempts failed
- * @param retriesLeft how many attempts may follow this one; -1 if it is not a retry
+ * @param retriesLeft how many attempts may follow this one; -1 if this attempt is not a retry
  * @param since when this attempt started, on the host's clock
  */
 record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backoffNanos) {
@@ -27,7 +28,7 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
     /** The wait that applies until a task duration has been measured. */
     private static final long DEFAULT_WAIT_NANOS = 1_000_000_000;
 
-    /** Returns the placement for the current attempt of a task with a retry policy. */
+    /** Returns the placement for a task's current attempt. The task must have a retry policy. */
     static RetryPlacement of(TaskWorker retried) {
         TriedMembers tried = retried.triedMembers();
         if (tried.names().isEmpty()) {

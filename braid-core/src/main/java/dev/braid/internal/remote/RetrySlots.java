@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Lends the slots of tasks in retry backoff (the <em>lenders</em>) to other tasks of the run. Thread-safe, and never acquires another lock
  * while holding its own.
  *
- * <p>During an outage of the called service, each additional task would just use up its attempts too, and a failure rate would reveal the
- * outage too late. A slot is therefore lent only after proof that the service still works: the success of an attempt that was sent after
- * the failed one. Tasks with affinity are tracked separately for each owner, because a single shard may be down.
+ * <p>If the downstream service is down, a task that borrowed a slot would just use up its attempts too. Monitoring the failure rate would
+ * reveal the outage too late. A slot is therefore lent only after proof that the service still works: the success of an attempt that was
+ * sent after the failed one. Tasks with affinity are tracked separately for each owner, because a single shard may be down.
  *
- * <p>A lender's retry is additional load, which an unavailable or overloaded service would reject. So once a retry has failed, or while
- * failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, the oldest
- * lender retries from time to time (a <em>probe</em>), because the other tasks may depend on it.
+ * <p>A lender's retry is additional load, which an unavailable or overloaded service would reject. So once a retry has failed, or while the
+ * failure rate is rising, a lender needs a slot before it can retry. If no slot is unused, the lender waits for the slot of the next task
+ * that succeeds. If no task succeeds, the oldest lender retries from time to time (a <em>probe</em>), because the other tasks may depend on
+ * that lender.
  */
 final class RetrySlots implements RetryListener {
 
@@ -51,14 +52,14 @@ final class RetrySlots implements RetryListener {
         }
 
         /**
-         * Returns whether a slot is or will be available. That is the case unless probes and tasks in backoff account for all the
-         * {@code emptySlots}.
+         * Returns whether a slot is or will be available. Returns false only if all the {@code emptySlots} are set aside for probes and for
+         * tasks in backoff.
          */
         boolean hasUnusedSlot(long emptySlots) {
             return idle.isEmpty() || idle.size() + health.probes() < emptySlots;
         }
 
-        /** Returns whether {@code lender} may retry without a slot, because it is the oldest lender and a probe is due. */
+        /** Returns whether {@code lender} may retry without a slot. Only the oldest lender may do so, and only when a probe is due. */
         boolean tryProbe(LastAttempt lender) {
             return lender.sequence == lent.first() && health.tryProbe();
         }
@@ -91,8 +92,8 @@ final class RetrySlots implements RetryListener {
     }
 
     /**
-     * Called for each attempt that ran, before the {@link RetryListener} methods. Records nothing and takes no lock until the first attempt
-     * that might be retried.
+     * Records the result of an attempt that ran. Called before the {@link RetryListener} methods. Until some attempt becomes a candidate
+     * for a retry, this method records nothing and takes no lock.
      */
     void onResult(SentTask task, Event outcome) {
         if (isRecording || outcome instanceof Event.Threw || run.retriesResults()) {
@@ -100,7 +101,7 @@ final class RetrySlots implements RetryListener {
         }
     }
 
-    /** Records that a retry occupies a slot again. Returns whether its task had lent out its slot. */
+    /** Records that a task occupies a slot again for its retry. Returns whether the task had lent out its slot. */
     synchronized boolean onSent(SentTask retry) {
         return takeBack(byIndex.remove(retry.index));
     }
@@ -143,19 +144,19 @@ final class RetrySlots implements RetryListener {
     }
 
     private synchronized void record(SentTask task) {
-        long unrecorded = isRecording ? 0 : task.index; // about this many tasks have succeeded before the first failure
+        long unrecorded = isRecording ? 0 : task.index; // roughly how many tasks succeeded before the first failure
         isRecording = true;
         OwnerSlots slots = byOwner.computeIfAbsent(task.owner, owner -> new OwnerSlots(owner, new ServiceHealth(unrecorded)));
         byIndex.put(task.index, new LastAttempt(slots, task.index, task.sequence, task.retry));
     }
 
-    /** Returns the task's last attempt if its slot is lent to another task; otherwise null. */
+    /** Returns the task's last attempt if the task has lent out its slot, or null otherwise. */
     private synchronized @Nullable LastAttempt loanOf(long index) {
         LastAttempt failed = byIndex.get(index);
         return failed != null && failed.slots.lent.contains(failed.sequence) ? failed : null;
     }
 
-    /** Queues a lender that has to wait for a slot, or else removes it from the queue. Returns whether it is queued. */
+    /** Queues the lender if it must wait for a slot, and dequeues it otherwise. Returns whether the lender is now queued. */
     private synchronized boolean queueForSlot(LastAttempt failed, long emptySlots, Runnable wakeUp) {
         OwnerSlots slots = failed.slots;
         boolean isStillLent = slots.lent.contains(failed.sequence);

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's record of one attempt of a remote task. The task's caller-side thread waits on it for the result. */
+/** The caller's record of one attempt of a remote task. The task's caller-side thread waits on this object for the result. */
 final class SentTask implements SentReservation.Claimant {
 
     /** The outcome of a remote task. */
@@ -23,7 +23,7 @@ final class SentTask implements SentReservation.Claimant {
         /** A member has returned a result or an exception. */
         record Ended(Event event, MemberLink link) implements Result {}
 
-        /** No member will run the task. {@code reason} is worded to follow the task's name, or is null if the task was cancelled. */
+        /** No member will run the task. {@code reason} is a phrase to append to the task's name, or null if the task was cancelled. */
         record NotRun(@Nullable String reason) implements Result {}
     }
 
@@ -37,27 +37,27 @@ final class SentTask implements SentReservation.Claimant {
     final Payload observed; // the serialized state that observers captured for the function
     private final ContextNode context = CurrentContext.node();
 
-    /** Signaled when the task has its result or needs new tokens; replaced by the task's thread in the second case. */
+    /** Signaled when the task has a result or needs new tokens. The task's thread installs a new waiter before it renews the tokens. */
     private volatile Waiter waiter = newWaiter();
 
     /** Written once, before {@link #waiter} is signaled. */
     private volatile @Nullable Result result;
 
     // These fields are guarded by the cluster. The volatile field is also read without the lock, for diagnostics.
-    @Nullable SentTask sibling; // the other attempt of a hedged task, which runs elsewhere if possible
+    @Nullable SentTask sibling; // the other attempt of a hedged task; the two run on different members if possible
     @Nullable MemberLink link; // the member that the task is assigned to
-    volatile @Nullable String member; // the name of the assigned member; retained if the task's deadline passes while it is there
+    volatile @Nullable String member; // the assigned member's name; kept if the deadline passes while the task is on that member
     long id; // identifies the task on its member
-    long sequence; // the position in send order among the function's tasks; used by OutlierDetector
+    long sequence; // numbers the function's tasks in the order in which they were sent; used by OutlierDetector
     @Nullable Backlog backlog; // the backlog in which the task is waiting for a member
     boolean cancelled;
     boolean isCompleted;
     final Map<MemberLink, String> refusals = new HashMap<>(0); // the members that refused the task, and their reasons
     Set<String> avoided = Set.of(); // members to use only if there are no others
     PoisonTaskDetector.Losses losses = PoisonTaskDetector.Losses.NONE;
-    int unfinished; // how many times a member started the task without a usable outcome, excluding lost members
+    int unfinished; // how many times a member started the task but produced no usable outcome; lost members do not count
 
-    /** Creates an attempt of the calling task. */
+    /** Creates an attempt for the task that is running on the current thread. */
     SentTask(
             RemoteRun run, long index, Class<?> type, @Nullable String owner, RetryPlacement retry, @Nullable Pacing pacing,
             Payload argument, Payload observed) {
@@ -88,7 +88,7 @@ final class SentTask implements SentReservation.Claimant {
         return next;
     }
 
-    /** Records that the function may have started, so that a rerun needs new tokens. */
+    /** Marks the rate limit tokens as spent, because the function may have started. A rerun then needs new tokens. */
     void spendTokens() {
         if (pacing != null) {
             pacing.tokens.spend();
@@ -100,9 +100,9 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     /**
-     * Returns whether the task avoids members that refused similar tasks. A retry does not: a refusal costs no attempt, so such a member is
-     * a better choice than one on which the task has failed. However, even a retry avoids them once it has run without producing a usable
-     * outcome.
+     * Returns whether the task avoids members that refused similar tasks. A retry normally does not avoid them: a refusal does not use up
+     * an attempt, so such a member is a better choice than a member on which the task has failed. The exception is a retry that has already
+     * run without producing a usable outcome.
      */
     boolean heedsDoubts() {
         return !retry.isRetry() || unfinished > 0;
@@ -121,12 +121,12 @@ final class SentTask implements SentReservation.Claimant {
         return run.label() + "/" + index;
     }
 
-    /** Returns how many members may have started the task, including the member that it is about to be sent to. */
+    /** Returns how many members may have started the task, counting the member that is about to receive the task. */
     int nextAttempt() {
         return losses.members().size() + unfinished + 1;
     }
 
-    /** Returns the time until the deadline; negative if there is none. */
+    /** Returns the time until the deadline, or a negative value if there is no deadline. */
     long remainingNanos() {
         return context.deadlineNanos() == ContextNode.NO_DEADLINE
                 ? -1
@@ -139,14 +139,14 @@ final class SentTask implements SentReservation.Claimant {
         wake();
     }
 
-    /** Wakes the task's thread, which renews its tokens unless there is a result. */
+    /** Wakes the task's thread. If there is no result yet, that thread renews the task's rate limit tokens. */
     void wake() {
         waiter.signal();
     }
 
     /**
-     * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called, and the wait continues until the member has
-     * confirmed that the task has finished, or the join timeout has expired.
+     * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called. The wait then continues until the join timeout
+     * expires or the member confirms that the task has finished.
      *
      * @throws InterruptedException if the task was cancelled by an interrupt before it started
      * @throws dev.braid.CancelledException if the task was cancelled in another way before it started

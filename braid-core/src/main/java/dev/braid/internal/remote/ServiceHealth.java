@@ -1,25 +1,25 @@
 package dev.braid.internal.remote;
 
-/** Estimates from the outcomes of attempts whether the called service can take more load. Used under the lock of {@link RetrySlots}. */
+/** Uses attempt outcomes to estimate whether the downstream service can take more load. Guarded by {@link RetrySlots}. */
 final class ServiceHealth {
 
     /** No slot is lent while more than this fraction of attempts fail. */
     private static final double MAX_FAILURE_RATE = 0.5;
 
-    /** No slot is lent while the failure rate exceeds the run's average by this factor, because the service will probably recover. */
+    /** No slot is lent while the failure rate exceeds the run's average by this factor, because such a spike is probably temporary. */
     private static final double MAX_RISE = 1.5;
 
     /** Each attempt has a weight of 1/N in the moving failure rate, where N is this value. */
     private static final int SMOOTHING = 16;
 
-    // A failed retry suggests that the service is overloaded, and needs the relief that backoff provides. Lending then stops for this many
-    // successes.
+    // A failed retry suggests that the service is overloaded and needs the relief that backoff provides. Lending then pauses until this
+    // many more attempts have succeeded.
     private static final int COOLDOWN_AFTER_RETRY = 8;
     private static final int COOLDOWN_AFTER_LAST_RETRY = 100;
 
     /**
-     * The first probe (a retry by a task that has lent its slot) is allowed after this many consecutive failures. Another is allowed each
-     * time the number of failures has grown by this factor.
+     * The first probe (a retry by a task that has lent its slot) is allowed after this many consecutive failures. Another probe is allowed
+     * each time the number of failures has grown by this factor.
      */
     private static final int PROBE_FACTOR = 4;
 
@@ -66,7 +66,7 @@ final class ServiceHealth {
         return hasFailedRetry || !allowsLending();
     }
 
-    /** Returns whether a probe is due, and counts it if so. */
+    /** Returns whether a probe is due. If so, increments the probe count. */
     boolean tryProbe() {
         if (consecutiveFailures < nextProbeAt) {
             return false;

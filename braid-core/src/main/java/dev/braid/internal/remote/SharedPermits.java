@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages permits for concurrency limits that several callers share. Each limit is enforced by one member, its <em>keeper</em>, which is
- * chosen by hashing the limit's name. A task reserves a permit on the keeper before it is placed, and holds it until it finishes. Guarded
- * by the {@link Cluster}.
+ * chosen by hashing the limit's name. Before being placed on a member, a task reserves a permit on the keeper. The permit is held until the
+ * task finishes. Guarded by the {@link Cluster}.
  *
  * <p>When members join or leave, a limit may move to a new keeper. Running tasks then report their permits to the new keeper, and new tasks
  * wait for {@link #HANDOVER_NANOS}, so that other callers can report their permits too. A running task also retains its permit on the
- * previous keeper, which would otherwise grant it to a caller that has not noticed the change yet.
+ * previous keeper, which would otherwise grant that permit to a caller that has not noticed the change yet.
  */
 final class SharedPermits {
 
@@ -74,7 +74,7 @@ final class SharedPermits {
 
     /**
      * Updates the list of members that are eligible to enforce limits. A member that has not responded to this caller yet is included,
-     * because other callers are using it.
+     * because other callers are already using that member.
      */
     private void updateKeepers() {
         long now = clock.now();

@@ -14,7 +14,7 @@ public interface Transport {
     /** Sends a request to a member and returns its response. Does not block. */
     CompletionStage<byte[]> send(String member, byte[] request);
 
-    /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
+    /** Returns the member that owns the data for {@code key}, or null if the owner is unknown. May block. */
     @Nullable String ownerOf(Object key);
 
     /** Returns the engine's deserialization filter for results and exceptions; null if it has none. */

@@ -6,8 +6,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents work that the caller executes on its own thread, which is counted and reported as the run's only task. The worker only holds
- * the task's counts and events. It is not part of the crew, which must never interrupt or reset a thread that it does not own.
+ * Represents work that the caller executes on its own thread. This work is counted and reported as the run's only task. The worker only
+ * holds the task's counts and events. The worker is not part of the crew, because the crew must never interrupt or reset a thread that it
+ * does not own.
  */
 public record CallerTask(Thread thread, TaskWorker worker, TaskListener listener) {
 

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task, or an attempt, that can be cancelled independently of its run: by its future, its timeout, a remote caller, or the block of
- * {@code parts}. It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created
- * lazily, because creating it can take longer than the task.
+ * {@code parts}. The task has its own context, and cancelling that context interrupts the task's worker. The context is created
+ * lazily, because creating it can take longer than running the task.
  *
  * <p>A canceller sets the cause and then reads {@link #worker}. The worker's thread writes that field and then checks for a cause, so at
- * least one of them sees the other. The canceller reads the worker's epoch before it checks that the worker is still running this task, so
- * it can never hit the next task. If the cancellation misses this task's next attempt, {@link TaskWorker#endAttempt} detects that.
+ * least one of the two threads sees the other's write. The canceller reads the worker's epoch before it checks that the worker is still
+ * running this task, so the cancellation can never hit the worker's next task. If the cancellation misses this task's next attempt,
+ * {@link TaskWorker#endAttempt} detects the miss.
  */
 public abstract class CancellableTask implements ContextSupplier {
 
@@ -38,7 +39,7 @@ public abstract class CancellableTask implements ContextSupplier {
     /** The context, {@link #ENDED} or null. Set once by CAS, either when the context is first needed or when the task finishes. */
     private volatile @Nullable Object context;
 
-    /** The worker while it runs the task; written by that worker's thread. */
+    /** The worker that is running the task, or null; written by that worker's thread. */
     private volatile @Nullable TaskWorker worker;
 
     /** Whether a worker has entered the task; written before {@link #worker}. */
@@ -57,7 +58,7 @@ public abstract class CancellableTask implements ContextSupplier {
         return parent().propagators();
     }
 
-    /** Returns the cancellation cause to use when the task's own deadline, which is earlier than the parent's, passes. */
+    /** Returns the cancellation cause to use when the task's own deadline passes. That deadline is earlier than the parent's. */
     protected Throwable deadlineCause() {
         throw new UnsupportedOperationException("the task has no deadline of its own");
     }
@@ -65,7 +66,7 @@ public abstract class CancellableTask implements ContextSupplier {
     /** Called by the cancelling thread if the task is cancelled before it starts. */
     protected void onCancelledBeforeStart(Throwable cause) {}
 
-    /** Returns the task's run, if its context is not inside the context of that run. */
+    /** Returns the task's run if the task's context is not nested in the run's context, or null otherwise. */
     protected @Nullable LiveRun detachedRun() {
         return null;
     }
@@ -95,14 +96,14 @@ public abstract class CancellableTask implements ContextSupplier {
         runner.leave(outer);
     }
 
-    /** Completes the task's context. If it has not been cancelled by now, it never will be. */
+    /** Completes the task's context. A completed context can no longer be cancelled. */
     public final void end() {
         if (!CONTEXT.compareAndSet(this, null, ENDED) && context instanceof OwnContext own) {
             own.complete();
         }
     }
 
-    /** Returns the task's own context, or the parent context if the task finished before its own was created. */
+    /** Returns the task's own context, or the parent context if the task finished before its own context was created. */
     @Override
     public final ContextNode context() {
         ContextNode own = ownContext();

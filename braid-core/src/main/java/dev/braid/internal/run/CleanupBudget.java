@@ -9,20 +9,22 @@ import java.util.Set;
 /**
  * Limits the JDBC calls that a cancelled task makes while its interrupt is still pending. Used by the task's thread only.
  *
- * <p>A pending interrupt does not show whether the task has noticed its cancellation: a closed socket leaves the status set, and so does
- * code that restores it before a {@code finally} block. So any call may be the start of the cleanup, and each <em>call site</em>,
- * identified by the whole stack, gets the full cleanup time, counted from its first use. A single budget for the task could run out before
- * {@code finally} is reached, and a fresh budget for each call would never stop a loop of short statements.
+ * <p>A pending interrupt does not show whether the task has noticed its cancellation: a closed socket leaves the interrupt status set, and
+ * so does code that restores the status before a {@code finally} block. So any call may be the start of the cleanup. Each <em>call
+ * site</em> therefore gets the full cleanup time, counted from the first call at that site. A site is identified by the whole stack. A
+ * single budget for the task could run out before {@code finally} is reached, and a fresh budget for each call would never stop a loop of
+ * short statements.
  *
- * <p>The site that received the interrupt gets no time. A task that returns to it is in a loop, whose statements may be too short for a
- * cancel request to ever reach them.
+ * <p>The site that received the interrupt gets no time. A task that returns to that site is in a loop, and the loop's statements may be too
+ * short for a cancel request to ever reach them.
  *
  * <p>The stack is needed because the calls alone are ambiguous. A loop that swallows exceptions makes the same calls as a {@code finally}
- * block that shares its SQL, such as a status update. The loop must stay rejected, and the {@code finally} block must get through.
+ * block that runs the same SQL, such as a status update. The loop's calls must still be rejected, whereas the calls in the {@code finally}
+ * block must be allowed.
  */
 public final class CleanupBudget {
 
-    /** The maximum number of call sites. This stops recursive code, in which every call has a different stack. */
+    /** The maximum number of call sites. The cap stops recursive code, in which every call has a different stack. */
     private static final int MAX_SITES = 256;
 
     private final Map<Long, Long> firstUse = new HashMap<>();

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * The genuine failures thrown by a run's cancelled tasks. A thousand tasks may throw nearly the same exception when a shared resource
- * closes, and must not crowd out the one task whose rollback failed. Failures are therefore ranked by novelty: those with a new stack trace
- * come first, then those with a new message (ignoring numbers), and then repetitions.
+ * closes. Those duplicates must not crowd out the one task whose rollback failed. Failures are therefore ranked by novelty: those with a
+ * new stack trace come first, then those with a new message (ignoring numbers), and then repetitions.
  */
 final class CleanupFailures {
 
@@ -40,7 +40,7 @@ final class CleanupFailures {
         return newStacks.has(failure) || newMessages.has(failure) || repetitions.has(failure);
     }
 
-    /** Returns these failures and the run's {@code others}, the most informative first. */
+    /** Returns these failures together with the run's other failures, with the most informative first. */
     List<Throwable> rankedWith(List<Throwable> others) {
         List<Throwable> ranked = new ArrayList<>(newStacks.all());
         ranked.addAll(others);

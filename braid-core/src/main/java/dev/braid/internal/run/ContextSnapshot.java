@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of the scoped values and thread-locals that a policy propagates to its tasks. Immutable, and used by many
  * threads at once. Scoped values are bound first, so that propagators see them.
  *
- * <p>Values are captured when the form is called, installed around each call to the function, and restored afterward. The policy has to
- * list them, because the JDK cannot enumerate bound scoped values, and an {@code InheritableThreadLocal} is copied once per thread, whereas
- * a thread runs many tasks. A propagator that fails to restore its value is broken for every task, so its exception fails the task instead
- * of being logged.
+ * <p>Values are captured when the form is called. They are installed before each call to the function, and the thread's previous values are
+ * restored afterward. The policy has to list the values, because the JDK cannot enumerate bound scoped values. An
+ * {@code InheritableThreadLocal} would not help: it is copied once per thread, but a thread runs many tasks. A propagator that fails to
+ * restore its value is broken for every task, so its exception fails the task instead of being logged.
  */
 public final class ContextSnapshot {
 
@@ -36,7 +36,7 @@ public final class ContextSnapshot {
     /** The snapshot taken by one propagator. {@code source} identifies the propagator in messages. */
     private record Captured(Object source, Propagator.Snapshot snapshot) {}
 
-    /** The scoped values that were bound; null if none was. */
+    /** The bound scoped values, or null if there are none. */
     private final ScopedValue.@Nullable Carrier bound;
 
     private final List<Captured> parts;
@@ -44,10 +44,10 @@ public final class ContextSnapshot {
     /** The propagators that came from the caller's context rather than from the policy. */
     private final ContextPropagators inherited;
 
-    /** Whether observers may also set state, nested inside the scoped values and propagators. */
+    /** Whether observers may also set thread state. That state is installed after the scoped values and the propagators' state. */
     private final boolean observed;
 
-    /** The state that observers captured on the calling thread. Pipelines need it because their stages start on other threads. */
+    /** The state that observers captured on the calling thread. Pipelines need this state because their stages start on other threads. */
     private final ObserverSnapshot observerSnapshot;
 
     private ContextSnapshot(
@@ -64,7 +64,8 @@ public final class ContextSnapshot {
     }
 
     /**
-     * Captures from the calling thread the values that its context and the policy propagate to tasks.
+     * Captures the calling thread's values for propagation to tasks. The current context and the policy determine which values are
+     * captured.
      *
      * @throws dev.braid.FanOutException if a propagator throws
      */
@@ -149,13 +150,13 @@ public final class ContextSnapshot {
         return all;
     }
 
-    /** Returns this snapshot with the state that the policy's observers capture on the calling thread. */
+    /** Returns a version of this snapshot that includes the state that the policy's observers capture on the calling thread. */
     public ContextSnapshot withObserversOf(RunPlan plan) {
         return plan.hasObservers() ? new ContextSnapshot(bound, parts, inherited, observed, plan.captureObservers()) : this;
     }
 
     /**
-     * Returns this snapshot adapted for code that is not part of a task, although a task's thread may run it. The result includes the state
+     * Adapts this snapshot for code that may run on a task's thread but is not part of a task. The result includes the state
      * that observers capture on the calling thread.
      */
     public ContextSnapshot betweenTasks(RunPlan plan) {
@@ -191,7 +192,7 @@ public final class ContextSnapshot {
         }
     }
 
-    /** Calls {@code block} with the captured values set in the calling thread, and restores the thread afterward. */
+    /** Calls {@code block} with the captured values installed on the calling thread, and then restores the thread's previous values. */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         try {

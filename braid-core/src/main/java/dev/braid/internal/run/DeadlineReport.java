@@ -12,14 +12,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The state of a run at its deadline, recorded just before the cancellation, and the message that describes it.
+ * Records the state of a run at its deadline, just before the run is cancelled, and describes that state in a message.
  *
- * <p>The timer thread must not call {@code toString}, so it records only the counts, and the elements and stacks of the two oldest tasks.
- * The caller formats their names once they have finished. A task that exceeds its own timeout formats its own name just before it fails.
+ * <p>The timer thread must not call {@code toString}, so it records only the task counts, plus the elements and stacks of the two oldest
+ * tasks. The caller formats the names of those tasks after the tasks have finished. A task that exceeds its own timeout formats its own
+ * name just before it fails.
  *
- * <p>Capturing another thread's stack is slow, so the process has a budget of 200 captures per second. Beyond that, a parked task's
- * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. If a stuck task's virtual thread is
- * runnable, it may merely be waiting for a carrier, so its report is delayed until the same budget allows a capture.
+ * <p>Capturing another thread's stack is slow, so the process has a budget of 200 captures per second. Once the budget is used up, a parked
+ * task's location is taken from the exception that the JDK throws when the task is interrupted. Without such an exception, the location is
+ * omitted. If a stuck task's virtual thread is runnable, it may merely be waiting for a carrier, so the stuck-task report is delayed until
+ * the same budget allows a capture.
  */
 public final class DeadlineReport implements DeferredMessage {
 

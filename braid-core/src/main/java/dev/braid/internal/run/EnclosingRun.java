@@ -22,13 +22,13 @@ public interface EnclosingRun {
     /** Returns whether one task's success may cancel the others. */
     boolean isRace();
 
-    /** Returns whether this claimed task has to start even if the run is over, because its element would be lost otherwise. */
+    /** Returns whether this claimed task must start even if the run is over, because the task's element would otherwise be lost. */
     boolean mustStart(Object task);
 
-    /** Cancels the task of one worker, if it still has the given epoch. */
+    /** Cancels a worker's task, provided that the worker is still in the given epoch. */
     void cancelTask(Worker worker, long epoch);
 
-    /** Reports a failure from the cleanup of a cancelled task to the run's caller. */
+    /** Records a failure from a cancelled task's cleanup, so that the run's caller receives it. */
     void addThrownByCancelled(Throwable thrown);
 
     /** Starts threads for the tasks that can be claimed. Does not block. */
@@ -46,14 +46,12 @@ public interface EnclosingRun {
     /** Called when the current task backs off between attempts. */
     void onBackoff();
 
-    /**
-     * Returns whether an observer of this run or its pipeline must be notified when a task returns a result that its retry rule rejected.
-     */
+    /** Returns whether observers of this run or its pipeline must be notified when a task returns a result that the retry rule rejected. */
     boolean reportsExhaustion();
 
     /** Reports that the calling task is about to return a result that its retry rule has rejected. */
     void reportExhaustion(RetriesExhaustedException reason);
 
-    /** Registers the partial result that the run's only task is building, so that it can be dropped if the heap fills up. */
+    /** Registers the partial result that the run's only task is building, so that the result can be dropped if the heap fills up. */
     void setPartialResult(PartialResult<?> result);
 }

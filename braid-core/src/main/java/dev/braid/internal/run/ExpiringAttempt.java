@@ -3,7 +3,7 @@ package dev.braid.internal.run;
 /** An attempt whose timeout the {@link TimeoutWatchdog} enforces. */
 public interface ExpiringAttempt {
 
-    /** Returns how long the attempt may still take at {@code now}; not positive once the timeout has passed. */
+    /** Returns the attempt's remaining time as of {@code now}; zero or negative once the timeout has expired. */
     long nanosLeft(long now);
 
     /** Cancels the attempt, unless it has finished. Does not block. */

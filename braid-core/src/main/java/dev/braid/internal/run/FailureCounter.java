@@ -24,7 +24,7 @@ final class FailureCounter {
     @GuardedBy("this")
     private @Nullable Throwable last;
 
-    /** Creates a counter for {@code tasks} tasks, if their number is known. */
+    /** Creates a counter. {@code tasks} is the total number of tasks, or empty if the total is unknown. */
     FailureCounter(Tolerance tolerance, OptionalLong tasks) {
         this.tolerance = tolerance;
         this.maxFailures = tolerance.failuresOf(tasks);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The run's view of a task that was forked in a scope or submitted to an executor. */
 public interface ForkedTask extends Wrapper {
 
-    /** Returns when the task was forked, by the host's clock; 0 if no observer receives task events. */
+    /** Returns the time on the host's clock at which the task was forked, or 0 if no observer receives task events. */
     long forkedAt();
 
     /** Returns the fork's argument, which is available until the fork finishes. */
@@ -19,8 +19,8 @@ public interface ForkedTask extends Wrapper {
     }
 
     /**
-     * Called on the task's thread when the key function of a per-key limit has thrown. Returns whether the task runs anyway; otherwise it
-     * fails with {@code thrown}.
+     * Called on the task's thread when the key function of a per-key limit has thrown. Returns true if the task should run anyway, or false
+     * if it should fail with {@code thrown}.
      */
     default boolean runsWithoutKey(Throwable thrown) {
         return false;
@@ -34,7 +34,7 @@ public interface ForkedTask extends Wrapper {
         return runContext;
     }
 
-    /** Returns the values that are propagated to this task, which a scope captures for each fork. */
+    /** Returns the values to propagate to this task. A scope captures these values separately for each fork. */
     default ContextSnapshot snapshot(ContextSnapshot ofRun) {
         return ofRun;
     }

@@ -18,34 +18,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * Logs a warning when a static initializer deadlocks with tasks. This class decides when to look for an {@link InitializerDeadlock}.
  *
- * <p>One timer serves the whole JVM while any run is live, so a call pays for one volatile read. This is not a {@code Watchdog}, whose
- * checks run on the timer thread: capturing a stack can block, so this class's checks run on a callback thread, one after another.
+ * <p>One timer serves the whole JVM while any run is live, so a call costs only one extra volatile read. This is not a {@code Watchdog},
+ * whose checks run on the timer thread: capturing a stack can block, so this class's checks run on a callback thread, one after another.
  *
  * <p>A thread that waits for a class is {@code RUNNABLE}, and so is a thread in a tight loop. Only CPU time tells the two apart,
- * and {@code java.base} measures it only for the whole process. So a check draws no conclusion unless the process has been idle since the
- * previous check. It then notes the <em>stalled</em> threads: the workers that appear to be running, and the probe (a virtual thread that
- * does nothing) if it has not been scheduled. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its
- * grace period and a thread has stayed stalled for half of that period; the other half allows for the JIT compiler, which keeps a new JVM
- * busy. Each further capture waits twice as long, so an initializer that is merely slow causes few of them.
+ * and {@code java.base} measures CPU time only for the whole process. So a check draws no conclusion unless the process has been idle since
+ * the previous check. If the process has been idle, the check records the <em>stalled</em> threads. A worker is stalled if it appears to be
+ * running. The probe, a virtual thread that does nothing, is stalled if it has not been scheduled. Healthy programs rarely have stalled
+ * threads. All stacks are captured only if a run has outlasted its grace period and a thread has stayed stalled for half of that period.
+ * The other half allows for the JIT compiler, which keeps a new JVM busy. The wait doubles before each further capture, so an initializer
+ * that is merely slow causes few captures.
  *
- * <p>Since JDK 26, a virtual thread that waits for a class is usually unmounted, and only its stack distinguishes it from one that waits
- * for a socket. Capturing those stacks in every check would be expensive, so they are captured only for runs started by a static
+ * <p>Since JDK 26, a virtual thread that waits for a class is usually unmounted, and only its stack distinguishes it from a thread that
+ * waits for a socket. Capturing those stacks in every check would be expensive, so they are captured only for runs started by a static
  * initializer.
  */
 final class InitializerWatchdog implements Runnable {
 
-    /** The minimum interval between checks, which is long enough to measure CPU time at its resolution of 10 to 16 ms. */
+    /** The minimum interval between checks. It is long enough to measure CPU time, which has a resolution of 10 to 16 ms. */
     private static final long MIN_PERIOD_NANOS = 500_000_000;
 
     private static final long MAX_PERIOD_NANOS = 5_000_000_000L;
 
     /**
-     * Within its minimum and maximum, the period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD} per inspected
-     * thread.
+     * The period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD} per inspected thread. The sum is clamped between
+     * the minimum and maximum periods.
      */
     private static final int AGE_DIVISOR = 10;
 
-    /** The time added to the period for each inspected thread, which is several hundred times the cost of inspecting a parked thread. */
+    /** The time added to the period for each inspected thread. This is several hundred times the cost of inspecting a parked thread. */
     private static final long PERIOD_NANOS_PER_THREAD = 100_000;
 
     /**
@@ -60,14 +61,14 @@ final class InitializerWatchdog implements Runnable {
     private static final Host HOST = SystemHost.INSTANCE;
 
     /**
-     * Whether a check is scheduled or running. Set by a thread that has registered a run. A check that finds no live runs clears it, and
-     * then looks for runs again in case one has just started.
+     * Whether a check is scheduled or running. Set by a thread that has registered a run. A check that finds no live runs clears this flag,
+     * and then looks for runs again in case one has just started.
      */
     private static final AtomicBoolean WATCHING = new AtomicBoolean();
 
     private final Set<String> reportedClasses = new HashSet<>();
 
-    /** Whether each run's caller was in a static initializer when it was first inspected. Weak, so as not to retain finished runs. */
+    /** Whether each run's caller was in a static initializer at the first inspection. Weak keys avoid retaining finished runs. */
     private final Map<LiveRun, Boolean> calledByInitializer = new WeakHashMap<>();
 
     private @Nullable Thread probe;
@@ -85,19 +86,20 @@ final class InitializerWatchdog implements Runnable {
 
     private InitializerWatchdog() {}
 
-    /** Called after a run on {@code host} was added to {@link LiveRuns}. Runs in virtual time are not watched. */
+    /** Called after a run on {@code host} has been added to {@link LiveRuns}. Runs in virtual time are not watched. */
     static void watch(Host host) {
         if (!WATCHING.get() && host == HOST && WATCHING.compareAndSet(false, true)) {
             try {
                 new InitializerWatchdog().scheduleCheck();
             } catch (Throwable _) {
-                WATCHING.set(false); // lack of memory or of a timer thread must not fail the run
+                WATCHING.set(false); // the run must not fail just because memory or a timer thread is unavailable
             }
         }
     }
 
     private void scheduleCheck() {
-        HOST.schedule(periodNanos, this); // pass this rather than a lambda, whose bootstrap would add milliseconds to the first Braid call
+        // Schedule this object, because bootstrapping a lambda would add milliseconds to the first Braid call.
+        HOST.schedule(periodNanos, this);
     }
 
     @Override

@@ -6,7 +6,7 @@ import dev.braid.internal.host.InterruptHandler;
 import dev.braid.internal.plan.Interruption;
 import org.jspecify.annotations.Nullable;
 
-/** Code that Braid interrupts in order to stop it: a task, or the block of a scope. Used by that code's own thread only. */
+/** Code that Braid stops by interruption: a task, or the block of a scope. Used only by the thread that runs that code. */
 public interface InterruptTarget {
 
     /** Returns the innermost task or block that the calling code belongs to; null if there is none. */

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task that a {@link DeadlineReport} shows in detail.
  *
- * <p>Capturing another thread's stack costs more than all the rest of a call that times out. So when many deadlines pass at once, the stack
- * of a parked task is not captured. The interrupt makes nearly every such task throw an exception that shows the same location.
+ * <p>Capturing another thread's stack costs more than everything else in a call that times out. So when many deadlines pass at once, the
+ * stack of a parked task is not captured. The interrupt makes nearly every such task throw an exception that shows the same location.
  */
 final class LateTask {
 
@@ -21,7 +21,7 @@ final class LateTask {
     private final TaskLabel label;
     private final long age;
 
-    /** Describes the location; null while it is unknown. Written at the deadline, or else by the task's thread. */
+    /** Describes the task's location; null while the location is unknown. Written at the deadline, or later by the task's thread. */
     private volatile @Nullable Supplier<String> place;
 
     LateTask(RunProgress run, TaskWorker worker, WorkerSnapshot task, long age, Host host) {
@@ -48,7 +48,7 @@ final class LateTask {
         return index;
     }
 
-    /** Returns the location with a leading comma, or an empty string if it is unknown. */
+    /** Returns the location with a leading comma, or an empty string if the location is unknown. */
     String place() {
         Supplier<String> known = place;
         return known == null ? "" : known.get();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The runs in this JVM that have not finished. They are kept in several lists, chosen by thread, so that threads rarely contend. Nested
- * runs are listed too, because a context that nothing can cancel does not track the runs nested in it.
+ * The runs in this JVM that have not finished. The runs are striped across several lists by calling thread, so that threads rarely contend.
+ * Nested runs are listed too, because an uncancellable context does not track its nested runs.
  */
 public final class LiveRuns {
 
@@ -90,7 +90,7 @@ public final class LiveRuns {
         }
     }
 
-    /** Cancels the run with this id; returns false if it is not live or was already cancelled. */
+    /** Cancels the run with the given ID. Returns false if that run is not live or was already cancelled. */
     public static boolean cancel(long id, Throwable cause) {
         return all().stream().filter(run -> run.id() == id).anyMatch(run -> run.cancel(cause));
     }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /** A task whose element is a result of an earlier pipeline stage. The pipeline discards that result unless user code receives it. */
 public interface OwnedTask extends Wrapper {
 
-    /** Returns whether {@code result} is the task's own element, passed through by the function. */
+    /** Returns whether {@code result} is the task's own element, meaning that the function returned its input. */
     boolean isPassedOnAs(@Nullable Object result);
 
-    /** Called when the element goes to the policy's action for unstarted tasks. */
+    /** Called when the element is passed to the policy's handler for unstarted tasks. */
     void onHandedOver();
 }

@@ -13,9 +13,9 @@ public interface PipelineReporter {
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 
-    /** Returns how many elements the finished parallel stages have dropped from a source that cannot be read again. */
+    /** Returns how many elements the finished parallel stages have dropped. Counts only elements whose source cannot be read again. */
     long dropped();
 
-    /** Records the state of the pipeline now, just before its deadline cancels it. Runs no user code. */
+    /** Records the current state of the pipeline, just before the pipeline is cancelled by its deadline. Runs no user code. */
     DeadlineProgress reportAtDeadline(RunProgress run, Supplier<String> deadline, Host host);
 }

@@ -15,14 +15,14 @@ public final class StackFrames {
 
     private static final String BRAID = "dev.braid.";
 
-    /** How many other threads of a run are searched for a class initializer. */
+    /** The maximum number of a run's other threads to search for a class initializer. */
     private static final int MAX_OTHERS = 16;
 
     private StackFrames() {}
 
     /**
-     * Records the location of a task in {@code thread}. The result formats it as {@code ", in java.net.Socket.read, called by
-     * com.acme.Page.load"}, or as an empty string for an empty stack.
+     * Records the location of the task running on {@code thread}. The returned supplier formats the location as
+     * {@code ", in java.net.Socket.read, called by com.acme.Page.load"}, or as an empty string for an empty stack.
      */
     static Supplier<String> recordPlace(Thread thread, StackTraceElement[] stack, Roster run) {
         String elsewhere = Waiter.placeOf(thread);
@@ -33,7 +33,7 @@ public final class StackFrames {
         return () -> place(stack, others.stream());
     }
 
-    /** Like {@link #recordPlace}, but the result is also empty if the thread is only moving elements or waiting for another stage. */
+    /** Like {@link #recordPlace}, but the text is also empty if the thread is only moving elements or waiting for another stage. */
     static Supplier<String> recordPlaceOutsideBraid(Thread thread, Roster run) {
         StackTraceElement[] stack = thread.getStackTrace();
         List<StackTraceElement[]> others = otherStacks(stack, run);
@@ -62,11 +62,11 @@ public final class StackFrames {
     }
 
     /**
-     * Describes a task's location, given the stacks of the run's other threads, starting with the caller's.
+     * Describes a task's location. {@code others} holds the stacks of the run's other threads, with the caller's stack first.
      *
-     * <p>If the function belongs to a class that another thread is initializing, the task waits for the initialization without a frame of
-     * its own: Braid's frame that calls the function is on top. If the initializer itself started the run, the task waits forever. The
-     * description therefore identifies the initializer.
+     * <p>If the function belongs to a class that another thread is initializing, the task blocks before the function appears on the stack.
+     * The top frame is then the Braid method that calls the function. If the initializer itself started the run, the task waits forever.
+     * The description therefore identifies the initializer.
      */
     public static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
         if (stack.length == 0) {
@@ -131,7 +131,7 @@ public final class StackFrames {
 
     /**
      * Returns whether the frame's class comes from Braid's own JAR. The class name is not enough, because Braid's examples, for instance,
-     * share its package prefix but are user code.
+     * share Braid's package prefix but are user code.
      */
     private static boolean isOfThisJar(StackTraceElement frame) {
         if (!frame.getClassName().startsWith(BRAID)) {

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.util.OptionalLong;
 
 /**
- * Counts one worker's finished tasks. Other threads may read the counts at any time. They are exact after the join, and may be slightly
- * stale before it.
+ * Counts one worker's finished tasks. Other threads may read the counts at any time. The counts may be slightly stale until the join, and
+ * are exact afterward.
  */
 public final class TaskCounts {
 

@@ -23,8 +23,8 @@ final class TaskDetails {
     }
 
     /**
-     * The innermost context that the task or a policy has put around the function; null for the run's context. Written by the worker's
-     * thread, read by {@link TimeoutWatchdog}.
+     * The innermost context in which the task or a policy has wrapped the function, or null if the function runs directly in the run's
+     * context. Written by the worker's thread, read by {@link TimeoutWatchdog}.
      */
     private volatile @Nullable ContextSupplier context;
 
@@ -34,16 +34,16 @@ final class TaskDetails {
     /** The task's Flight Recorder event, if tasks are being recorded; used by the worker's thread only. */
     private @Nullable Object flightEvent;
 
-    /** The context that holds the last attempt's permits until its outcome is recorded; used by the worker's thread only. */
+    /** The context that holds the last attempt's permits until the attempt's outcome is recorded; used by the worker's thread only. */
     private @Nullable HoldingContext held;
 
     /** The rate limit tokens of the running attempt; used by the worker's thread only. */
     private @Nullable AttemptTokens tokens;
 
-    /** Whether the task waits for permits or a rate limit before its function is called; used by the worker's thread only. */
+    /** Whether the task is waiting for permits or a rate limit before calling its function; used by the worker's thread only. */
     private boolean queued;
 
-    /** Describes what the task is waiting for; null if nothing. Written by the worker's thread, read by reports. */
+    /** Describes what the task is waiting for; null if the task is not waiting. Written by the worker's thread, read by reports. */
     private volatile @Nullable Supplier<@Nullable String> currentWait;
 
     /** How many attempts have started; used by the worker's thread only. */
@@ -64,7 +64,7 @@ final class TaskDetails {
     /** When the last task finished; used by the worker's thread only. */
     private long endedAt;
 
-    /** The index of the running task plus one, 0 if none runs; written by the worker's thread, read by reports. */
+    /** The index of the running task plus one, or 0 if no task is running; written by the worker's thread, read by reports. */
     private volatile long running;
 
     /** Records that a task has started. */
@@ -180,7 +180,7 @@ final class TaskDetails {
         return startedAt;
     }
 
-    /** Returns the index of the running task, negative if none runs. */
+    /** Returns the index of the running task, or a negative value if no task is running. */
     long runningIndex() {
         return running - 1;
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record TaskInput<T>(ElementSource source, Runnable closing) {
 
     /**
-     * The class of lists from {@code List.of} and {@code Stream.toList} with more than two elements. Such lists are immutable and are not
+     * The list class that {@code List.of} and {@code Stream.toList} use for more than two elements. Such lists are immutable and are not
      * copied, because copying an element takes about as long as running a trivial task.
      */
     private static final Class<?> IMMUTABLE = List.of(1, 2, 3).getClass();
@@ -52,7 +52,7 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         return of(TaskInput.<K, T>entries(tasks));
     }
 
-    /** Copies the entries of a map, in its order. */
+    /** Copies the entries of a map in iteration order. */
     public static <K, T> List<Map.Entry<K, T>> entries(Map<? extends K, ? extends T> tasks) {
         Objects.requireNonNull(tasks, "tasks");
         List<Map.Entry<K, T>> entries = new ArrayList<>(tasks.size());

@@ -11,7 +11,9 @@ public final class TaskLabel {
 
     private record UnnamedElement(Object value, TaskNames names) {}
 
-    /** The task's element, or null if there is none or {@link #text} is already known; cleared by the thread that resolves the label. */
+    /**
+     * The task's element. Null if the task has no element or {@link #text} is already known. Cleared by the thread that resolves the label.
+     */
     private volatile @Nullable UnnamedElement element;
 
     /** Written before {@link #element} is cleared. */
@@ -27,8 +29,8 @@ public final class TaskLabel {
     }
 
     /**
-     * Returns the element's text, or an empty string if it has none. Text that requires user code is empty until {@link #resolve} is
-     * called.
+     * Returns the element's text, or an empty string if there is no text. If computing the text requires user code, this method returns an
+     * empty string until {@link #resolve} is called.
      */
     String text() {
         UnnamedElement known = element;

@@ -3,7 +3,7 @@ package dev.braid.internal.run;
 import dev.braid.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** A listener that is notified when each task of a run starts and finishes, on the task's thread. A plain run has {@link #NONE}. */
+/** A listener that is notified on each task's thread when the task starts and finishes. An unobserved run uses {@link #NONE}. */
 interface TaskListener {
 
     TaskListener NONE = new TaskListener() {};

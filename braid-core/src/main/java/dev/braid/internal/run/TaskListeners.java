@@ -26,7 +26,7 @@ final class TaskListeners {
         return recorder == null ? observers : new ForFlightRecorder(recorder, clock, observers);
     }
 
-    /** Measures how long a task has waited for its thread. An iterator's element has not waited, since it is taken on demand. */
+    /** Measures how long a task waited for a thread. The wait is zero for an iterator's elements, which are taken on demand. */
     private record QueueClock(RunProgress run, boolean isSized, Host host) {
 
         long waitedNanos(Object task, long now) {

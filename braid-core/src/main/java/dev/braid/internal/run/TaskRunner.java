@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks of one run for its crew: claims each from the source, applies the function, and reports the outcome to the fan-in and the
- * listener. Never throws to the crew: any exception of its own, even for lack of memory, fails the run.
+ * Runs the tasks of one run for its crew: claims each task from the source, applies the function, and reports the outcome to the fan-in and
+ * the listener. Never throws to the crew: any exception in the runner's own code fails the run instead, even an {@link OutOfMemoryError}.
  *
  * @param <T> the type of the tasks
  * @param <R> the type of the results
@@ -152,12 +152,12 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     private boolean tryStart(TaskWorker worker, Object task, long index) {
-        if (context.mustStop()) { // cancelled since the claim
+        if (context.mustStop()) { // the run was cancelled after the task was claimed
             if (!run.mustStart(task)) {
                 skip(worker, task, index);
                 return false;
             }
-            worker.cancelTask(); // the canceller's pass over the workers may have missed this claim
+            worker.cancelTask(); // the cancelling thread may have missed this claim when it scanned the workers
         }
         listener.taskStarted(worker, task, index);
         worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
@@ -214,12 +214,12 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         Object element = Wrapper.unwrap(task); // unwrap now, because a fork drops its element when it finishes
         boolean isOptional = termination.isOptional(task);
         ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
-        termination.adoptNotes(failure, call); // must precede the fan-in, which may hand the exception to another thread
+        termination.adoptNotes(failure, call); // do this before calling the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
         worker.counts().addReportedWithoutResult();
         termination.nameTask(failure, call, index, element);
-        // Release the permits only after any cancellation caused by the failure has started, so that no other task of a cancelled run
-        // starts with them.
+        // If the failure cancels the run, the cancellation must start before the permits are released. Otherwise, another task of the run
+        // could acquire the permits and start.
         worker.releaseHeld();
         listener.taskAborted(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
         if (isOptional && termination.failure() != failure) {

@@ -10,17 +10,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the attempts of one run that exceed their timeouts. It scans the attempts of all workers, as often as the timeouts require; a
- * timer for each attempt would cost ten times as much as a short task.
+ * Cancels a run's attempts when they exceed their timeouts. The watchdog scans the attempts of all workers as often as the timeouts
+ * require. A separate timer for each attempt would cost ten times as much as a short task.
  */
 final class TimeoutWatchdog extends Watchdog {
 
-    /** The minimum ratio of the timer's pause to the time it takes to scan all workers. A run may have a very large number of workers. */
+    /** The pause between scans is at least this many times as long as a scan, because a run may have a very large number of workers. */
     private static final int PAUSE_FACTOR = 8;
 
     /**
-     * The maximum assumed cost of checking one worker. A slower check means that the timer thread was stalled, which should not lengthen
-     * the next pause.
+     * The maximum assumed cost of checking one worker. A slower check means that the timer thread was stalled, and a stall should not
+     * lengthen the next pause.
      */
     private static final long MAX_NANOS_PER_WORKER = 1_000;
 
@@ -75,8 +75,8 @@ final class TimeoutWatchdog extends Watchdog {
     }
 
     /**
-     * Called when the current task backs off between attempts. Stops the timer if the run has no other worker. Otherwise the timer stops
-     * when it fires, because scanning the workers at each backoff would take quadratic time in an outage.
+     * Called when the current task backs off between attempts. Stops the timer if the run has no other worker. Otherwise the timer is left
+     * running until it next fires, because scanning the workers at each backoff would take quadratic time in an outage.
      */
     void onBackoff() {
         if (Objects.requireNonNull(roster.newest()).next() == null) {

@@ -15,18 +15,18 @@ import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one run that its caller has not received, for a policy that {@linkplain dev.braid.FanOut#handlingDiscarded handles}
+ * Tracks the results that a run's caller has not received. Used if the policy {@linkplain dev.braid.FanOut#handlingDiscarded handles}
  * discarded results. Each form uses this class in three steps: it {@linkplain #track tracks} the task function, {@linkplain #deliver
  * delivers} the results that the caller receives, and {@linkplain #discardRest discards the rest} after the join.
  *
- * <p>Results are looked up by identity. That is not enough for a pipeline, in which the same ID may be a source element and a result of
- * several stages, so pipelines track each result together with its element instead.
+ * <p>Results are looked up by identity. Identity is not enough in a pipeline, where the same object, such as an ID, may be both a source
+ * element and the result of several stages. Pipelines therefore track each result together with its element instead.
  */
 public final class UndeliveredResults {
 
-    // A result is added when its task returns, and removed when it is delivered or discarded, whichever comes first. Removal happens under
-    // the lock, so a result is never closed twice or after delivery, even if a stream is closed while another thread reads it. The fan-ins
-    // are unaware of this and may drop results freely.
+    // A result is added when its task returns. The result is removed on delivery or discard, whichever comes first. Removal happens under
+    // the lock, so a result is never closed twice or after delivery, even if a stream is closed while another thread is reading that
+    // stream. The fan-ins are unaware of this tracking and may drop results freely.
     //
     // Results that are lost before their task returns never get here and are discarded immediately: RetryLayer discards an unwanted result,
     // HedgeLayer discards the slower attempt's result, and ContextSnapshot discards a result if a propagator fails afterward.
@@ -37,8 +37,8 @@ public final class UndeliveredResults {
     private final DiscardHandler handler;
 
     /**
-     * The reference count of each in-flight result, by identity, because tasks may return the same object. The result is
-     * discarded when the last reference is dropped.
+     * The reference count of each in-flight result, keyed by identity. A count is needed because several tasks may return the same object.
+     * A result is discarded when the last reference is dropped.
      */
     @GuardedBy("this")
     private IdentityHashMap<Object, Integer> undelivered = new IdentityHashMap<>();
@@ -87,7 +87,9 @@ public final class UndeliveredResults {
         }
     }
 
-    /** Marks a result, or an outcome's value, as delivered. Returns false if it was already discarded and must not reach the caller. */
+    /**
+     * Marks a result, or an outcome's value, as delivered. Returns false if the value was already discarded and must not reach the caller.
+     */
     public boolean deliver(@Nullable Object value) {
         if (this == NONE) {
             return true;
@@ -117,8 +119,8 @@ public final class UndeliveredResults {
     }
 
     /**
-     * Marks the values in a call's result as delivered. IDs that equal those values are marked too, because the loser of a race may return
-     * the same ID as the winner.
+     * Marks the values in a call's result as delivered. Other results that are IDs and equal one of those values are also marked as
+     * delivered, because the loser of a race may return the same ID as the winner.
      */
     public <A extends @Nullable Object> void deliverAll(FanIn<?, A> fanIn, A result) {
         if (this == NONE) {
@@ -141,7 +143,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** Wraps {@code collector} so that the value in each result is marked as delivered before it is accumulated. */
+    /** Wraps {@code collector} so that the value in each result is marked as delivered before the result is accumulated. */
     public <R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object> Collector<R, S, C> deliverTo(
             Collector<R, S, C> collector, Function<? super R, ? extends @Nullable Object> toValue) {
         if (this == NONE) {
@@ -157,7 +159,7 @@ public final class UndeliveredResults {
                 collector.finisher());
     }
 
-    /** Discards the results that were not delivered. Called when no task runs; later calls do nothing. */
+    /** Discards the results that were not delivered. Called when no task is running; later calls do nothing. */
     public void discardRest() {
         if (this == NONE) {
             return;

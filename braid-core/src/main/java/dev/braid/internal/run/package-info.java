@@ -1,10 +1,10 @@
 /**
- * One run, from its start to its result. The classes form no dependency cycle; from the top down:
+ * One run, from its start to its result. The classes form no dependency cycle, and are listed from the top layer down:
  *
  * <ul>
  * <li>{@link dev.braid.internal.run.LocalRun} assembles the parts, and is the one place that starts, finishes and aborts a run.
- * <li>{@code TaskRunner} performs the tasks and notifies a {@code TaskListener}. {@code UnstartedTasks} keeps those that never start, and
- *     {@code TimeoutWatchdog} cancels attempts that take too long.
+ * <li>{@code TaskRunner} performs the tasks and notifies a {@code TaskListener}. {@code UnstartedTasks} keeps the tasks that never start,
+ *     and {@code TimeoutWatchdog} cancels attempts that take too long.
  * <li>{@code InitializerWatchdog} watches all live runs for an {@code InitializerDeadlock}.
  * <li>{@link dev.braid.internal.run.RunTermination} decides how the run ends and what the caller receives.
  * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has its own context.

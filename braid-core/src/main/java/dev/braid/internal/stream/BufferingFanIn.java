@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Buffers the results of many tasks for a single reader thread, in input or completion order.
  *
  * <p>Parking and waking a thread costs as much as many short tasks, so the reader adapts its waiting strategy to the rate at which results
- * arrive. If they arrive very quickly, it first spins until several are available. Next, if it is a platform thread or competes with the
- * threads of a CPU-bound run, it parks until a {@linkplain ResultBatcher batch} is ready. Finally, it parks until the next result arrives.
+ * arrive. If results arrive very quickly, the reader first spins until several are available. Next, the reader parks until a
+ * {@linkplain ResultBatcher batch} is ready, but only if the reader is a platform thread or competes with the threads of a CPU-bound run.
+ * Finally, the reader parks until the next result arrives.
  */
 abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn<V, @Nullable Object> {
 
@@ -25,7 +26,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     /** The longest expected wait for which the reader spins. Beyond this, spinning may cost as much as parking and being woken. */
     private static final int SPIN_NANOS = 6_000;
 
-    /** The maximum number of results that the reader spins for. Below this cap, it spins until half the window is available. */
+    /** A spinning reader waits until half a window of results is available, but never for more than this many results. */
     private static final int MAX_SPIN_RESULTS = 1 << 8;
 
     private static final int MAX_SPIN_NANOS = 30_000;
@@ -44,14 +45,14 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     private volatile @Nullable Thread waitingReader;
 
     /**
-     * The sequence number of the last result in the batch that the reader is waiting for, or 0. The reader writes it before marking that
-     * position in the ring to request a wakeup.
+     * The sequence number of the last result in the batch that the reader is waiting for, or 0. The reader writes this field before marking
+     * that position in the ring to request a wakeup.
      */
     private volatile long batchEnd;
 
     /**
-     * When the reader last found the buffer empty. The next two fields record how many results it had read by then, and when it resumed.
-     * Used only by the reader.
+     * When the reader last found the buffer empty. The next two fields record how many results the reader had taken by then, and when the
+     * reader resumed. Used only by the reader.
      */
     private long emptyAt;
 

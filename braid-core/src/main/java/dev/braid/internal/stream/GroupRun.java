@@ -16,7 +16,7 @@ public final class GroupRun extends NestedRun {
         this.blocks = blocks;
     }
 
-    /** Adds a block. Called by one of the running blocks. Does not block. */
+    /** Adds a code block to the run, and returns without waiting. Called by one of the running blocks. */
     public void add(Callable<?> block) {
         blocks.add(block);
         run().ensureWorkers();

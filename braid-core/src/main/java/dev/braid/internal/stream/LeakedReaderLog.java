@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Logs leaked streams and other readers, which were neither read to the end nor closed. The first leak for each run name is logged
- * immediately, and further leaks are logged as a count once a minute. A leak in a loop therefore does not flood the log, yet no leak goes
- * unreported.
+ * Logs leaked readers, such as streams. A reader is leaked if it was neither fully consumed nor closed. The first leak for each run name is
+ * logged immediately, and further leaks are logged as a count once a minute. A leak in a loop therefore does not flood the log, yet no leak
+ * goes unreported.
  */
 public final class LeakedReaderLog {
 
@@ -19,7 +19,9 @@ public final class LeakedReaderLog {
 
     static final LeakedReaderLog INSTANCE = new LeakedReaderLog(SystemHost.INSTANCE);
 
-    /** How many names are counted separately in a minute, because a program may use a new name for each run. */
+    /**
+     * The maximum number of run names to count separately in one minute. The cap is needed because a program may give each run a new name.
+     */
     static final int MAX_NAMES = 16;
 
     private final Host host;
@@ -31,7 +33,7 @@ public final class LeakedReaderLog {
         this.host = host;
     }
 
-    /** Records that a run's reader was leaked and its tasks were cancelled. */
+    /** Records that a run's reader was leaked and the run's tasks were cancelled. */
     void add(ReaderKind form, String run) {
         String readers = form.name() + "s of " + run;
         String key = counts.containsKey(readers) || counts.size() < MAX_NAMES ? readers : form.name() + "s of other runs";

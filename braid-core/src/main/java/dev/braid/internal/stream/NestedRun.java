@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A run nested in a pipeline task. That task starts the run, reads from it and closes it. The underlying run is not created until
- * {@link #start()}, because its parent is the task's context, which is not known earlier. Used by one thread at a time, except for the
- * query methods.
+ * {@link #start()}, because the run needs the task's context as its parent, and that context is not known earlier. Used by one thread at a
+ * time, except for the query methods.
  */
 public abstract sealed class NestedRun permits GroupRun, ParallelRun {
 
@@ -20,7 +20,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     private final String name;
     private final Function<ContextNode, LocalRun<?>> factory;
 
-    /** Written by the thread that starts the run, before other threads can see it. */
+    /** Written by the thread that starts the run, before the run is visible to other threads. */
     private volatile @Nullable LocalRun<?> run;
 
     /**
@@ -51,7 +51,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     /**
      * Waits for the run's tasks to finish, whether normally or through cancellation.
      *
-     * @throws Exception the exception that terminated the run, unless all tasks succeeded or an earlier call has thrown it
+     * @throws Exception the exception that terminated the run, if any; not thrown again by later calls
      */
     public final void finish() throws Exception {
         if (run().finish()) {
@@ -71,7 +71,8 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
             pipeline.onFinished(this);
             return List.of();
         }
-        // The pipeline's deadline may have passed without reaching this run yet. If so, it must become the cancellation cause.
+        // The pipeline's deadline may have passed without having cancelled this run yet. If so, the deadline must become the cancellation
+        // cause.
         started.context().applyOverdueCancellation();
         started.abort(Exceptions.cancelled(name, ": no more results are needed"));
         pipeline.onFinished(this);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fan-in of a parallel stage, which buffers results for a single reader in input or completion order. After cancellation, completed
- * results can still be taken; in input order, only up to the first gap.
+ * results can still be taken. If results are read in input order, reading stops at the first missing result.
  */
 final class ParallelFanIn extends BufferingFanIn<Object> {
 

@@ -12,15 +12,15 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * A snapshot of a pipeline at its deadline, and the message that describes it. The message lists the running tasks of the parallel stages.
- * It also shows the code location of the pipeline's other threads, unless they were just waiting for another stage.
+ * Records the state of a pipeline at its deadline, and describes that state in a message. The message lists the running tasks of the
+ * parallel stages. It also shows the code location of the pipeline's other threads, unless they were just waiting for another stage.
  */
 final class PipelineDeadlineReport implements DeferredMessage {
 
-    /** How many parallel stages are shown. A pipeline has many if each element has an inner pipeline. */
+    /** The maximum number of parallel stages to show. There can be many stages if each element has an inner pipeline. */
     private static final int MAX_STAGES = 3;
 
-    /** How many threads of sequential stages are examined, because capturing a stack is slow. */
+    /** The maximum number of sequential-stage threads to examine. The cap is needed because capturing a stack is slow. */
     private static final int MAX_STACKS = 32;
 
     private final String run;

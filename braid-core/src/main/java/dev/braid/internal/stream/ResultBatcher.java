@@ -13,7 +13,10 @@ final class ResultBatcher extends Watchdog {
 
     private static final long MAX_DELAY_NANOS = 1_000_000;
 
-    /** If CPU-bound results arrive faster than this, they are batched even when the source is the bottleneck, but for a shorter time. */
+    /**
+     * If CPU-bound results arrive faster than this, they are batched even when the source is the bottleneck, but with a shorter maximum
+     * delay.
+     */
     private static final long SHORT_INTERVAL_NANOS = 20_000;
 
     private static final long SHORT_DELAY_NANOS = 200_000;
@@ -24,8 +27,8 @@ final class ResultBatcher extends Watchdog {
     private final Runnable wakeReader;
 
     /**
-     * A score that is positive if tasks were ready to start during most of the reader's recent waits. If they were not, batching would add
-     * latency without improving throughput.
+     * A score that is positive if tasks were ready to start during most of the reader's recent waits. If no tasks are ready, batching would
+     * add latency without improving throughput.
      */
     private int backlog = -MAX_BACKLOG / 4;
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public final class ResultSpliterator<R extends @Nullable Object> implements Spliterator<R> {
 
     /**
-     * The cleaner's thread belongs to the JDK: it inherits nothing from the thread that opens the first stream, and exits when Braid's
-     * classes are unloaded.
+     * The cleaner's thread belongs to the JDK: that thread inherits nothing from the thread that opens the first stream, and exits when
+     * Braid's classes are unloaded.
      */
     private static final Cleaner CLEANER = Cleaner.create();
 
@@ -27,8 +27,8 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
     }
 
     /**
-     * Arranges for {@code run} to be abandoned when {@code reader} becomes unreachable. Once the run has finished, the caller should clean
-     * the returned object to unregister it.
+     * Arranges for {@code run} to be abandoned when {@code reader} becomes unreachable. Once the run has finished, the caller should call
+     * {@code clean()} on the returned object to remove the registration.
      */
     public static Cleaner.Cleanable guard(Object reader, StreamRun run) {
         return CLEANER.register(reader, run::abandon);

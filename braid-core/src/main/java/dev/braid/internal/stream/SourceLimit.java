@@ -9,6 +9,6 @@ public interface SourceLimit {
     /** Imposes no limit. */
     SourceLimit NONE = tasks -> tasks;
 
-    /** Returns a source of the same tasks that may supply fewer at a time. Called once per run, before it starts. */
+    /** Returns a source that supplies the same tasks, but possibly fewer at a time. Called once per run, before the run starts. */
     ElementSource limit(ElementSource tasks);
 }

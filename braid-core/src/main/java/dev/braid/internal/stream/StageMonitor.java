@@ -41,8 +41,8 @@ public final class StageMonitor {
     }
 
     /**
-     * Returns the listener for a run of this stage. It skips the stage's {@code own} observers, which already see each failure as a failed
-     * task.
+     * Returns the listener for a run of this stage. The listener skips the stage's {@code own} observers, which already see each failure as
+     * a failed task.
      */
     StageListener listenerExcluding(List<GuardedObserver> own) {
         return new StageListener() {
@@ -67,7 +67,7 @@ public final class StageMonitor {
         finished.add(run.counts());
     }
 
-    /** Returns the stage's counts, given the pipeline's unfinished runs; empty if they are all zero. */
+    /** Returns the stage's counts, or empty if all counts are zero. {@code unfinished} lists the pipeline's unfinished runs. */
     synchronized Optional<StageCounts> counts(List<ParallelRun> unfinished) {
         List<ParallelRun> runs = unfinished.stream().filter(run -> run.monitor() == this).toList();
         var tasks = new TaskCounts();

@@ -21,7 +21,7 @@ final class StageTimer implements StageWaits {
     /** Returns whether the window keeps the next task from starting; set before the stage starts. */
     private BooleanSupplier isWindowFull = () -> false;
 
-    /** When the reader started to wait for a result; {@link #NOT_WAITING} if it is not waiting. */
+    /** When the reader started to wait for a result; {@link #NOT_WAITING} if the reader is not waiting. */
     @GuardedBy("this")
     private long waitingSince = NOT_WAITING;
 

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run whose results are read from outside, as a stream for instance.
+ * A run whose results are read by outside code, for example through a stream.
  *
- * <p>It holds no reference to its reader, so that an abandoned reader can be detected.
+ * <p>The run holds no reference to its reader, so that an abandoned reader can be detected.
  */
 public final class StreamRun {
 
@@ -50,8 +50,8 @@ public final class StreamRun {
     }
 
     /**
-     * Returns the next result, like {@link ResultSource#take}. Throws the exception that terminated the run, wrapped in an unchecked
-     * exception if it is checked.
+     * Returns the next result, like {@link ResultSource#take}. Throws the exception that terminated the run, if any. A checked exception is
+     * wrapped in an unchecked one.
      */
     public @Nullable Object take() {
         LocalRun<?> started = run == null ? start() : run;
@@ -97,7 +97,7 @@ public final class StreamRun {
 
     private synchronized @Nullable LocalRun<?> start() {
         if (run == null && !closedUnstarted) {
-            ContextClassLoader.run(loader, () -> { // tasks use the class loader of the stream's creator, not its reader
+            ContextClassLoader.run(loader, () -> { // tasks use the class loader of the thread that created the stream, not the reader's
                 LocalRun<?> created = factory.get().reportingEndLater();
                 created.start();
                 run = created; // results can be read from here on

@@ -7,7 +7,7 @@ import java.util.Objects;
 /** Converts durations to nanoseconds without overflow, and to text for messages. */
 public final class Durations {
 
-    /** About 146 years: the longest time that can be added to any {@link System#nanoTime()} and still be compared. */
+    /** About 146 years: the longest duration that can be added to any {@link System#nanoTime()} value without breaking comparisons. */
     public static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
     private static final Duration MAX = Duration.ofNanos(MAX_NANOS);
@@ -36,8 +36,8 @@ public final class Durations {
     }
 
     /**
-     * Returns the duration, but at least one millisecond. A millisecond-based API would round a shorter duration to zero, which often means
-     * no timeout.
+     * Returns the duration or one millisecond, whichever is longer. A millisecond-based API would round a shorter duration to zero, which
+     * often means no timeout.
      */
     public static Duration atLeastOneMilli(Duration duration) {
         return duration.compareTo(MILLI) < 0 ? MILLI : duration;

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Produces text that identifies a task's element to a reader, such as its address, and shortens it for use in messages. */
+/** Produces human-readable text, such as an address, that identifies a task's element. Also shortens that text for use in messages. */
 public final class ElementText {
 
     private static final String PROPERTY = "braid.element-text";
@@ -20,7 +20,7 @@ public final class ElementText {
     /** The maximum number of characters that {@link #brief} keeps. */
     public static final int BRIEF = 80;
 
-    /** The maximum length of any text, because an element may be a whole file. */
+    /** The maximum length of an element's text. The cap is needed because an element may be the contents of a whole file. */
     public static final int MAX_LENGTH = 1_000;
 
     /** How much of a text is examined: enough to recognize a secret that starts just before the cutoff. */
@@ -33,16 +33,16 @@ public final class ElementText {
 
     /**
      * Returns whether the system property {@value #PROPERTY} allows element text. To be safe, any value other than {@code true} disables
-     * it.
+     * element text.
      */
     public static boolean isEnabled() {
         return Boolean.parseBoolean(System.getProperty(PROPERTY, "true"));
     }
 
     /**
-     * Returns the text of an element, or of its key if it is a map entry. Only values of well-known classes are described, because the
-     * {@code toString()} of other objects may contain secrets. For the same reason, strings and URIs are stripped of anything that looks
-     * like a {@linkplain Secrets secret}.
+     * Returns the text of an element. For a map entry, returns the text of the key. Only values of well-known classes are described,
+     * because the {@code toString()} of other objects may contain secrets. For the same reason, strings and URIs are stripped of anything
+     * that looks like a {@linkplain Secrets secret}.
      *
      * @return an empty string if the element is not described
      */
@@ -50,7 +50,7 @@ public final class ElementText {
         return of(element, MAX_LENGTH);
     }
 
-    /** Like {@link #of(Object)}, but shortens a string or a URI to {@code length} characters, which saves masking the rest. */
+    /** Like {@link #of(Object)}, but shortens a string or a URI to {@code length} characters, so that the rest need not be masked. */
     public static String of(@Nullable Object element, int length) {
         if (!isEnabled()) {
             return "";
@@ -79,12 +79,12 @@ public final class ElementText {
         return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable);
     }
 
-    /** Returns the text of a name that the user chose. It is not masked, but a URL in it loses its user information and query. */
+    /** Returns the text of a user-chosen name. The name is not masked, but the user information and query are stripped from any URL. */
     public static String ofName(Object name) {
         return SafeText.shorten(UrlSecrets.strip(SafeText.of(name), EXAMINED), MAX_LENGTH);
     }
 
-    /** Formats {@code text} to follow a task's name or number; returns an empty string if the text is empty. */
+    /** Returns {@code text} in parentheses, for appending to a task's name or number. Returns an empty string if the text is empty. */
     public static String inParentheses(String text) {
         return text.isEmpty() ? "" : " (" + text + ")";
     }

@@ -11,7 +11,7 @@ public final class SafeText {
 
     private SafeText() {}
 
-    /** Returns the object's {@code toString()}, or the name of its class if that throws or returns null. */
+    /** Returns the result of the object's {@code toString()}, or the class name if {@code toString()} throws or returns null. */
     public static String of(@Nullable Object object) {
         if (object == null) {
             return "null";

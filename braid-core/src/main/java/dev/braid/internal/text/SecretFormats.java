@@ -3,7 +3,7 @@ package dev.braid.internal.text;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Distinguishes tokens and card numbers from the identifiers, names and timestamps that resemble them. */
+/** Distinguishes tokens and card numbers from similar-looking identifiers, names and timestamps. */
 final class SecretFormats {
 
     /**
@@ -16,7 +16,7 @@ final class SecretFormats {
     /** A part of a camel-case name: a word, an acronym or a number. */
     private static final Pattern NAME_PART = Pattern.compile("[A-Z]?[a-z]++|[A-Z]+(?![a-z])|\\d++");
 
-    /** Three or more letters that can be pronounced. */
+    /** Matches a pronounceable sequence of three or more letters. */
     private static final Pattern WORD = Pattern.compile("(?=.[a-z]{2})(?i:(?!.*[^aeiouy]{5})(?!.*[jq][^aeiousl]).*[aeiouy].*)");
 
     /**
@@ -29,7 +29,7 @@ final class SecretFormats {
 
     private SecretFormats() {}
 
-    /** Returns whether a long run of letters and digits looks random. */
+    /** Returns whether a long sequence of letters and digits looks random. */
     static boolean isToken(String text) {
         return !NO_TOKEN.matcher(text).matches() && !isName(text);
     }
