@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 
 class DeterministicSchedulerTest {
 
-    /** When a sleep expires, the thread leaves {@code TIMED_WAITING} a few microseconds before the JDK hands it to the scheduler. */
+    /**
+     * When a sleep expires, the thread leaves {@code TIMED_WAITING} a few microseconds before the JDK hands the thread to the scheduler.
+     */
     @Test
     void the_scheduler_waits_for_a_thread_whose_sleep_has_just_expired() {
         var scheduler = new DeterministicScheduler(1);
@@ -21,7 +23,7 @@ class DeterministicSchedulerTest {
     }
 
     @Test
-    void a_thread_that_outlives_the_run_never_waits_for_the_schedulers_monitor() {
+    void a_thread_that_outlives_the_run_never_blocks_on_the_scheduler_lock() {
         var scheduler = new DeterministicScheduler(1);
         Thread leaked = scheduler.unstarted("leaked", () -> scheduler.unstarted("child", () -> {}));
         scheduler.retire();

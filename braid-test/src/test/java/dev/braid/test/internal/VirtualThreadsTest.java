@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class VirtualThreadsTest {
 
     @Test
-    void if_access_is_denied_the_message_shows_the_missing_JVM_flag() {
+    void the_access_denied_message_shows_the_missing_JVM_flag() {
         assertThat(VirtualThreads.explanation(new IllegalAccessException(), getClass().getClassLoader().getUnnamedModule()))
                 .isEqualTo(
                         """

@@ -219,7 +219,7 @@ class ExtensionTest {
     }
 
     @Test
-    void an_exception_from_a_test_is_reported_unwrapped_with_the_seed() {
+    void a_test_failure_is_reported_as_the_original_exception_together_with_the_seed() {
         assertThat(failure("throws_its_own")).isInstanceOf(IOException.class).hasMessage("broken");
         assertThat(seed(failure("throws_its_own"))).isNotEmpty();
         assertThat(failure("breaks_an_assertion")).isInstanceOf(AssertionError.class).hasMessageContaining("2");
@@ -241,7 +241,7 @@ class ExtensionTest {
     }
 
     @Test
-    void a_test_stops_at_the_first_failing_schedule_and_its_seed_reproduces_the_failure() {
+    void a_test_stops_at_the_first_failing_schedule_and_the_reported_seed_reproduces_the_failure() {
         Events tests = run(selectMethod(Bad.class, "one_order_in_many_fails")).testEvents();
         Throwable failure = thrown(tests);
         String seed = seed(failure);

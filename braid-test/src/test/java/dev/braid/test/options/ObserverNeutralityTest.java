@@ -30,7 +30,9 @@ class ObserverNeutralityTest {
 
     private static final Observer OBSERVER = new Observer() {};
 
-    /** The only result that the retry rule accepts, which comes from the first attempt of task 2. All other tasks exhaust their retries. */
+    /**
+     * The only result that the retry rule accepts. The first attempt of task 2 returns this result; all other tasks exhaust their retries.
+     */
     private static final Result ACCEPTED = new Result(21);
 
     private static final Retry RETRY = retry(1);
@@ -103,7 +105,7 @@ class ObserverNeutralityTest {
 
     @ParameterizedTest
     @MethodSource("probes")
-    void an_observer_of_a_pipeline_does_not_affect_an_unobserved_stage(OptionScenario probe) throws Exception {
+    void observing_a_pipeline_does_not_affect_a_stage_that_has_no_observer_of_its_own(OptionScenario probe) throws Exception {
         List<String> without = Trial.callsOf(stageUnder(FanOut.unlimited()), probe, () -> policy(probe));
         List<String> with = Trial.callsOf(stageUnder(FanOut.unlimited().withObserver(OBSERVER)), probe, () -> policy(probe));
 

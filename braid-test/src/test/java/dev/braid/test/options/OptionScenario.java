@@ -28,7 +28,7 @@ import java.util.concurrent.CountDownLatch;
  * @param option the name of the {@link FanOut} method that sets the option
  * @param base the policy without the option
  * @param setOption adds the option to the base policy
- * @param caller runs the form, inside a context if the option requires it
+ * @param caller runs the form, wrapping the call in a context if the option needs a context
  */
 record OptionScenario(
         String option,

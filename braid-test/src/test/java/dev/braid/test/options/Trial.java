@@ -29,7 +29,7 @@ final class Trial {
 
     /** What the tasks of a trial do. */
     enum Workload {
-        /** Each task takes a millisecond, so that a cluster sends several at once. */
+        /** Each task takes a millisecond, so that a cluster sends several tasks at once. */
         SHORT,
         /** Each task takes a few seconds. */
         SUCCEED,
@@ -88,7 +88,8 @@ final class Trial {
     }
 
     /**
-     * Runs flaky tasks in a form. Returns the calls to user code and the values that the caller received, sorted and including duplicates.
+     * Runs flaky tasks in a form. Returns the calls to user code and the values that the caller received. The list is sorted and includes
+     * duplicates.
      */
     static List<String> callsOf(Form form, OptionScenario probe, TaskCallable<FanOut, ?> policy) throws Exception {
         return play(Workload.FLAKY, form, probe, policy).calls.stream().sorted().toList();
@@ -118,8 +119,8 @@ final class Trial {
     }
 
     /**
-     * Returns the items for a clustered run. The short workload needs many items, because tasks are queued on a member only after enough of
-     * them have proved short.
+     * Returns the items for a clustered run. The short workload needs many items, because tasks are queued on a member only after enough
+     * earlier tasks have finished quickly.
      */
     static List<Item> itemsForCluster() {
         return current().workload == Workload.SHORT ? IntStream.range(0, 100).mapToObj(Item::new).toList() : ITEMS;

@@ -39,7 +39,7 @@ final class RowProcess {
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Allocate and pre-touch the whole heap at startup. Otherwise, the first candidate would pay for growing it.
+        // Allocate and pre-touch the whole heap at startup. Otherwise, the first candidate would pay for growing the heap.
         String heap = plan.size() == Size.FULL ? "4g" : "1g";
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);

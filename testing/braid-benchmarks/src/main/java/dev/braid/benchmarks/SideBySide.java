@@ -28,7 +28,7 @@ import org.apache.commons.cli.Options;
 import org.apache.commons.cli.ParseException;
 import org.apache.commons.cli.help.HelpFormatter;
 
-/** The command that runs Braid and its peers side by side, prints medians and ratios, and writes them to files. */
+/** The command that runs Braid and its peers side by side, prints medians and ratios, and writes the results to files. */
 public final class SideBySide {
 
     // spotless:off, because existing command lines use this spelling
@@ -99,7 +99,7 @@ public final class SideBySide {
         Path home = home();
         Optional<GoProgram.Binary> go = GoProgram.build(home.resolve("src/main/go"), home.resolve("target"));
         Machine machine = Machine.here(go.map(GoProgram.Binary::version));
-        // A results page must come from one complete run, so quick and partial runs do not write it.
+        // A results page must come from one complete run, so quick and partial runs do not write the page.
         boolean writesResults = !line.hasOption("quick") && ids.isEmpty();
         boolean complete = true;
         for (Page page : pages) {
@@ -169,7 +169,7 @@ public final class SideBySide {
         return ids;
     }
 
-    /** Returns the sections with only the given rows, or all sections if no row is given. */
+    /** Filters the sections down to the rows with the given IDs. Returns all sections if no IDs are given. */
     private static List<Section> select(List<Section> all, List<String> ids) {
         if (ids.isEmpty()) {
             return all;

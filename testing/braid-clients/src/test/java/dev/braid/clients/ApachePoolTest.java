@@ -21,7 +21,10 @@ import org.apache.hc.client5.http.io.LeaseRequest;
 import org.apache.hc.core5.util.Timeout;
 import org.junit.jupiter.api.Test;
 
-/** Tests the race in which Apache's pool hands a connection to a waiter that was just interrupted, and that permits prevent this race. */
+/**
+ * Tests the race in which Apache's pool hands a connection to a waiter that was just interrupted. Also tests that using permits prevents
+ * this race.
+ */
 class ApachePoolTest {
 
     private final CompletableFuture<Boolean> queued = new CompletableFuture<>();

@@ -34,7 +34,7 @@ class AwsExceptionsTest {
 
     @ParameterizedTest
     @CsvSource({"NAIVE, 1", "DOCUMENTED, 0"})
-    void P2_only_the_naive_program_reports_an_interrupt_while_parsing_as_a_failure(Variant variant, int failures) throws Exception {
+    void P2_only_the_naive_program_reports_a_failure_when_it_is_interrupted_during_parsing(Variant variant, int failures) throws Exception {
         CancellableContext context = Context.current().withCancel();
         var cancelling = new ExecutionInterceptor() {
             @Override

@@ -120,13 +120,14 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void a_dropped_new_connection_is_retried_as_documented(Client client, Variant variant) throws Exception {
+    void a_request_on_a_new_connection_is_retried_as_documented_if_the_connection_drops(Client client, Variant variant) throws Exception {
         assertRequests(client, variant, Reply.DROP, "New connection dropped");
     }
 
     @ParameterizedTest
     @MethodSource("programs")
-    void a_dropped_reused_connection_is_retried_as_documented(Client client, Variant variant) throws Exception {
+    void a_request_on_a_reused_connection_is_retried_as_documented_if_the_connection_drops(
+            Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             fixture.assertCallSucceeds();
 
@@ -145,7 +146,8 @@ class ContractTest {
 
     @ParameterizedTest
     @CsvSource({"AWS, 12", "OPENAI, 9", "LANGCHAIN4J, 9"})
-    void the_default_sdk_retries_multiply_with_braids_retries(Client client, String requests) throws Exception {
+    void combining_default_sdk_retries_with_braid_retries_multiplies_the_number_of_requests(
+            Client client, String requests) throws Exception {
         try (var fixture = client.start(NAIVE)) {
             FanOut policy = fixture.program.policy().withRetry(Retry.times(2).onCause(IOException.class));
 

@@ -49,7 +49,7 @@ final class Fixture implements AutoCloseable {
         return call;
     }
 
-    /** Cancels a call once the server has received its request, waits until the call has stopped, and returns the request. */
+    /** Starts a call and cancels it once the server has received the request. Returns the request after the call has stopped. */
     Exchange cancelCall() throws InterruptedException {
         CancellableContext context = Context.current().withCancel();
         Future<String> call = startCall(context);
@@ -64,7 +64,7 @@ final class Fixture implements AutoCloseable {
         assertThat(call()).isEqualTo("ok");
     }
 
-    /** Returns how many requests one task sends to a server that keeps replying with {@code fault}, or "∞" if it never gives up. */
+    /** Returns how many requests one task sends to a server that keeps replying with {@code fault}, or "∞" if the task never gives up. */
     String countRequests(FanOut policy, Reply fault) throws InterruptedException {
         int before = script.requests();
         script.plan(MAX_FAULTS, fault);

@@ -33,7 +33,7 @@ class GrpcServerTest {
 
     @ParameterizedTest
     @CsvSource({"NAIVE, 20", "DOCUMENTED, 8"})
-    void P3_the_fan_out_stops_only_with_the_interceptor(Variant variant, int backendCalls) throws Exception {
+    void P3_cancelling_the_rpc_stops_the_fan_out_only_if_the_interceptor_is_installed(Variant variant, int backendCalls) throws Exception {
         try (var backend = Client.GRPC.start(variant)) {
             var callerLeft = new CountDownLatch(1);
             var handler = new FutureTask<>(() -> {

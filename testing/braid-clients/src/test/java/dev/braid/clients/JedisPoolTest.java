@@ -29,7 +29,7 @@ class JedisPoolTest {
     private final CompletableFuture<Pool<?>> pool = new CompletableFuture<>();
 
     @Test
-    void a_caller_that_waits_for_the_pool_is_stranded() throws Exception {
+    void a_caller_waiting_for_the_pool_stays_blocked_although_no_connection_is_in_use() throws Exception {
         try (var fixture = new Fixture(this::serve, uri -> JedisPrograms.naive(client(uri)))) {
             Future<String> waiter = cancelHolderWithWaiter(fixture);
 

@@ -23,7 +23,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
-/** Tests that a single-connection pool replaces a connection that Braid aborts because cancel requests did not stop its statement. */
+/**
+ * Tests that a single-connection pool replaces an aborted connection. Braid aborts a connection when cancel requests fail to stop the
+ * running statement.
+ */
 class AbortedConnectionsTest {
 
     private static final String IGNORES_CANCEL_REQUESTS = """

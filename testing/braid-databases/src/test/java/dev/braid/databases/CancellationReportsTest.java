@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.sqlite.Function;
 
-/** Tests that the exception from a statement that Braid cancelled is not reported as a failure (P2), regardless of its message. */
+/** Tests that when Braid cancels a statement, the resulting exception is not reported as a failure (P2), whatever the message says. */
 class CancellationReportsTest {
 
     /**

@@ -53,8 +53,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /**
- * Tests {@link CancellableJdbc} with HikariCP against real servers. Braid's clock is manual, so a deadline passes only after the server has
- * been seen executing the statement. A statement that must finish later waits at a gate: a row that the test has locked.
+ * Tests {@link CancellableJdbc} with HikariCP against real servers. Braid's clock is manual, so a deadline passes only after the test has
+ * seen the server executing the statement. A statement that must finish later waits at a gate: a row that the test has locked.
  */
 @ParameterizedClass
 @EnumSource(Database.class)
@@ -62,7 +62,7 @@ class CancelledQueriesTest {
 
     private static final int POOL_SIZE = 4;
     private static final Duration TIMEOUT = Duration.ofHours(1);
-    /** The cleanup time, after which Braid also aborts the connection. It expires only if a test advances the clock past it. */
+    /** The cleanup time, after which Braid also aborts the connection. This time expires only if a test advances the clock far enough. */
     private static final Duration CLEANUP_TIME = Duration.ofMinutes(30);
     private static final FanOut QUERIES = FanOut.unlimited().withCleanUpTime(CLEANUP_TIME).withGrace(CLEANUP_TIME);
     private static final FanOut TIMED = QUERIES.withTimeout(TIMEOUT);
@@ -171,7 +171,7 @@ class CancelledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"retry", "hedge"})
-    void only_the_next_attempt_commits_if_an_attempt_is_cancelled_between_statements(String next) throws Exception {
+    void an_attempt_cancelled_between_statements_does_not_commit_but_the_next_attempt_does(String next) throws Exception {
         FanOut policy = next.equals("hedge")
                 ? QUERIES.withHedge(TIMEOUT)
                 : QUERIES.withTaskTimeout(TIMEOUT).withRetry(Retry.times(1).onTimeout());
@@ -511,7 +511,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_connection_survives_a_deadline_that_passes_while_the_pool_validates_it() throws Exception {
+    void a_connection_survives_if_the_deadline_passes_while_the_pool_is_validating_the_connection() throws Exception {
         System.setProperty(VALIDATE_AFTER_MILLIS, "-1");
         resources.add(() -> System.clearProperty(VALIDATE_AFTER_MILLIS));
         openPool();
@@ -630,7 +630,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_connection_whose_cancel_request_hangs_is_not_reused_even_if_its_statement_finishes() throws Exception {
+    void a_connection_is_not_reused_after_a_hung_cancel_request_even_if_the_statement_finishes() throws Exception {
         Connection lock = lockGate(1);
         relay.holdNewConnections();
         Future<?> call = start(() -> TIMED.run(() -> execute(PASS_GATE_1)));
@@ -639,7 +639,7 @@ class CancelledQueriesTest {
         lock.close();
         await(() -> passes(1) == 1);
 
-        // Stay just under 10 s, after which PostgreSQL's driver by default stops waiting and reports that the cancel request succeeded.
+        // Stay just under 10 s. By default, PostgreSQL's driver stops waiting after 10 s and reports that the cancel request succeeded.
         clock.advance(Duration.ofMillis(9_500));
         // Wait until the abort has either returned or blocked on a new connection.
         await(() -> clock.runningActions() == 1 || relay.accepted() > POOL_SIZE + 1);
@@ -817,10 +817,7 @@ class CancelledQueriesTest {
         call.get();
     }
 
-    /**
-     * Advances the clock in small steps, with a round trip to the server after each, so that any incorrect reaction has time to take
-     * effect.
-     */
+    /** Advances the clock in small steps. A round trip to the server after each step gives any incorrect behavior time to show up. */
     private void elapse(Duration time) throws SQLException {
         for (int step = 0; step < 20; step++) {
             clock.advance(time.dividedBy(20));

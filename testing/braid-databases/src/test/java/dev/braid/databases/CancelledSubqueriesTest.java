@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a MariaDB quirk: after a cancel request, the server may evaluate subqueries as NULL and report success. With an ordinary subquery,
- * this happens only if the request arrives within a window of microseconds. These tests use a subquery that waits for a named lock, where
- * it happens every time.
+ * this happens only if the request arrives within a window of microseconds. These tests use a subquery that waits for a named lock, which
+ * triggers the quirk every time.
  */
 class CancelledSubqueriesTest {
 
@@ -68,7 +68,7 @@ class CancelledSubqueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {INSERT, "call store_answer()"})
-    void a_cancelled_write_fails_and_even_an_uncancelled_owner_cannot_commit_it(String sql) throws Exception {
+    void a_cancelled_write_fails_and_cannot_be_committed_even_by_an_uncancelled_transaction_owner(String sql) throws Exception {
         connection.setAutoCommit(false);
 
         assertThat(awaitFailure(cancelDuring(sql))).isInstanceOf(SQLException.class);
@@ -113,8 +113,8 @@ class CancelledSubqueriesTest {
     }
 
     /**
-     * Cancels a task while the server executes its {@code sql}. The future completes with the statement's exception, or with null if the
-     * statement succeeds.
+     * Cancels a task while the server is executing {@code sql} for that task. The future completes with the statement's exception, or with
+     * null if the statement succeeds.
      */
     private CompletableFuture<@Nullable Throwable> cancelDuring(String sql) throws Exception {
         var outcome = new CompletableFuture<@Nullable Throwable>();

@@ -160,7 +160,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_commit_after_a_rejected_statement_rolls_back(Commit commit) throws Exception {
+    void committing_after_a_rejected_statement_fails_and_rolls_back_the_transaction(Commit commit) throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             assertFailsWith(REJECTED, () -> statement.execute(ledger.insert(2)));
@@ -233,7 +233,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"METHOD", "SQL"})
-    void an_uncancelled_owner_can_commit_unless_the_database_has_rolled_back(Commit commit) throws Exception {
+    void an_uncancelled_owner_can_commit_unless_the_database_has_rolled_back_the_transaction(Commit commit) throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute(ledger.insert(1));
@@ -251,7 +251,9 @@ class CancelledTransactionsTest {
         assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
     }
 
-    /** For example, a server's request thread is not running a task, but its context can still be cancelled. */
+    /**
+     * A server's request thread is one example of such an owner: the thread is not running a task, but its context can still be cancelled.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"a plain thread", "the block of a scope", "a task without interrupts"})
     void an_owner_that_braid_never_interrupts_cannot_commit_once_its_context_is_cancelled(String owner) throws Exception {
@@ -410,7 +412,7 @@ class CancelledTransactionsTest {
     }
 
     /**
-     * Writes in Spring's {@code afterCommit} callbacks are committed this way, and Spring would swallow an exception from
+     * Writes in Spring's {@code afterCommit} callbacks are committed by restoring auto-commit. Spring would swallow an exception from
      * {@code setAutoCommit}.
      */
     @Test
@@ -444,7 +446,7 @@ class CancelledTransactionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_cancelled_script_evicts_its_connection_but_a_subsequent_write_on_it_is_stored(Pool kind) throws Exception {
+    void cancelling_a_script_evicts_the_connection_but_the_next_write_on_that_connection_is_stored(Pool kind) throws Exception {
         use(kind);
 
         run((_, statement) -> {
@@ -479,7 +481,7 @@ class CancelledTransactionsTest {
             select release_job(id) from ledger             | 1
             delete from ledger                             | 1
             """)
-    void a_rejected_statement_evicts_its_connection_unless_it_only_reads_tables(String sql, int lost) throws Exception {
+    void rejecting_a_statement_evicts_the_connection_unless_the_statement_only_reads_tables(String sql, int lost) throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             assertFailsWith(REJECTED, () -> statement.execute(sql));
@@ -521,7 +523,8 @@ class CancelledTransactionsTest {
         }
 
         assertThat(ledger.rows()).isEmpty();
-        // c3p0 would evict a SQLite connection: it validates right after an error, while SQLite is still failing every call.
+        // c3p0 would evict a SQLite connection: c3p0 validates the connection right after an error, while SQLite is still failing every
+        // call.
         if (kind != Pool.C3P0 || product != Product.SQLITE) {
             assertThat(connectionsLost()).isZero();
         }
@@ -620,7 +623,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_connection_returns_to_its_pool_if_its_cancelled_task_rolls_back_but_never_closes_it() throws Exception {
+    void a_connection_returns_to_the_pool_if_a_cancelled_task_rolls_back_but_never_calls_close() throws Exception {
         Connection connection = leftOpenBy((borrowed, statement) -> {
             borrowed.setAutoCommit(false);
             cancelDuring(statement, "select " + ledger.gate());
@@ -644,7 +647,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_connection_that_is_used_after_its_task_has_finished_stays_open() throws Exception {
+    void a_connection_stays_open_if_other_code_uses_it_after_the_task_has_finished() throws Exception {
         try (Connection connection = leftOpenBy((_, statement) -> cancelDuring(statement, "select " + ledger.gate()));
                 Statement statement = connection.createStatement()) {
             ledger.elapse(Duration.ofSeconds(5));
@@ -687,7 +690,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void a_connection_that_is_used_after_a_rejected_setAutoCommit_stays_open() throws Exception {
+    void a_connection_stays_open_if_it_is_used_after_a_rejected_setAutoCommit() throws Exception {
         var clock = new ManualHost();
         try (Connection connection = refuseAutoCommit(clock); Statement statement = connection.createStatement()) {
             clock.advance(Duration.ofHours(1));
@@ -698,7 +701,7 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void closing_rolls_back_if_the_pool_disables_auto_commit() throws Exception {
+    void closing_a_connection_rolls_back_the_transaction_if_the_pool_disables_auto_commit() throws Exception {
         try (Connection connection = pool.source().getConnection()) {
             connection.setAutoCommit(false); // Tomcat's pool does not reset this for the next borrower
         }
@@ -739,7 +742,7 @@ class CancelledTransactionsTest {
     }
 
     private void assertIsReclaimed(Connection connection) throws Exception {
-        try (connection) { // close it even if the assertion fails, so that its locks do not block other tests
+        try (connection) { // close the connection even if the assertion fails, so that its locks do not block other tests
             ledger.elapse(Duration.ofSeconds(2));
             assertThat(connection.isClosed()).isTrue();
         }

@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Cancels one call on a manual clock, once the server has been seen executing its statement. */
+/** Runs one call on a manual clock, and cancels the call once the server is known to be executing the call's statement. */
 final class Canceller {
 
     /** A policy whose cleanup time never expires during a test, so that Braid never aborts a connection. */
@@ -21,7 +21,7 @@ final class Canceller {
     private Canceller() {}
 
     /**
-     * Runs the call and cancels it once {@code condition} holds. Returns the exception that the call throws, or null if it returns
+     * Runs the call and cancels it once {@code condition} holds. Returns the exception that the call throws, or null if the call returns
      * normally.
      */
     static @Nullable Throwable cancelWhen(Callable<Boolean> condition, TaskRunnable<Exception> caller) throws Exception {

@@ -9,8 +9,8 @@ import java.util.List;
  * @param endlessQuery blocks for a day
  * @param endlessRows returns enough rows to flush the server's buffer, and then blocks for a day
  * @param itemTable creates the table that tasks write to
- * @param blockCommits blocks the commits of new items, but not their inserts, until its connection closes
- * @param urlOptions keep the driver's cancel requests from timing out
+ * @param blockCommits lets new items be inserted but not committed, until the connection that ran this SQL closes
+ * @param urlOptions options that keep the driver's cancel requests from timing out
  */
 record Dialect(
         String sessionId,

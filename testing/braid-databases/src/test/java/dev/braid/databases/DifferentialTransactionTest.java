@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each program is cancelled before, during and after every step, and around the transaction's begin and commit. The programs run on
  * PostgreSQL, MariaDB and SQLite, and rotate through five {@linkplain Pool connection pools}.
  *
- * <p>The wrapper must not cause a partial transaction that the bare pool avoids, and must leave a clean connection in the pool. The audit
- * record, which each program writes in a {@code finally} block, must be stored, as must all rows of a commit that returned normally.
+ * <p>The wrapper must not cause a partial transaction that the bare pool avoids, and must leave a clean connection in the pool. Each
+ * program writes an audit record in a {@code finally} block, and that record must be stored. If a commit returned normally, all rows of the
+ * transaction must be stored too.
  */
 @ParameterizedClass
 @EnumSource(Product.class)
@@ -53,7 +54,8 @@ class DifferentialTransactionTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_wrapper_adds_no_partial_transaction_and_leaves_a_clean_connection(Style style, @TempDir Path directory) throws Exception {
+    void the_wrapper_causes_no_additional_partial_transactions_and_leaves_the_connection_clean(
+            Style style, @TempDir Path directory) throws Exception {
         var random = new Random(Seeds.derive("transactions " + product + " " + style));
         List<String> violations = new ArrayList<>();
 

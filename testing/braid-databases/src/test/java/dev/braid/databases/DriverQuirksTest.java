@@ -71,7 +71,7 @@ public class DriverQuirksTest { // public, because H2 calls runHook
     }
 
     /**
-     * SQLite ignores a cancel request while it waits for a lock; the test simulates that wait with an SQL function. SQLite also always
+     * While waiting for a lock, SQLite ignores cancel requests. The test simulates that wait with an SQL function. SQLite also always
      * ignores {@code Connection.abort}.
      */
     @Test
@@ -143,7 +143,7 @@ public class DriverQuirksTest { // public, because H2 calls runHook
 
     @ParameterizedTest
     @ValueSource(strings = {"begin not atomic start transaction; do 1; end", "set autocommit = 0"})
-    void a_transaction_that_mariadb_started_without_the_pool_knowing_is_rolled_back(String begin, @TempDir Path unused) throws Exception {
+    void a_mariadb_transaction_is_rolled_back_even_if_the_pool_does_not_know_about_it(String begin, @TempDir Path unused) throws Exception {
         try (var ledger = new Ledger(Ledger.Product.MARIADB, unused); Pool.Open pool = Pool.HIKARI.open(ledger.driver())) {
             ledger.run(() -> {
                 try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();

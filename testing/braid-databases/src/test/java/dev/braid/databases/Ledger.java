@@ -29,8 +29,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.sqlite.Function;
 
 /**
- * A table of numbered rows in a real database, with support for cancelling a task at an exact point while it writes to the table. To be
- * cancelled between statements, the task calls {@link #cancel()}. To be cancelled during a statement, it includes the blocking
+ * A table of numbered rows in a real database, with support for cancelling a task at an exact point while the task is writing to the table.
+ * To be cancelled between statements, the task calls {@link #cancel()}. To be cancelled during a statement, the task includes the blocking
  * {@link #gate()} expression in the SQL.
  */
 final class Ledger implements AutoCloseable {
@@ -91,7 +91,7 @@ final class Ledger implements AutoCloseable {
         return connections.size();
     }
 
-    /** Closes the driver's connection without its pool knowing, as an interrupt does. */
+    /** Closes the physical connection without notifying the pool, just as an interrupt would. */
     void closeLastConnection() throws SQLException {
         connections.getLast().close();
     }
@@ -109,7 +109,7 @@ final class Ledger implements AutoCloseable {
         return "insert into ledger values (" + scenario + ", " + id + ")";
     }
 
-    /** Returns an SQL expression that evaluates to 0. The task is cancelled while the database is evaluating it. */
+    /** Returns an SQL expression that evaluates to 0. The task is cancelled while the database is evaluating this expression. */
     String gate() {
         return choose(
                 "(select zero from ledger_gate for update)",
@@ -123,7 +123,7 @@ final class Ledger implements AutoCloseable {
         return product == Product.MARIADB ? "begin not atomic start transaction; " + body + "; end" : "begin; " + body;
     }
 
-    /** Returns SQL that takes a session-level lock. SQLite has no such locks, so a session setting stands in for it. */
+    /** Returns SQL that takes a session-level lock. SQLite has no such locks, so a session setting is used instead. */
     String lock() {
         return choose("select pg_advisory_lock(#)", "select get_lock('#', 86400)", "pragma recursive_triggers = 1");
     }
@@ -132,7 +132,9 @@ final class Ledger implements AutoCloseable {
         return choose("select pg_advisory_unlock(#)", "select release_lock('#')", "pragma recursive_triggers = 0");
     }
 
-    /** Borrows the pool's connection and describes its defect, or returns null if the connection is clean. Leaves no rows behind. */
+    /**
+     * Borrows the pool's connection and describes what is wrong with it. Returns null if the connection is clean. Leaves no rows behind.
+     */
     @Nullable String defectOfNextConnection(DataSource pool) {
         try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
             try (var locks = statement.executeQuery(choose(
@@ -167,7 +169,7 @@ final class Ledger implements AutoCloseable {
         return run(AtGate.STAYS_BLOCKED, task);
     }
 
-    /** Runs a task that is cancelled partway through. Returns the exception that the task threw, or null if it returned normally. */
+    /** Runs a task that is cancelled partway through. Returns the exception that the task threw, or null if the task returned normally. */
     @Nullable Throwable run(AtGate fate, TaskRunnable<Exception> task) throws Exception {
         var outcome = new CompletableFuture<@Nullable Throwable>();
         clock = new SteppedClock();
@@ -196,7 +198,7 @@ final class Ledger implements AutoCloseable {
         return outcome.getNow(null);
     }
 
-    /** Advances the clock of the last task, and waits for the actions that its timers start. */
+    /** Advances the clock that the last task used, and waits for any actions started by expired timers. */
     void elapse(Duration time) throws Exception {
         clock.advance(time);
         await(() -> clock.runningActions() == 0);

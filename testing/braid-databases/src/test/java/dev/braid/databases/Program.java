@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** A generated task that writes one transaction. {@link ProgramRun} executes it. */
+/** A generated task that performs one write transaction. {@link ProgramRun} executes the task. */
 record Program(Style style, List<Step> steps, Interrupts interrupts, Lock lock, Audit audit) {
 
     /** How the transaction is demarcated. */
@@ -17,7 +17,7 @@ record Program(Style style, List<Step> steps, Interrupts interrupts, Lock lock, 
 
     enum Interrupts { IGNORED, CLEARED_AFTER_A_FAILURE, CHECKED_BETWEEN_STEPS }
 
-    /** Where the program holds a session-level lock, which it releases in {@code finally}. */
+    /** Where the program holds a session-level lock. The lock is released in a {@code finally} block. */
     enum Lock { NONE, INSIDE_THE_TRANSACTION, AROUND_THE_TRANSACTION }
 
     /** How the outermost {@code finally} block writes its audit record. */

@@ -41,7 +41,7 @@ final class ProgramRun {
 
     /**
      * Cancellation points outside the steps, around the statements that begin and commit the transaction. A program that never reaches its
-     * point is cancelled just before it writes its audit record.
+     * cancellation point is cancelled just before writing the audit record.
      */
     enum Boundary implements Point { START, BORROWED, BEFORE_BEGIN, AFTER_BEGIN, BEFORE_COMMIT, AFTER_COMMIT }
 
@@ -264,8 +264,8 @@ final class ProgramRun {
     }
 
     /**
-     * Cancels the task if the cancellation point has the given moment. The point's step is ignored, because a script sends all its steps at
-     * once.
+     * Cancels the task if {@code moment} matches the cancellation point. The point's step is ignored, because a script sends all its steps
+     * at once.
      */
     private void cancelScriptAt(Moment moment) {
         if (point instanceof InStep inStep && inStep.moment() == moment) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * A TCP relay to a loopback port that can delay what clients send. The PostgreSQL and MariaDB drivers send each cancel request over a new
- * connection, so a test can delay statements and cancel requests separately.
+ * A TCP relay that forwards to a loopback port and can delay the data that clients send. The PostgreSQL and MariaDB drivers send each
+ * cancel request over a new connection, so a test can delay statements and cancel requests separately.
  */
 final class Relay implements AutoCloseable {
 
@@ -105,7 +105,7 @@ final class Relay implements AutoCloseable {
             Thread.startVirtualThread(() -> forwardRequests(connection, client, server));
             server.getInputStream().transferTo(client.getOutputStream());
         } catch (IOException _) {
-            // One side has reset the connection, and the other has been closed.
+            // One side has reset its connection, and the other side's socket has been closed.
         }
         synchronized (this) {
             open.remove(connection);

@@ -22,9 +22,9 @@ interface Loops {
     long receive(PipeFactory.Receiver from, int elements) throws InterruptedException;
 
     /**
-     * Returns an instance of a fresh copy of {@link PipeLoops}, to be used with only one pipe implementation. If all implementations shared
-     * the loops, the calls to the pipe would be megamorphic, and a call that is not inlined costs 6 to 8 ns per element. The Kotlin and Go
-     * loops do not pay this cost, and neither does an application that uses a single channel type.
+     * Loads a fresh copy of the {@link PipeLoops} class and instantiates it. Each copy must be used with only one pipe implementation. If
+     * all implementations shared the loops, the calls to the pipe would be megamorphic, and a call that is not inlined costs 6 to 8 ns per
+     * element. The Kotlin and Go loops do not pay this cost, and neither does an application that uses a single channel type.
      */
     static Loops copy() {
         try (InputStream bytes = Objects.requireNonNull(

@@ -3,7 +3,7 @@ package dev.braid.benchmarks.channel;
 /** The arrangement of senders, channels, stages and receivers. Channels of capacity 0 have no buffer. */
 public sealed interface Topology {
 
-    /** Several senders and receivers share one channel. Each handles the same number of elements. */
+    /** Several senders and receivers share one channel. The elements are divided equally among the senders, and among the receivers. */
     record ManyToMany(int capacity, int senders, int receivers, int elements) implements Topology {
         public ManyToMany {
             if (elements % senders != 0 || elements % receivers != 0) {
@@ -14,7 +14,7 @@ public sealed interface Topology {
         }
     }
 
-    /** Two channels with one sender each, and one receiver that takes from whichever has an element. */
+    /** Two channels with one sender each, and one receiver that takes from whichever channel has an element. */
     record TwoWaySelect(int capacity, int elements) implements Topology {
         public TwoWaySelect {
             if (elements % 2 != 0) {
@@ -33,7 +33,7 @@ public sealed interface Topology {
     int elements();
 
     /**
-     * Returns the element that a sender sends at the given position. Elements are never 0, so losing one changes the sum, and they are
+     * Returns the element that a sender sends at the given position. Elements are never 0, so losing one changes the sum. They are also
      * small enough to come from the {@code Integer} cache.
      */
     static Integer element(int number) {

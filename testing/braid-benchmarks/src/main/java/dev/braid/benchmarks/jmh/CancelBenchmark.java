@@ -17,7 +17,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Measures a run whose last task fails once all the others are blocked, including starting, parking, interrupting and joining the threads.
+ * Measures a run whose last task fails once all the other tasks are blocked. The time includes starting, parking, interrupting and joining
+ * the threads.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

@@ -16,7 +16,7 @@ public record Result(Row row, List<Sample> samples) {
         return byCandidate.keySet().stream().sorted((a, b) -> Double.compare(median(a), median(b))).toList();
     }
 
-    /** Returns the median of a candidate's samples; NaN if it has none. */
+    /** Returns the median of a candidate's samples, or NaN if there are no samples. */
     public double median(String candidate) {
         return quantile(valuesOf(candidate), 0.5);
     }

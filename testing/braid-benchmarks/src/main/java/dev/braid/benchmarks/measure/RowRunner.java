@@ -9,9 +9,9 @@ import java.util.function.Consumer;
  * Measures a row in rounds, in which the candidates take turns.
  *
  * <p>On a shared machine, the same measurement varies by a factor of two from one minute to the next, and by a fifth between JVMs. JMH runs
- * benchmarks one after another, so its error bars hide that drift, whereas a comparison within a round cancels it out. A
+ * benchmarks one after another, so its error bars hide that drift, whereas a comparison within a round cancels out the drift. A
  * {@linkplain Turns turn} can start with unmeasured runs, which absorb the cost of collecting the previous candidate's garbage. JMH is used
- * only for components that have no peer to compare with; on a dedicated machine it could replace this class.
+ * only for components that have no peer to compare with. On a dedicated machine, JMH could replace this class.
  */
 public final class RowRunner {
 

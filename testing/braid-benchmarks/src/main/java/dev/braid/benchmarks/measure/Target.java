@@ -6,7 +6,7 @@ import java.util.Locale;
 /** A performance target that Braid should meet in a row. */
 public sealed interface Target {
 
-    /** The median ratio below which Braid counts as being ahead of a peer. A ratio just under 1 is not enough. */
+    /** Braid counts as ahead of a peer if the median ratio is below this value. A ratio just under 1 is not enough. */
     double AHEAD = 0.95;
 
     /** Returns the name of the candidate whose line in the result table shows this target. */

@@ -3,7 +3,7 @@ package dev.braid.benchmarks.measure;
 import dev.braid.benchmarks.peer.Braid;
 
 /**
- * A target, and the measured value to compare with it.
+ * A target and the corresponding measured value.
  *
  * @param measured the ratio to the peer, or Braid's value; NaN if a candidate was not measured
  */

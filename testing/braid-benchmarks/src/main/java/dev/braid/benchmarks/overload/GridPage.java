@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** Writes the overload results page from the output of {@link GridRunner} on three versions of Braid. */
+/** Writes the overload results page, using the output that {@link GridRunner} produced for three versions of Braid. */
 public final class GridPage {
 
     private static final int TOLERANCE = 3;

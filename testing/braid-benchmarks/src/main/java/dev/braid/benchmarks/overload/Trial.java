@@ -104,7 +104,7 @@ final class Trial {
         Context.sleep(ofHours(1));
     }
 
-    /** Simulates a call that hangs if it starts during the given outage, and otherwise takes 100 ms. */
+    /** Simulates a call that normally takes 100 ms, but hangs if it starts during the given outage. */
     void hangBetween(int fromSecond, int toSecond) throws InterruptedException {
         if (seconds() >= fromSecond && seconds() < toSecond) {
             hang();

@@ -4,7 +4,7 @@ import dev.braid.test.VirtualTime;
 import java.util.function.Consumer;
 
 /**
- * A program that loads a shared limit near or beyond its capacity.
+ * A program that drives a shared limit close to or beyond its capacity.
  *
  * @param setup creates the limits and starts the load
  */

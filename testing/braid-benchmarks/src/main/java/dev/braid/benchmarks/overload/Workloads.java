@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The workloads of the overload benchmark. They also run on the older Braid versions that serve as baselines, so they must not use newer
- * classes. If a workload's setup calls a newer method, the baseline has no result for it.
+ * classes. If a workload's setup calls a newer method, the baseline has no result for that workload.
  */
 final class Workloads {
 

@@ -6,7 +6,7 @@ import dev.braid.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Uses {@link FanOut#scope} to fork every task and then join them. */
+/** Uses {@link FanOut#scope} to fork all tasks and then join them. */
 public record BraidScope(FanOut policy) implements Peer {
 
     @Override

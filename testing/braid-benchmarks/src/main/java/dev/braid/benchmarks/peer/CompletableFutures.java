@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Uses {@code CompletableFuture.supplyAsync} for each task, and {@code allOf}. */
+/** Starts each task with {@code CompletableFuture.supplyAsync}, and waits for all tasks with {@code allOf}. */
 public record CompletableFutures(Work work) implements Peer {
 
     @Override

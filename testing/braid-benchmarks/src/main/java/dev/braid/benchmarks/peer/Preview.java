@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.peer;
 
-/** Reflectively loads the peer that uses a preview API and is therefore compiled in a separate source set. */
+/** Reflectively loads the peer that uses a preview API. Because of that API, the peer is compiled in a separate source set. */
 public final class Preview {
 
     /** The name shown in result tables. */

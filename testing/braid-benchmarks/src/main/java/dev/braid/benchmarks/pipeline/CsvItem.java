@@ -34,7 +34,7 @@ public record CsvItem(int id, String name, double price) {
         return file;
     }
 
-    /** Returns the pipelines over {@code file}. */
+    /** Returns the pipelines that read {@code file}. */
     public static List<NumberPipeline> pipelines(Path file) {
         return List.of(
                 braid(Braid.NAME, Pipeline.lines(file).parallel(FanOut.perCore(), CsvItem::parse)),

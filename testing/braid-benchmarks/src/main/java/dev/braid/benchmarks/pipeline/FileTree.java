@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A tree of files in a temporary directory.
  *
- * @param expected the MD5s of its files
+ * @param expected the combined MD5 digest of the files
  */
 public record FileTree(Path root, Digests expected) implements AutoCloseable {
 

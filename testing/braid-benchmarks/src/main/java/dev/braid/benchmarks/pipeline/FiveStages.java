@@ -95,7 +95,7 @@ public final class FiveStages {
         return new NumberPipeline("Kotlin Flow", Flows::fiveStages);
     }
 
-    /** Uses a loop without a pipeline or boxed numbers. */
+    /** Uses a plain loop, with no pipeline and no boxing. */
     public static NumberPipeline loop() {
         return new NumberPipeline(LOOP, FiveStages::expected);
     }

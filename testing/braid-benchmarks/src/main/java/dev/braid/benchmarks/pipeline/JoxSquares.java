@@ -74,8 +74,8 @@ public final class JoxSquares {
     }
 
     /**
-     * Starts a stage that closes {@code out} even if it fails. A failure then shows up as a wrong sum instead of hanging the downstream
-     * stages.
+     * Starts a stage, and closes {@code out} afterward even if the stage fails. A failure then shows up as a wrong sum instead of hanging
+     * the downstream stages.
      */
     private void start(Channel<Long> out, Callable<?> stage) {
         var _ = threads.submit(() -> {

@@ -5,7 +5,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A handwritten pipeline in which two threads take numbers from a list and put their squares on a queue that the caller drains. */
+/** A handwritten pipeline. Two threads take numbers from a list and put the squares on a queue, and the caller drains the queue. */
 public final class QueueByHand {
 
     /** The name shown in result tables. */

@@ -28,7 +28,7 @@ public final class WindowByHand {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicIntegerArray parked = new AtomicIntegerArray(WORKERS);
 
-    // Written by the reader: the number of results it has seen, and the completion count at which a worker must wake it.
+    // Written by the reader: the number of results seen so far, and the completion count at which a worker must wake the reader.
     private volatile int delivered;
     private volatile int awaited;
 

@@ -65,7 +65,8 @@ final class LineChart {
         plot.setOutlineVisible(false);
         plot.setDomainGridlinePaint(Color.LIGHT_GRAY);
         plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
-        plot.getRangeAxis().setLowerBound(-0.03 * plot.getRangeAxis().getUpperBound()); // keeps a line at zero visible
+        // Extends the axis below zero, so that a line at zero stays visible.
+        plot.getRangeAxis().setLowerBound(-0.03 * plot.getRangeAxis().getUpperBound());
         var chart = new JFreeChart(part.section().title(), new Font(Font.SANS_SERIF, Font.BOLD, 15), plot, true);
         chart.setBackgroundPaint(Color.WHITE);
         chart.getLegend().setPosition(RectangleEdge.RIGHT);

@@ -22,7 +22,7 @@ final class Numbers {
 
     /**
      * Formats a target and whether it was met. For a {@link Target.VariantRatio}, the text also includes the measured ratio, because the
-     * result table has no column for it.
+     * result table has no column for that ratio.
      */
     static String verdict(Verdict verdict) {
         String ratio = verdict.target() instanceof Target.VariantRatio ? ratio(verdict.measured()) + ", " : "";

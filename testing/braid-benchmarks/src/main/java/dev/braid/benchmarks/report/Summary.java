@@ -20,7 +20,7 @@ import java.util.Locale;
  * The overview of the results: a table with a line for each {@link Claim}, taken from the result pages. Only the text between two markers
  * is generated, and the rest of the page is left unchanged.
  *
- * @param file the overview page, which links to the result pages in its own directory
+ * @param file the overview page, whose links assume that the result pages are in the same directory
  * @param results the directory of the result pages
  */
 public record Summary(Path file, Path results) {

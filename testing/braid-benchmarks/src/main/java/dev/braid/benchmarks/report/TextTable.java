@@ -9,7 +9,7 @@ public final class TextTable {
 
     private TextTable() {}
 
-    /** Returns the candidates' values, ordered by their medians. */
+    /** Formats each candidate's values, with the candidates sorted by median. */
     public static String of(Result result) {
         var text = new StringBuilder();
         text.append("%s: %s, median of %d rounds%n"
@@ -26,7 +26,7 @@ public final class TextTable {
         return text.toString();
     }
 
-    /** Returns the targets, and whether they were met. */
+    /** Formats each target together with whether it was met. */
     public static String targetsOf(Result result) {
         var text = new StringBuilder();
         for (Verdict verdict : result.verdicts()) {

@@ -1,4 +1,4 @@
-/** Presents the results: tables for the terminal, pages of results with plots, and their overview. */
+/** Presents the results as terminal tables, as pages with plots, and as an overview of those pages. */
 @NullMarked
 package dev.braid.benchmarks.report;
 

@@ -43,7 +43,7 @@ final class ClusterLoad {
         }
     }
 
-    /** Takes a measurement while each caller has a call with sleeping tasks in progress, and then cancels these calls. */
+    /** Starts a call with sleeping tasks for each caller, takes a measurement while the calls are running, and then cancels the calls. */
     static double during(List<RemoteFanOut> callers, int tasks, int millis, Callable<Double> measurement) throws Exception {
         List<FutureTask<List<Integer>>> calls = callers.stream()
                 .map(caller -> new FutureTask<>(() -> caller.map(Collections.nCopies(tasks, millis), ClusterLoad::task)))

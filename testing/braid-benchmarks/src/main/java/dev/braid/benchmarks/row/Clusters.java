@@ -224,8 +224,8 @@ final class Clusters {
     }
 
     /**
-     * Returns the current time if this task has been resent to another member. The first attempt instead sleeps until after a member has
-     * been killed, and returns 0.
+     * Returns the current time if this task has been resent to another member. On the first attempt, the task instead sleeps until after a
+     * member has been killed, and returns 0.
      */
     private static long beginAgain(int task) throws InterruptedException {
         int attempt = RemoteTask.current().orElseThrow().attempt();

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Makes one call and prints its duration in nanoseconds. No lambda, stream or string concatenation may run before the call, because it
- * would initialize parts of the JDK that the call should pay for. Each call links exactly one lambda of its own.
+ * Makes one call and prints its duration in nanoseconds. No lambda, stream or string concatenation may run before the call, because these
+ * features initialize parts of the JDK, and the measurement must include that cost. Each call links exactly one lambda of its own.
  */
 final class FirstCallProcess {
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the Go benchmark program, which reads requests from standard input and reports its own timings. Its source is in
+ * Drives the Go benchmark program, which reads requests from standard input and reports its own timings. The program's source is in
  * {@code src/main/go}.
  */
 public final class GoProcess {

@@ -32,7 +32,9 @@ final class Goodput {
     private static final double CAPACITY_PER_SECOND = PERMITS * 1e3 / CALL.toMillis();
     private static final List<Integer> LOAD_PERCENTS = List.of(50, 100, 120, 200, 500);
 
-    /** The delay before measuring starts. It is long enough for the queue to reach its steady state even under the lightest overload. */
+    /**
+     * The delay before measuring starts. The delay is long enough for the queue to reach its steady state even under the lightest overload.
+     */
     private final Duration rampUp;
 
     private final Duration measured;

@@ -60,7 +60,7 @@ final class Lateness {
 
     /**
      * Returns the delay of each tick of a fixed-rate timer, in ascending order. If a wakeup is so late that it misses subsequent ticks, a
-     * delay is recorded for each of them. Otherwise, a long stall would count as a single value among many short ones.
+     * delay is recorded for each missed tick. Otherwise, a long stall would count as a single value among many short ones.
      */
     private static List<Double> latenesses(Future<?> call) throws InterruptedException {
         List<Double> delays = new ArrayList<>();

@@ -83,7 +83,7 @@ final class ManyMembers {
                         () -> candidates(SIZES, WITH_GPU, this::percentStarted), List.of(new Target.Minimum(LARGE.name, 90)))));
     }
 
-    /** Each measurement gets a new cluster, so that the timers of one candidate are not charged to the next. */
+    /** Each measurement gets a new cluster, so that the cost of one candidate's timers is not charged to the next candidate. */
     private List<Candidate> candidates(List<Setup> setups, MemberProfile profile, Measurement measurement) {
         warmUp();
         return setups.stream().map(setup -> new Candidate(setup.name, () -> {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures trivial tasks of which one in a hundred blocks, like a cache in front of a slow service. */
+/** Measures a workload of trivial tasks in which one task in a hundred blocks, as with a cache in front of a slow service. */
 final class OnePercent {
 
     /** Reactor's default concurrency. Without a limit, the time per task would grow with the number of tasks. */

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the in-process cluster model that {@link ManyMembers} uses against real Hazelcast members, which run as processes on this
- * machine.
+ * Checks the in-process cluster model of {@link ManyMembers} by comparing it with real Hazelcast members. The real members run as processes
+ * on this machine.
  */
 final class RealMembers {
 
@@ -34,7 +34,7 @@ final class RealMembers {
     private static final MemberProfile PROFILE = MemberProfile.ofSlots(ClusterLoad.SLOTS);
     private static final ThreadCpuClock CPU = new ThreadCpuClock();
 
-    /** The system being measured: its callers, the number of members they use, and functions that read its cumulative counters. */
+    /** The system being measured: the callers, the number of members in use, and functions that read the cumulative counters. */
     private record Subject(
             List<RemoteFanOut> callers, int members, Callable<Double> cpuMicros, Callable<Long> requests, Callable<Long> started) {}
 
@@ -83,7 +83,7 @@ final class RealMembers {
         return Clusters.connect(MemberProcess.startAll(Clusters.NAME, members, Member.class));
     }
 
-    /** Starts members, which exit with this process, and warms them up. */
+    /** Starts the members and warms them up. The members exit when this process does. */
     private HazelcastInstance startWarm() {
         HazelcastInstance client = connect(MEMBERS);
         try {
@@ -184,7 +184,7 @@ final class RealMembers {
 
     private record Counters(double cpuMicros, long requests, long started, long threads) implements Serializable {}
 
-    /** Reads the counters of the member that runs it. */
+    /** A task that runs on a member and reads that member's counters. */
     private static final class CounterReader implements Callable<Counters>, HazelcastInstanceAware, Serializable {
 
         private static final long serialVersionUID = 1;

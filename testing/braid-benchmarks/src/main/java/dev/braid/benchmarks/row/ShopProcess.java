@@ -20,7 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs the web shop from {@code braid-examples-service} in a separate process, and provides the backend service that its pages call. */
+/**
+ * Runs the web shop from {@code braid-examples-service} in a separate process, and provides the backend service that the shop's pages call.
+ */
 final class ShopProcess {
 
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");

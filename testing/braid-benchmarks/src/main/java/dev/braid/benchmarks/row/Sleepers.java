@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 final class Sleepers {
 
     /**
-     * Two warmup runs per turn, because one is not enough. The JIT compiles the JDK's {@code sleep} before any thread has woken up, so for
-     * up to four runs the first candidate pays for a deoptimization in every thread that wakes.
+     * Two warmup runs per turn, because one is not enough. The JIT compiles the JDK's {@code sleep} before any thread has woken up. As a
+     * result, the first candidate pays for a deoptimization in every waking thread, for up to four runs.
      */
     private static final Turns TURNS = new Turns(2, 1);
 

@@ -23,7 +23,7 @@ final class SlowingService {
     static final String RIGHT_BEFORE = CAPACITY_BEFORE + " fixed permits";
     private static final String RIGHT_AFTER = CAPACITY_AFTER + " fixed permits";
 
-    /** How many calls may wait for permits or hold them. */
+    /** The maximum number of calls that are either waiting for permits or holding them. */
     private static final int CALLERS = 200;
 
     private SlowingService() {}

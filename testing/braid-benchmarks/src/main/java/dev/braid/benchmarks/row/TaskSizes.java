@@ -24,7 +24,7 @@ import reactor.core.scheduler.Schedulers;
 /**
  * Measures the streaming forms under one policy, with CPU-bound tasks from 1 µs to 10 ms.
  *
- * @param window the policy's default window, or 0 if it grows
+ * @param window the policy's default window, or 0 if the window grows dynamically
  * @param target the highest acceptable ratio to a parallel stream on two cores, for tasks of 4 µs or more
  */
 record TaskSizes(String id, String name, FanOut policy, int window, double target) {

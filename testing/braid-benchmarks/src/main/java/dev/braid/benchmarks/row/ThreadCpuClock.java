@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Sums the CPU time of this JVM's Java threads, including the carriers of virtual threads. Unlike {@link CpuTime}, it excludes garbage
- * collection and JIT compilation, and is precise enough for a nearly idle process. A thread that has exited contributes the last value read
- * for it.
+ * Sums the CPU time of this JVM's Java threads, including the carriers of virtual threads. Unlike {@link CpuTime}, this clock excludes
+ * garbage collection and JIT compilation, and is precise enough for a nearly idle process. For a thread that has exited, the last reading
+ * is used.
  */
 final class ThreadCpuClock {
 

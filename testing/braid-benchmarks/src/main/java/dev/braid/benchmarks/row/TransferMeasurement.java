@@ -11,7 +11,7 @@ record TransferMeasurement(Topology topology) {
     /** The name shown for the Go program in the channel result tables. */
     static final String GO = "Go channel";
 
-    /** Measures the average time per element or, in a chain, per element and stage. */
+    /** Measures the average time per element. For a chain, measures the time per element per stage. */
     Candidate nanosPerElement(Transport transport) {
         return new Candidate(transport.name(), () -> nanos(transport) / handOvers());
     }

@@ -20,7 +20,7 @@ class ThreadTransportTest {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
     @Test
-    void a_lost_element_fails_the_transfer_instead_of_hanging_it() {
+    void a_transfer_that_loses_an_element_fails_instead_of_hanging() {
         assertThatThrownBy(() -> transport(new FaultyPipe() {
                             @Override
                             public void send(Integer element) {

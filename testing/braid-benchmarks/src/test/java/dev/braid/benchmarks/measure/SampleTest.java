@@ -17,7 +17,8 @@ class SampleTest {
     }
 
     /**
-     * The benchmark command catches this exception, so that stray output such as a JVM warning does not abort it and lose all results.
+     * The benchmark command catches this exception, so that stray output such as a JVM warning does not abort the command and lose all
+     * results.
      */
     @ParameterizedTest
     @ValueSource(strings = {"[warning] CodeCache is full", "Braid\tx\t1.0", "Braid\t1\t", "Braid\t1", ""})

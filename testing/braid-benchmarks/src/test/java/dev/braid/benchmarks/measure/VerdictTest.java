@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     @Test
-    void the_ahead_target_requires_a_ratio_below_95_percent() {
+    void braid_counts_as_ahead_only_if_the_ratio_is_below_95_percent() {
         assertThat(judge(Target.ahead("peer"), 94, 100).isMet()).isTrue();
         assertThat(judge(Target.ahead("peer"), 95, 100).isMet()).isFalse();
         assertThat(judge(Target.ahead("peer"), 99, 100).isMet()).isFalse();

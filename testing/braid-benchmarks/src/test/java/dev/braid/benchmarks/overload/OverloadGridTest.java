@@ -44,7 +44,7 @@ class OverloadGridTest {
             constant, 2×                       | 890
             constant, 2×, `withMaxWaiting(10)` | 290
             """)
-    void half_of_the_requests_are_answered_with_the_documented_latency(String name, double millis) throws Exception {
+    void half_of_the_requests_are_answered_and_their_median_latency_is_as_documented(String name, double millis) throws Exception {
         Result result = run(name);
 
         assertThat(result.percentAnswered()).isCloseTo(50, within(1.0));
@@ -58,7 +58,7 @@ class OverloadGridTest {
     }
 
     @Test
-    void the_page_shows_a_loss_against_either_baseline_and_highlights_a_large_one() {
+    void the_page_shows_the_goodput_lost_relative_to_the_better_baseline_and_highlights_large_losses() {
         assertThat(GridPage.row("close", answering(31), answering(20), answering(30))).contains("| 30.0 | 1.0 |");
         assertThat(GridPage.row("loses", answering(10), answering(35), answering(30))).contains("| 30.0 | **5.0** |");
     }

@@ -38,7 +38,7 @@ class SummaryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/benchmarks.md"})
-    void each_quoted_ratio_is_in_the_overview_with_the_same_workload_and_peer(String page) throws IOException {
+    void each_ratio_quoted_in_the_docs_appears_in_the_overview_with_the_same_workload_and_peer(String page) throws IOException {
         List<String> overview = Files.readString(OVERVIEW).replace("`", "").lines().toList();
         String text = Files.readString(Path.of("../..", page)).replace("`", "");
         Pattern tableRow = Pattern.compile("\\| (?<workload>.+) \\| (?<peer>.+) \\| (?<ratio>[0-9.]+) \\|");

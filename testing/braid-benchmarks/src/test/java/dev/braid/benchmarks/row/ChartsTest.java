@@ -31,7 +31,7 @@ class ChartsTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_rows_of_a_chart_have_the_same_unit_and_bars_have_distinct_colors(Size size) {
+    void all_rows_of_a_chart_share_one_unit_and_a_bar_chart_has_no_more_rows_than_colors(Size size) {
         assertThat(sectionsWithChart(size)).isNotEmpty().allSatisfy(section -> {
             assertThat(section.rows().stream().map(Row::unit).distinct()).hasSize(1);
             if (section.chart().orElseThrow() instanceof Section.Bars) {

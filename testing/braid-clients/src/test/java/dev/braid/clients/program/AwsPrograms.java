@@ -33,8 +33,8 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
 public final class AwsPrograms {
 
     static {
-        // The SDK looks for the user's profile files even if a client is configured with its own, so point it at a file that does not
-        // exist.
+        // The SDK looks for the user's profile files even if a client is configured with its own profile. Point the SDK at a file that does
+        // not exist.
         System.setProperty("aws.configFile", "target/no-such-file");
         System.setProperty("aws.sharedCredentialsFile", "target/no-such-file");
     }

@@ -1,6 +1,6 @@
 package dev.braid.clients.program;
 
-/** An error response. It is not an {@code IOException}, so only its status decides whether it is retried. */
+/** An error response. This is not an {@code IOException}, so the status alone determines whether the request is retried. */
 final class HttpFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

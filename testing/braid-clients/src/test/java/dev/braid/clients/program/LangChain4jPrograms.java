@@ -10,7 +10,7 @@ import dev.langchain4j.model.openai.OpenAiChatModel;
 import java.io.IOException;
 import java.net.URI;
 
-/** LangChain4j's OpenAI chat model, on its default HTTP client, which is the JDK's. A model cannot be closed. */
+/** LangChain4j's OpenAI chat model, which uses the JDK's HTTP client by default. A model cannot be closed. */
 public final class LangChain4jPrograms {
 
     private LangChain4jPrograms() {}

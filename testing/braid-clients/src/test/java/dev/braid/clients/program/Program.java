@@ -18,8 +18,8 @@ import java.util.function.IntSupplier;
 public record Program(FanOut policy, Callable<String> task, Closeable client, IntSupplier waitingForPermits) {
 
     /**
-     * The maximum time to wait for a server, which also replaces the clients' short default timeouts. It is longer than the build's
-     * timeout, so its expiry can never affect the outcome of a test.
+     * The maximum time to wait for a server. This value also replaces the clients' short default timeouts. It exceeds the build's timeout,
+     * so it can never expire and affect the outcome of a test.
      */
     static final Duration MAX_WAIT = ofHours(1);
 

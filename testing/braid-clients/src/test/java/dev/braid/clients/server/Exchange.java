@@ -26,7 +26,7 @@ public final class Exchange {
         }
     }
 
-    /** Waits until the client has closed the request's connection or reset its stream. */
+    /** Waits until the client has closed the connection or reset the stream that carries this request. */
     public void awaitAbandoned() throws InterruptedException {
         abandoned.await();
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Just enough cleartext HTTP/2 (RFC 9113) to answer requests. It ignores their headers, and never applies flow control. */
+/** Just enough cleartext HTTP/2 (RFC 9113) to answer requests. Ignores request headers, and never applies flow control. */
 public final class Http2 implements WireProtocol {
 
     private static final int PREFACE_LENGTH = 24;
@@ -41,7 +41,7 @@ public final class Http2 implements WireProtocol {
         this(() -> {});
     }
 
-    /** Runs {@code beforeBody} before reading a frame of a request body. If it blocks, the connection stalls. */
+    /** Runs {@code beforeBody} before reading a frame of a request body. If {@code beforeBody} blocks, the connection stalls. */
     public Http2(Runnable beforeBody) {
         this.beforeBody = beforeBody;
     }

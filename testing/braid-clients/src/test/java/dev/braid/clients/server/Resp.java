@@ -19,7 +19,7 @@ public final class Resp implements WireProtocol {
     public void serve(Socket socket, Consumer<Exchange> requests) throws IOException {
         var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
         for (String header = in.readLine(); header != null; header = in.readLine()) {
-            // A command consists of "*" and the number of words, followed by two lines per word: its length and its text.
+            // A command consists of "*" and the number of words, followed by two lines per word: the word's length and the word itself.
             List<String> lines = in.lines().limit(2 * Long.parseLong(header.substring(1))).toList();
             switch (lines.get(1)) {
                 case "GET", "BLPOP" -> requests.accept(new Exchange(reply -> send(socket, reply)));

@@ -9,8 +9,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts a server's requests and decides how it replies. Once the planned replies are used up, requests are held until the test replies to
- * them.
+ * Counts the requests that a server receives, and determines the server's replies. Once the planned replies are used up, requests are held
+ * until the test replies to them.
  */
 public final class Script {
 
