@@ -159,7 +159,7 @@ class BadInputTest {
 
     @ParameterizedTest(name = "{0} names {1}")
     @MethodSource("nulls")
-    void a_null_argument_is_rejected_with_its_parameter_name(String call, String argument, ThrowingCallable callable) {
+    void a_null_argument_is_rejected_and_the_message_names_the_parameter(String call, String argument, ThrowingCallable callable) {
         var thrown = assertThatThrownBy(callable).as(call).isInstanceOf(NullPointerException.class);
         if (!argument.isEmpty()) {
             thrown.hasMessageContaining(argument);
@@ -223,7 +223,7 @@ class BadInputTest {
     }
 
     @Test
-    void a_null_duration_is_rejected_with_its_parameter_name() {
+    void a_null_duration_is_rejected_and_the_message_names_the_parameter() {
         assertThatThrownBy(() -> PIPELINE.throttle(1, null)).isInstanceOf(NullPointerException.class).hasMessageContaining("per");
         assertThatThrownBy(() -> PIPELINE.debounce(null)).isInstanceOf(NullPointerException.class).hasMessageContaining("quiet");
     }

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A branch that stops early or fails does not block the other branches, even if a dedicated task reads the stopped branch. This holds even
- * while the sink is waiting for another branch and has not yet noticed that the first branch has stopped.
+ * A branch that stops early or fails does not block the other branches, even if the stopped branch is read by a dedicated task. This also
+ * holds while the sink is waiting for another branch and has not yet noticed that the first branch has stopped.
  */
 class StoppedBranchTest {
 

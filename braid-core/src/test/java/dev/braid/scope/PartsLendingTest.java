@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A part that waits for another part lends its permits to that other part. */
+/** While a part is waiting for another part, the waiting part lends its permits to the awaited part. */
 class PartsLendingTest {
 
     private static final FanOut PAGES = FanOut.unlimited().withRetry(Retry.times(2).backoff(ofSeconds(1)).on(IOException.class));

@@ -64,7 +64,7 @@ class ScopeCancelTest {
     }
 
     @Test
-    void a_scope_cancelled_by_its_parent_throws_CancelledException_with_the_block_exception_suppressed() throws InterruptedException {
+    void if_the_enclosing_context_is_cancelled_the_scope_throws_with_the_exception_from_the_block_suppressed() throws InterruptedException {
         CancellableContext outer = Context.current().withCancel();
         var thrownByBlock = new AtomicReference<Throwable>();
 

@@ -330,7 +330,8 @@ class ScopeFailureTest {
     }
 
     @Test
-    void the_scope_does_not_throw_a_failure_that_joinOutcomes_has_returned() throws IOException, InterruptedException {
+    void joinOutcomes_returns_a_failure_as_an_outcome_and_the_scope_does_not_rethrow_that_failure()
+            throws IOException, InterruptedException {
         List<Outcome<Integer>> outcomes = ANY.scope((Scope<IOException> scope) -> {
             var first = new CountDownLatch(1);
             Fork<Integer> good = scope.fork(() -> {

@@ -54,7 +54,7 @@ class ScopesInVirtualTimeTest {
         assertThat(seen).hasSize(100);
         assertThat(VirtualTime.elapsed()).isEqualTo(ofMinutes(7)); // a binary tree of 100 pages has seven levels
         assertRecorded(observer).started(100).allEnded().outcomes().allSucceeded();
-        // The last level has 37 pages, and the tasks that forked the visits to those pages may still be running.
+        // The last level has 37 pages, and tasks from the previous level may still be running.
         assertThat(observer.recording().mostAtOnce()).isGreaterThanOrEqualTo(37);
     }
 

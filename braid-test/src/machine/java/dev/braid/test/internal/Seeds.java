@@ -7,9 +7,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses seeds. They are random, unless the system property {@code braid.seed.base} is set. If it is set, each seed depends only on the
- * base seed and a name, and not on the order in which tests run. To replay a single schedule, set the system property {@code braid.seed}
- * instead.
+ * Chooses seeds. They are random, unless the system property {@code braid.seed.base} is set. With a base seed, each seed depends only on
+ * the base seed and a name, and not on the order in which tests run. To replay a single schedule, set the system property
+ * {@code braid.seed} instead.
  */
 public final class Seeds {
 

@@ -83,8 +83,8 @@ public final class VirtualTimeHost implements Host {
     }
 
     /**
-     * Runs the {@code caller} thread and all the threads that it starts. Returns when {@code caller} has terminated and no thread is
-     * runnable. Also returns on deadlock, when no thread is runnable and no timer is left to resume {@code caller}.
+     * Starts the {@code caller} thread, and runs it along with all the threads that it starts. Returns when {@code caller} has terminated
+     * and no thread is runnable. Also returns on deadlock, when no thread is runnable and no timer is left to resume {@code caller}.
      *
      * @return false if threads were still running after {@code maxSteps} steps
      */

@@ -21,8 +21,7 @@ final class TaskCarrier {
     private int depth;
 
     /**
-     * Whether the carrier thread is parked inside a task and is waiting for other tasks, although the queue is empty. Written by the
-     * carrier thread.
+     * Whether the carrier thread is parked inside a task, waiting for other tasks while the queue is empty. Written by the carrier thread.
      */
     private volatile boolean stuck;
 
@@ -66,9 +65,9 @@ final class TaskCarrier {
     }
 
     /**
-     * Finds the run that most recently started a thread, and executes all of that run's queued threads. Returns false if the queue is
-     * empty. A run that is nested in the current task takes priority. Otherwise, the enclosing run's next task would start before the
-     * current task had finished.
+     * Chooses a run and executes all of its queued threads, or returns false if the queue is empty. Runs that are nested in the current
+     * task take priority, so that the enclosing run's next task does not start before the current task has finished. Among runs of equal
+     * priority, this method chooses the run that most recently started a thread.
      */
     private boolean runThreads() {
         CarriedThread next = next(candidate -> candidate.run.depth >= depth);

@@ -40,7 +40,7 @@ final class Members {
         return new ClassLoader(name, Thread.currentThread().getContextClassLoader()) {};
     }
 
-    /** Runs {@code start} with {@code loader} as the context class loader, so that any newly started member uses that loader. */
+    /** Runs {@code start} with {@code loader} as the context class loader, so that any member started by that action uses the loader. */
     static void withLoader(ClassLoader loader, Runnable start) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();
