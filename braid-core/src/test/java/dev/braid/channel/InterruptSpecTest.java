@@ -117,7 +117,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#boundedByThreadAndSending")
-    void a_send_stays_completed_after_a_late_interrupt_and_the_thread_stays_interrupted(
+    void a_late_interrupt_does_not_undo_a_send_and_the_thread_stays_interrupted(
             ChannelKind kind, ThreadKind thread, SendMethod method) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.full();
@@ -137,7 +137,7 @@ class InterruptSpecTest {
 
     @ParameterizedTest
     @MethodSource("dev.braid.channel.ChannelKind#byThreadAndReceiving")
-    void a_receive_stays_completed_after_a_late_interrupt_and_the_thread_stays_interrupted(
+    void a_late_interrupt_does_not_undo_a_receive_and_the_thread_stays_interrupted(
             ChannelKind kind, ThreadKind thread, ReceiveMethod method) {
         for (int round = 0; round < ROUNDS; round++) {
             Channel<String> channel = kind.open();

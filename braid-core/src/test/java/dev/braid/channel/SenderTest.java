@@ -156,7 +156,7 @@ class SenderTest {
     }
 
     @Test
-    void a_channel_stays_open_if_no_sender_is_ever_created() {
+    void a_channel_stays_open_if_no_counted_sender_is_ever_created() {
         Channel<String> channel = Channel.unlimited();
 
         assertThat(channel.trySend("one")).isTrue();

@@ -118,7 +118,7 @@ class DiscardHandlersTest {
     }
 
     @Test
-    void a_small_ID_goes_to_the_handler_of_the_producing_stage_even_if_the_ID_equals_the_input() {
+    void a_new_small_ID_that_equals_the_input_ID_goes_to_the_handler_of_the_later_stage() {
         inManySchedules(_ -> {
             var calls = new Calls();
 

@@ -37,7 +37,7 @@ public final class OpenedPipeline {
         return run.monitor();
     }
 
-    /** Returns the values that the policy propagates to the pipeline's threads. They were captured on the thread that called the sink. */
+    /** Returns the values captured on the thread that called the sink. The policy propagates these values to the pipeline's threads. */
     public ContextSnapshot contextSnapshot() {
         return run.contextSnapshot();
     }

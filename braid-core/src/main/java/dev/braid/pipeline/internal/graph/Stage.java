@@ -59,7 +59,7 @@ public interface Stage {
         /** The stage is a source whose elements cannot be read again, so they are lost if a run stops before they reach a task. */
         UNREPEATABLE,
 
-        /** The stage's function may read other pipelines during the run, including branches and groups that were passed to the function. */
+        /** The stage's function may read other pipelines during the run, including any branches and groups that are in scope. */
         READS_LATER,
 
         /** The source emits the elements of an inner pipeline. The inner pipeline's sources already count these elements as read. */

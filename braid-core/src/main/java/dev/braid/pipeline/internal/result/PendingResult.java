@@ -28,8 +28,8 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     boolean counted;
 
     /**
-     * The result into which this one was merged, or null. Two results are merged because they refer to the same object, and the target
-     * holds their combined state.
+     * The result into which this one was merged, or null. Merged results refer to the same object, and the target holds their combined
+     * state.
      */
     @Nullable PendingResult mergedInto;
 

@@ -19,8 +19,8 @@ public final class ResultOwner {
     private final @Nullable DiscardHandler duplicateScope;
 
     /**
-     * The {@code distinct} stages that this stage's results may reach. These are the downstream {@code distinct} stages, plus any
-     * {@code distinct} stage in a branch or group once that stage has kept one of the results.
+     * The {@code distinct} stages that this stage's results may reach. Initially, these are the downstream {@code distinct} stages. A
+     * {@code distinct} stage in a branch or group is added when it first keeps one of the results.
      */
     private final Set<KeptResults> distinctStages = ConcurrentHashMap.newKeySet();
 

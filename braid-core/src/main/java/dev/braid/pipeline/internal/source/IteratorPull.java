@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Emits the elements of an iterator or a stream. A stream is closed at the end. This source can be run only once. */
+/** Emits the elements of an iterator or a stream. The stream, if any, is closed at the end. This source can be run only once. */
 public final class IteratorPull extends SourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;

@@ -43,7 +43,7 @@ final class DistinctKeys {
         return new DistinctKeys(key, new HashSet<Object>()::add, kept, null);
     }
 
-    /** Returns an instance that remembers only the keys of recent elements. {@code last} is the number of elements to remember. */
+    /** Returns an instance that remembers only the keys of recent elements. {@code last} is the number of those elements. */
     static DistinctKeys recent(int last, @Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
         Map<Object, List<Object>> entriesByKey = new HashMap<>();
         var keys = new RecentKeys(last, forgotten -> {
