@@ -35,8 +35,8 @@ public final class JointLimitsLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        // This call also allocates the state in which the worker holds permits. Allocating it now keeps an OutOfMemoryError from leaking
-        // permits that have already been acquired.
+        // This call also allocates the state in which the worker holds permits. If that state were allocated after the permits are
+        // acquired, an OutOfMemoryError could leak them.
         worker.setQueued(true);
         var expected = task instanceof ExpectedTask submitted ? submitted : null;
         var acquisition = new JointAcquisition(limits, elementOf.apply(task), worker.context(), expected);

@@ -36,8 +36,8 @@ public final class PermitsLayer extends WorkerFunction {
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
-        // This call also allocates the state in which the worker holds permits. Allocating it now keeps an OutOfMemoryError from leaking
-        // permits that have already been acquired.
+        // This call also allocates the state in which the worker holds permits. If that state were allocated after the permits are
+        // acquired, an OutOfMemoryError could leak them.
         worker.setQueued(true);
         var expected = task instanceof PermitDemand.ExpectedTask submitted ? submitted : null;
         PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), requester, expected);

@@ -212,8 +212,8 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /**
      * Returns whether {@code thrown}, which a task has just thrown, counts as a result of the deadline (guarantee P6). A client that was
-     * given the remaining time may fail before the cancellation reaches the task. However, a task that exceeds its own timeout always
-     * counts as failed.
+     * given the remaining time may fail before the cancellation reaches the task. However, a {@link TaskTimeoutException} counts as a
+     * failure even after the deadline.
      */
     public final boolean isOverdue(Throwable thrown) {
         return !(thrown instanceof TaskTimeoutException) && hasExpired();

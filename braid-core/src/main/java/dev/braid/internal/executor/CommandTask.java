@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task submitted with {@code execute}. A {@link java.util.concurrent.CompletableFuture} may rely on the command for completion, and the
- * executor has no way to fail that future. If cancellation or a policy failure occurs before the command starts, the command therefore
- * still runs, but in a cancelled context.
+ * executor has no way to fail that future. The command therefore runs even if the task is cancelled, or its policy fails, before the
+ * command starts. In that case, the command runs in a cancelled context.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 

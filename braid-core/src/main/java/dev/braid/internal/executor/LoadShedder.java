@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a command at submission if it would overflow the bounded queue of a permit pool. A later rejection could not be reported to the
- * submitter. A task with a future counts toward the bound, but is not rejected here. The pool rejects such a task later, and the future
- * reports the rejection.
+ * submitter. A task with a future counts toward the bound, but is not rejected here. That is left to the pool, because the future can
+ * report a later rejection.
  *
  * <p>A task that has to wait for the concurrency limit, a per-key limit or an earlier pool does not lengthen the queue; see
  * {@link PermitDemand}. Keys must therefore be computed at submission. The run gets a {@link KeyGroup} in place of each key, so that the

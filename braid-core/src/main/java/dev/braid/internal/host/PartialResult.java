@@ -3,8 +3,8 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result that a collector or a pipeline's sink is building. If the result fills the heap, any thread can drop the result. That cannot
- * be left to the building thread, because cancelling and waking that thread takes memory.
+ * The result that a collector or a pipeline's sink is building. Any thread can drop a result that fills the heap. That cannot be left to
+ * the building thread, because cancelling and waking that thread takes memory.
  */
 public final class PartialResult<S extends @Nullable Object> implements AutoCloseable {
 

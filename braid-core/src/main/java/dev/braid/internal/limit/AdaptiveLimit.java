@@ -23,8 +23,8 @@ package dev.braid.internal.limit;
  * the baseline, and the limit would fall forever.
  *
  * <p><b>Probing.</b> A service's baseline can change. A probe therefore remeasures the baseline by running one round at half the limit, so
- * that the queue drains. A probe runs every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. The latter probe
- * distinguishes a service that has merely become slower from a service that can handle less concurrency.
+ * that the queue drains. A probe runs every {@value #ROUNDS_TO_PROBE} rounds, and whenever the limit has halved. In the latter case, the
+ * probe distinguishes a service that has merely become slower from a service that can handle less concurrency.
  *
  * <p>A <b>{@linkplain CollapseDetector collapse}</b> lowers the limit to half the number of permits in use. If the next successes are as
  * fast as before, the cause was an outage rather than overload, and the earlier limit is restored.

@@ -165,8 +165,8 @@ public final class PermitContext extends HoldingContext {
     }
 
     /**
-     * Yields this attempt's permits to other attempts while this attempt waits for another limit. Records the yielded permits in
-     * {@code lanes}. Does nothing if this attempt has no permits of its own.
+     * Lets other attempts use this attempt's permits during a wait for another limit, and records the permits as yielded in {@code lanes}.
+     * Does nothing if this attempt has no permits of its own.
      */
     void yieldIn(List<Object> lanes) {
         if (holding == Holding.OWN || hasYielded()) {

@@ -39,7 +39,7 @@ final class RateClaim {
     private long checkedAt;
     private long expectedWait;
 
-    /** Cancels the reservation if the attempt waits too long for another rate limit. */
+    /** Cancels the reservation if the attempt waits too long for another rate limit or for permits. */
     private @Nullable Timer lease;
 
     private long leaseNanos;

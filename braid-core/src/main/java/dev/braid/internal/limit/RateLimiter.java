@@ -215,7 +215,7 @@ public final class RateLimiter {
         }
     }
 
-    /** Called when the attempt that holds {@code reservation} finds that it must wait for another rate limit. */
+    /** Called when the attempt that holds {@code reservation} finds that it must wait for another rate limit or for permits. */
     synchronized void onBlockedElsewhere(QueueEntry reservation) {
         if (checking == reservation) {
             checking = null;

@@ -9,7 +9,7 @@ import java.util.function.BinaryOperator;
 /**
  * Records how a rate limit is used in this JVM, in order to detect ineffective pauses by tasks on a cluster member. A pause is ineffective
  * if the rate limit is unused in this JVM. A pause is also ineffective if the rate limit is used only for calls to the cluster, and not by
- * any task on the member. This is because other callers have their own copies of the rate limit.
+ * any task on the member. In that case, the pause does not reach the other callers, because they have their own copies of the rate limit.
  */
 public final class RateUsage {
 

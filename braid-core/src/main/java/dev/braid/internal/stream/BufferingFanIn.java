@@ -112,7 +112,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     }
 
     void wake() {
-        LockSupport.unpark(waitingReader); // does nothing if null
+        LockSupport.unpark(waitingReader); // does nothing if the reader is not waiting
     }
 
     /** Returns the approximate number of unread results. */

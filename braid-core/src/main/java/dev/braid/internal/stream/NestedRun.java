@@ -71,8 +71,8 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
             pipeline.onFinished(this);
             return List.of();
         }
-        // The pipeline's deadline may have passed without having cancelled this run yet. If so, the deadline must become the cancellation
-        // cause.
+        // The pipeline's deadline may have passed even though this run is not cancelled yet. If so, the deadline must become the
+        // cancellation cause.
         started.context().applyOverdueCancellation();
         started.abort(Exceptions.cancelled(name, ": no more results are needed"));
         pipeline.onFinished(this);
