@@ -251,9 +251,7 @@ class CancelledTransactionsTest {
         assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
     }
 
-    /**
-     * A server's request thread is one example of such an owner: the thread is not running a task, but its context can still be cancelled.
-     */
+    /** For example, the owner may be a server's request thread. That thread is not running a task, but its context can be cancelled. */
     @ParameterizedTest
     @ValueSource(strings = {"a plain thread", "the block of a scope", "a task without interrupts"})
     void an_owner_that_braid_never_interrupts_cannot_commit_once_its_context_is_cancelled(String owner) throws Exception {

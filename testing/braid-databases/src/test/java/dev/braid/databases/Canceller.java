@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one call on a manual clock, and cancels the call once the server is known to be executing the call's statement. */
+/** Runs one call on a manual clock, and cancels the call once the server is known to be executing the statement. */
 final class Canceller {
 
     /** A policy whose cleanup time never expires during a test, so that Braid never aborts a connection. */

@@ -91,7 +91,7 @@ final class Ledger implements AutoCloseable {
         return connections.size();
     }
 
-    /** Closes the physical connection without notifying the pool, just as an interrupt would. */
+    /** Closes the most recently opened physical connection without notifying the pool, just as an interrupt would. */
     void closeLastConnection() throws SQLException {
         connections.getLast().close();
     }

@@ -90,7 +90,7 @@ class TenantSchemaTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_connection_is_evicted_if_a_cancelled_query_skips_the_schema_reset(Selection selection) throws Exception {
+    void the_connection_is_evicted_if_a_cancelled_task_skips_the_schema_reset(Selection selection) throws Exception {
         open(selection.product);
 
         run(statement -> {

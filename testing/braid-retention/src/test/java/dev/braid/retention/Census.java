@@ -25,7 +25,9 @@ final class Census {
     /** The instance count of one class. Bytes are counted only for arrays, to detect a list or string that grows without adding objects. */
     record Count(String type, long objects, long arrayBytes) {}
 
-    /** The classes whose counts have increased. Decreases are ignored, so that garbage from an earlier test cannot hide a leak. */
+    /**
+     * The growth in objects and array bytes. Classes that have shrunk are ignored, so that garbage from an earlier test cannot hide a leak.
+     */
     record Growth(long objects, long arrayBytes, List<Count> suspects) {}
 
     Growth growthSince() {

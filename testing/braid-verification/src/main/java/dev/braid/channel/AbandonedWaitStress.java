@@ -180,8 +180,8 @@ public final class AbandonedWaitStress {
     }
 
     /**
-     * Coordinates a blocked thread and an interrupting thread. The interrupt arrives either before or after the operation that would
-     * unblock the first thread.
+     * Coordinates a blocked thread and an interrupting thread. The interrupt arrives either before or after the operation that would wake
+     * the blocked thread.
      */
     abstract static class WaitingThread {
         private static int round; // varies the order and the timing; not atomic, because a lost update does no harm

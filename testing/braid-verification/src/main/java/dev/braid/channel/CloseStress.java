@@ -140,7 +140,7 @@ public final class CloseStress {
                     r.r2 = true;
                 }
             }
-            r.r2 |= r.r1; // The channel may be closed only after the last attempt, so receiving the element is enough.
+            r.r2 |= r.r1; // The close might not happen until after the last attempt, so receiving the element is enough.
         }
 
         @Actor

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Set;
 
-/** A blocking unary gRPC call, made in the same way as by a generated stub. */
+/** A blocking unary gRPC call, equivalent to a call through a generated stub. */
 public final class GrpcPrograms {
 
     private GrpcPrograms() {}

@@ -19,8 +19,8 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.IZ_Result;
 
 /**
- * Stress tests for attempts that need permits from two pools. While an attempt waits for one pool, the attempt may yield its permits from
- * the other pool, which lends them to other tasks. The attempt may also reclaim or reserve those permits.
+ * Stress tests for attempts that need permits from two pools. While waiting for one pool, an attempt may yield its permits from the other
+ * pool, so that other tasks can borrow them. The attempt may also reclaim or reserve those permits.
  */
 public final class JointStress {
 

@@ -17,7 +17,7 @@ final class ForkTree {
 
     private final Shape shape;
 
-    /** The fork for each task. Written by the first attempt of the parent task to create that fork. */
+    /** The fork for each task. If the parent task has several attempts, the element is written by whichever attempt creates the fork. */
     private final AtomicReferenceArray<@Nullable Fork<Integer>> forks;
 
     private final AtomicReferenceArray<@Nullable Boolean> claimed; // true once an attempt of the parent task has forked the task

@@ -109,7 +109,7 @@ record PolicyShape(
 
     /**
      * Returns whether observers may see a task start before its function is called. This happens if the task first waits for permits or a
-     * rate limit, or if the task is hedged. Hedged attempts execute in a nested run.
+     * rate limit. The same is true of a hedged task, because hedged attempts execute in a nested run.
      */
     boolean mayStartEarly() {
         return weight != 0 || rate || hedge != 0;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that the checker detects each kind of guarantee violation, and accepts the same behavior when a fault explains it. */
 class CheckerTest {
 
-    /** A history in which client x is partitioned from all members from second 1 to second 5. */
+    /** A history in which client x is partitioned from all members between 1 s and 5 s. */
     private static final History SPLIT = new History(0, List.of(new Fault(Fault.Kind.SPLIT_CALLER, "x", "x", 1_000, 5_000)));
 
     private static final History CALM = new History(0, List.of());
