@@ -16,8 +16,8 @@ public sealed interface CancellableContext extends Context permits CancellableCo
     /**
      * Cancels this context and its descendants. This method is idempotent, and only the first cause is recorded.
      *
-     * <p>When this method returns, running tasks have been cancelled but may not have finished yet. Each call still waits for the tasks
-     * that it started.
+     * <p>When this method returns, running tasks have been cancelled but may not have finished yet. The calls that started those tasks
+     * still wait for them to finish.
      *
      * @return whether this call cancelled the context
      */

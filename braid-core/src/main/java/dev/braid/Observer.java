@@ -256,11 +256,11 @@ public interface Observer {
         default void retried(Outcome<?> attempt, Duration backOff) {}
 
         /**
-         * Called just before {@link #ended} if the task returns a result that {@link Retry#onResult} rejected, because no retry was
-         * possible. The task's outcome is a success, even though the policy considers the result unacceptable. With
+         * Called just before {@link #ended} if {@link Retry#onResult} rejected a result but no retry was possible, so the task returns that
+         * result. The task's outcome is a success, even though the policy considers the result unacceptable. With
          * {@link Retry#failWhenExhausted}, the task fails instead and this method is not called.
          *
-         * <p>This happens if the retry budget or the deadline prevents a retry, or if a policy with
+         * <p>This method is called if the retry budget or the deadline prevents a retry, or if a policy with
          * {@linkplain Permits#adaptive adaptive permits} has no retries left. Other policies return the result of the last permitted
          * attempt without testing it, so the task is reported as an ordinary success.
          */

@@ -139,7 +139,7 @@
  *
  * <p>Without a limit, any task can wait for any other, so the input is {@linkplain dev.braid.FanOut#unlimited() read without bound}. As
  * with all virtual threads, tasks that spin or block in native code are limited by the number of carrier threads.
- * {@link dev.braid.FanOut#forComputing() forComputing()} gives each task a platform thread, up to a maximum.
+ * {@link dev.braid.FanOut#forComputing() forComputing()} gives each such task a platform thread, up to a maximum.
  *
  * <h3>P11: Context propagates</h3>
  *

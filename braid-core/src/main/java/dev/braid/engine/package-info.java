@@ -71,8 +71,8 @@
  * <p>Slots may stay idle if tasks have {@linkplain dev.braid.engine.RemoteFanOut#withAffinity affinity} or avoid a failing member.
  *
  * <p>A retry prefers a member that has not run the task yet. The task waits for a slot on such a member for about as long as another
- * attempt and its backoff would take. If the task needs all its remaining attempts for untried members, it waits indefinitely. The same
- * applies when a local task is retried and makes a call with a single remote task.
+ * attempt and its backoff would take. If the task needs all its remaining attempts for untried members, it waits indefinitely. These rules
+ * also apply when a local task is retried and makes a call with a single remote task.
  *
  * <p>Between attempts, a task lends its slot to another task, within the call's concurrency limit and window. Up to three tasks per slot
  * can wait this way. Slots are lent only while later attempts succeed, so backoff still slows the call down during an outage or overload.

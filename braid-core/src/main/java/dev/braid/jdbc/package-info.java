@@ -34,8 +34,8 @@
  *
  * <h2 id="cleanup-statements">Cleanup statements</h2>
  *
- * <p>Statements and connection requests that start after the interrupt, as in a {@code finally} block, may use up the cleanup time before
- * they are cancelled or rejected. Use a shield for a write that must finish.
+ * <p>Statements and connection requests that start after the interrupt, as in a {@code finally} block, are cancelled or rejected once the
+ * cleanup time has elapsed. Use a shield for a write that must finish.
  *
  * <p>Braid cannot tell a {@code finally} block from a loop that has not noticed the interrupt, so each call site is timed separately. A
  * call site's cleanup time starts when that site is first used after the interrupt. Once Braid has stopped a statement, it rejects further
@@ -113,8 +113,7 @@
  * {@code set_config}.
  *
  * <p>Some sessions, such as those of MyBatis, borrow their connection lazily. That connection appears to have leaked if the session is
- * first used in a task. Open the session in the task, or call {@code getConnection()} on the session before lending the session to the
- * task.
+ * first used in a task. Open the session in the task, or call the session's {@code getConnection()} before the task starts.
  *
  * <h2 id="databases">Databases</h2>
  *

@@ -76,12 +76,12 @@
  *
  * <h3>Which handler is used</h3>
  *
- * <p>A result goes to the first handler that has an action for the result's type. Braid tries the handler of the producing stage, then the
- * handler of {@link dev.braid.pipeline.Pipeline#under under}, and then the handlers of the stages outside any enclosing {@code flatMap},
- * {@code groupBy} or {@code using}. An outer stage's handler never gets strings, numbers or UUIDs, which may be another table's IDs. The
- * handler of {@code under} does get them, so do not give {@code under} an action that undoes a single stage's work. Finally,
- * {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same pipeline, and the stages nested in that
- * pipeline.
+ * <p>A result goes to the first handler that has an action for the result's type. Braid tries the handler of the producing stage, and then
+ * the handler of {@link dev.braid.pipeline.Pipeline#under under}. If the stage is nested in {@code flatMap}, {@code groupBy} or
+ * {@code using}, Braid next tries the handlers of the stages in the enclosing pipelines. An outer stage's handler never gets strings,
+ * numbers or UUIDs, which may be another table's IDs. The handler of {@code under} does get them, so do not give {@code under} an action
+ * that undoes a single stage's work. Finally, {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same
+ * pipeline, and the stages nested in that pipeline.
  *
  * <h2 id="size-limits">Size limits</h2>
  *

@@ -64,8 +64,8 @@ import java.util.function.Function;
  *     {@code braid.task.waiting}, until the run finishes.
  * <li>Skipped and rejected attempts are counted for the whole pool since its creation. Waiters that a {@link dev.braid.Rate} skips are not
  *     counted.
- * <li>The counters for a run name are initialized to zero when the first such run starts. Error types are not known in advance, so
- *     Prometheus's {@code increase} misses the first retry or failed element of each type.
+ * <li>The counters for a run name are initialized to zero when the first run with that name starts. Error types are not known in advance,
+ *     so Prometheus's {@code increase} misses the first retry or failed element of each type.
  * </ul>
  */
 public final class Metrics implements Observer {

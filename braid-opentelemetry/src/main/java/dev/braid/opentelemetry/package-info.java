@@ -56,7 +56,7 @@
  *     continues. Only the first 10 per stage are logged.</td></tr>
  * <tr><td>{@code braid.attempt.exception}</td><td>WARN</td><td>An attempt fails, but another follows or succeeds.</td></tr>
  * <tr><td>{@code braid.run.exception}</td><td>ERROR, or WARN if handled</td><td>A run fails with an exception that no task logged at this
- *     level, such as a deadline or scope body exception.</td></tr>
+ *     level, for example because the deadline passed or a scope's block threw.</td></tr>
  * <tr><td>{@code braid.task.cancelled}, {@code braid.run.cancelled}</td><td>DEBUG</td><td>A task or run is cancelled
  *     ({@code braid.cause.type}, {@code braid.cause.message}).</td></tr>
  * <tr><td>{@code braid.task.stuck}</td><td>WARN</td><td>A cancelled task outlasts the grace period ({@code braid.task.late},
