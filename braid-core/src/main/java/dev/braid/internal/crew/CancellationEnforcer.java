@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * again. A task that outlasts the grace period is reported once.
  *
  * <p><b>Cleanup time.</b> A task usually consumes its interrupt in order to clean up, and the next interrupt would cut the cleanup short.
- * The enforcer therefore polls at increasing intervals until the task has consumed the interrupt. It then sends no further interrupt until
- * the cleanup time has elapsed. The cleanup time restarts when the task leaves a shield or finishes waiting for a nested run. Counting from
- * the cancellation is not enough: a task may be busy for a long time before noticing the interrupt.
+ * The enforcer therefore polls at increasing intervals until the task has consumed the interrupt. From then on, the enforcer sends no
+ * further interrupt until the cleanup time has elapsed. The cleanup time restarts when the task leaves a shield or finishes waiting for a
+ * nested run. Counting from the cancellation is not enough: a task may be busy for a long time before noticing the interrupt.
  */
 final class CancellationEnforcer implements Runnable {
 

@@ -7,7 +7,7 @@ public interface ElementSource extends Source {
     void boundBy(ClaimBound room);
 
     /**
-     * Returns whether a claim may return several tasks. Such a claim must take no more than microseconds, because other threads wait for
+     * Returns whether a claim may return several tasks. Such a claim must complete within microseconds, because other threads wait for
      * it.
      */
     boolean claimsBatches();

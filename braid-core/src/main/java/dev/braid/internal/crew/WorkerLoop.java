@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerLoop implements Runnable {
 
     /**
-     * After each of its first few claims, a thread checks whether any tasks are left before claiming again. Beyond this number of claims,
-     * the checks would cost more than the single failed claim that they avoid.
+     * A thread checks whether any tasks are left before claiming again, but only until the thread has made this many claims. Further checks
+     * would cost more than the single failed claim that they avoid.
      */
     private static final int MAX_CLAIMS_TO_CHECK_END = 10;
 

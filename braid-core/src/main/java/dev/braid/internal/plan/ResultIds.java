@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recognizes results that are IDs: strings, numbers and UUIDs. An ID refers to something outside the JVM, such as a database row, so a
  * discard action that undoes one ID also undoes every equal ID. The same is true of paths and URIs. However, paths and URIs are not
- * classified as IDs. They are never equal by coincidence, whereas IDs from different tables can be. Any other result is a resource in
- * itself: two equal connections both need closing.
+ * classified as IDs, because two paths or URIs are never equal by coincidence, whereas IDs from different tables can be. Any other result
+ * is a resource in itself: two equal connections both need closing.
  */
 public final class ResultIds {
 

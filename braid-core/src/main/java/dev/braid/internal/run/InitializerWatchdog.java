@@ -98,7 +98,7 @@ final class InitializerWatchdog implements Runnable {
     }
 
     private void scheduleCheck() {
-        // Schedule this object, because bootstrapping a lambda would add milliseconds to the first Braid call.
+        // Schedule this object rather than a lambda, because bootstrapping a lambda would add milliseconds to the first Braid call.
         HOST.schedule(periodNanos, this);
     }
 
