@@ -247,7 +247,7 @@ class RunInfoTest {
     }
 
     @Test
-    void an_enclosing_run_is_not_reported_once_it_has_finished() throws Exception {
+    void a_run_reports_no_enclosing_run_after_the_enclosing_run_has_finished() throws Exception {
         var stream = new ArrayList<Stream<OptionalLong>>();
         FanOut.limit(1).withName("ended").forEach(tasks(1), _ -> stream.add(
                 FanOut.limit(1).withName("outlasts").stream(tasks(1), _ -> only("outlasts").around())));

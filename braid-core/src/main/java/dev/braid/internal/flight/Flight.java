@@ -6,7 +6,7 @@ import jdk.jfr.FlightRecorder;
 /** Reports which of Braid's events Flight Recorder is currently recording. Safe to use even without the {@code jdk.jfr} module. */
 public final class Flight {
 
-    // Whether the {@code jdk.jfr} module is available. A runtime image may omit the module, or a class loader may hide it.
+    // Whether the jdk.jfr module is available. A runtime image may omit the module, or a class loader may hide it.
     private static final boolean PRESENT = isPresent();
 
     private Flight() {}

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a connection and its statements. Protects each call on the connection from interrupts, and reports the call to the
- * {@link TransactionGuard}.
+ * Wraps a connection and its statements. Protects the standard JDBC calls on the connection from interrupts, and reports those that affect
+ * the transaction to the {@link TransactionGuard}.
  */
 final class ConnectionProxy extends JdbcProxy<Connection> {
 

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a pooled connection that a cancellation has leaked by causing an exception that skipped {@code close()}. In the common
+ * Closes a leaked pool connection. Such a leak occurs when a cancellation causes an exception that skips {@code close()}. In the common
  * {@code finally { setAutoCommit(true); close(); }}, each refused {@code setAutoCommit} call would otherwise shrink the pool permanently.
  * Without the wrapper, HikariCP replaces such a connection when it sees the closed socket.
  *

@@ -199,10 +199,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
                 : CallKind.READ;
     }
 
-    /**
-     * Returns whether the last execution was a query that started before the caller was interrupted. Returns false if the caller has not
-     * been interrupted.
-     */
+    /** Returns whether the caller has been interrupted, and the last execution was a query that started before that interrupt. */
     boolean isAbandoned(@Nullable InterruptTarget caller) {
         return caller != null && !cleanup && caller.isInterrupted() && sql.startsWith(SqlKind.QUERY);
     }

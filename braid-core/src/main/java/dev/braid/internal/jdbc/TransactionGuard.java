@@ -423,8 +423,8 @@ final class TransactionGuard {
     }
 
     /**
-     * Returns whether this transaction consists of statements that follow the borrower's only commit or rollback. Such statements rely on
-     * the implicit commit. Examples are an audit record written in a {@code catch} block, and Spring's {@code afterCommit} callbacks. If
+     * Returns whether this transaction consists of statements that follow the borrower's only commit or rollback. Such statements may rely
+     * on the implicit commit. Examples are an audit record written in a {@code catch} block, and Spring's {@code afterCommit} callbacks. If
      * the commit were refused, Spring would swallow the exception. After several commits, the statements are more likely the start of a
      * loop's next transaction.
      */

@@ -30,7 +30,7 @@ public final class RunObservation extends ObserverCaller {
     private final Run run;
     private final boolean observesTasks;
 
-    /** Whether this run is reported to observers as a run. False for a hedge's nested run, whose tasks are reported as attempts. */
+    /** Whether observers see this run as a separate run. False for a hedge's nested run, whose tasks are reported as attempts. */
     private final boolean isReportedAsRun;
 
     /** Each observer's listener for this run; null until the run starts. */

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a stuck task to observers. The report runs on a separate thread, where an observer is allowed to block. The report is never
+ * Reports a stuck task to observers. The report runs on a separate thread, because an observer may block. The report is never
  * delivered after the task's completion has been reported.
  *
  * <p>Each call adds itself to a list before checking whether the task is still running. The thread that reports the task's completion
  * permanently replaces the list with {@link #ENDED}, and waits for the calls that were in the list. Any later call finds {@link #ENDED} and
  * does nothing. The wait lasts until the observer returns or is disabled by the watchdog. A disabled observer may return at any later time.
- * That observer is not called again, and the reporting thread finds {@link #ENDED} before calling the next observer. Checking a flag before
- * each call would not be enough, because completion could be reported between the check and the call.
+ * That observer is not called again, and the thread that was blocked in it finds {@link #ENDED} before calling the next observer. Checking
+ * a flag before each call would not be enough, because completion could be reported between the check and the call.
  */
 final class StuckReporter {
 

@@ -131,7 +131,7 @@ public final class TaskObservation extends ObserverCaller {
     }
 
     /**
-     * Reports that the task is still running after being cancelled. Called on a thread where observers are allowed to block.
+     * Reports that the task is still running after being cancelled. Called on a separate thread, because an observer may block.
      *
      * @param isLate returns whether the task is still running
      * @param late the time since the task was cancelled

@@ -138,7 +138,7 @@ final class Connection {
     }
 
     /**
-     * Schedules a new request, even if another request is in flight. Returns the new request's sequence number, to pass to
+     * Schedules a new request, even if it has to wait for a request in flight. Returns the new request's sequence number, to pass to
      * {@link #isSettled}.
      */
     long probe() {
@@ -216,7 +216,7 @@ final class Connection {
         boolean hasOvertaken = inFlight.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
         if (response.token() == 0 || (token != 0 && response.token() != token)) {
             firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks in this request have not started
-            // If another request is in flight, wait for the response, which will show whether that request's tasks have started.
+            // If another request is in flight, wait for its response to learn whether the tasks in that request have started.
             return inFlight.isEmpty() ? null : List.of();
         }
         if (token == 0 || response.time() - newestResponse >= 0) {

@@ -159,7 +159,7 @@ final class Dispatcher {
         return Backlog.Constraints.of(task, isBound ? owner : null);
     }
 
-    /** Returns whether the caller is still waiting for a response to learn whether {@code owner} can run tasks. */
+    /** Returns whether the caller is still waiting for the response that will show if {@code owner} can run tasks. */
     boolean isUndecided(MemberLink owner, RemoteRun run) {
         return members.newcomers().contains(owner) || !owner.connection.isSettled(run.probes.getOrDefault(owner, 0L));
     }

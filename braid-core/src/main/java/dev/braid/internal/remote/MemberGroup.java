@@ -99,7 +99,7 @@ final class MemberGroup {
         return byLoad.values();
     }
 
-    /** Returns a random member, preferring members that have a slot that no caller is using. The group must not be empty. */
+    /** Returns a random member, preferring members with a slot that no caller is using. The group must not be empty. */
     MemberLink draw(RandomGenerator random) {
         return (withFreeSlot.isEmpty() ? all : withFreeSlot).at(random.nextInt());
     }

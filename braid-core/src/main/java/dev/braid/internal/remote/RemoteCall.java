@@ -168,8 +168,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
             worker.onWaited();
         }
         if (worker.run().context().isCancelled()) {
-            // The member may have responded to the cancellation before this thread noticed the cancellation. In that case, the task's
-            // exception does not count as a failure (P6).
+            // The member may have responded to the cancellation before this thread noticed that the run was cancelled. In that case, the
+            // task's exception does not count as a failure (P6).
             worker.cancelTask();
         }
         if (result instanceof Result.Ended ended) {

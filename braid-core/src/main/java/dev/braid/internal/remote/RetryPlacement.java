@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * Decides how long a retry waits for a member on which the task has not yet run.
  *
- * <p>The retry waits indefinitely if the task needs all its remaining attempts to try each of the other members once. Otherwise it waits
+ * <p>The retry waits indefinitely if the task needs all its remaining attempts to run once on each untried member. Otherwise it waits
  * only as long as another failed attempt and its backoff would take, so that retries do not all queue for a small or slow member. Not
  * waiting at all would waste the spare attempts, because the member on which the task has just failed is usually the only one with a free
  * slot.

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * sent after the failed one. Tasks with affinity are tracked separately for each owner, because a single shard may be down.
  *
  * <p>A lender's retry is additional load, which an unavailable or overloaded service would reject. So once a retry has failed, or while the
- * failure rate is rising, a lender needs a slot before it can retry. If no slot is unused, the lender waits for the slot of the next task
- * that succeeds. If no task succeeds, the oldest lender retries from time to time (a <em>probe</em>), because the other tasks may depend on
- * that lender.
+ * failure rate is rising, a lender needs a slot before it can retry. If there is no unused slot, the lender waits for the slot of the next
+ * task that succeeds. If no task succeeds, the oldest lender retries from time to time (a <em>probe</em>), because the other tasks may
+ * depend on that lender.
  */
 final class RetrySlots implements RetryListener {
 

@@ -5,7 +5,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * The amount that a task needs of a member's resource, or of a cluster-wide limit that the member enforces. The tasks of all callers share
+ * A task's required share of either a member's resource or a cluster-wide limit that the member enforces. The tasks of all callers share
  * these resources and limits.
  *
  * @param total the maximum amount that all reservations may hold together

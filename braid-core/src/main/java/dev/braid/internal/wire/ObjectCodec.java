@@ -111,7 +111,7 @@ public final class ObjectCodec {
     public @Nullable Object read(Payload payload) throws IOException, ClassNotFoundException {
         return switch (payload.tag()) {
             case NULL -> null;
-            // Do not pass String.class to the filters, because ObjectInputStream does not either.
+            // Do not pass String.class to the filters. This matches the behavior of ObjectInputStream.
             case STRING -> new String(filtered(payload, null).content(), StandardCharsets.UTF_8);
             case BYTES -> filtered(payload, byte[].class).content();
             case INTEGER -> (int) readNumber(filtered(payload, Integer.class));
