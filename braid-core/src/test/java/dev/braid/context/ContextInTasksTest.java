@@ -243,7 +243,7 @@ class ContextInTasksTest {
     }
 
     @Test
-    void cancel_defaults_to_a_CancelledException_and_the_run_method_rethrows_InterruptedException() {
+    void the_default_cause_is_a_CancelledException_and_the_run_method_rethrows_InterruptedException() {
         CancellableContext context = Context.current().withCancel();
         assertThat(context.cancel()).isTrue();
         assertThat(context.cause()).containsInstanceOf(CancelledException.class);

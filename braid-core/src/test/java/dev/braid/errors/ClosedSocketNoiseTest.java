@@ -133,7 +133,7 @@ class ClosedSocketNoiseTest {
         })).singleElement().isInstanceOf(SocketException.class);
     }
 
-    /** Behaves like Apache HttpClient, which reads the rest of a response body when the response is closed. */
+    /** Behaves like Apache HttpClient, which reads the rest of a response body when the body's stream is closed. */
     private static void readAndDrain(InputStream in) throws IOException {
         try (Closeable _ = in::readAllBytes) {
             in.readAllBytes();

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The tasks of a {@code stream} are cancelled if its reader closes it early or leaks it (P1). */
+/** The tasks of a {@code stream} are cancelled if the reader closes the stream early or leaks it (P1). */
 class AbandonedStreamTest {
 
     @Test

@@ -27,7 +27,7 @@ class JshellTest {
             "System.out.println(\"done\")");
 
     @Test
-    void jshell_can_display_the_result_of_every_form() throws Exception {
+    void jshell_accepts_the_results_of_the_map_outcomes_all_parts_and_scope_methods() throws Exception {
         Path classes = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process jshell = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jshell").toString(),

@@ -129,7 +129,7 @@ class GoodputTest {
     }
 
     @Test
-    void overload_protection_allows_a_call_time_to_acquire_all_its_tokens_even_if_the_tasks_take_no_time() {
+    void overload_protection_accounts_for_the_wait_for_all_tokens_of_a_call_even_if_its_tasks_take_no_time() {
         FanOut policy = Limit.RATE.newPolicy();
 
         assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, "task"), _ -> {}));

@@ -10,8 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that a run fails, releases its permits and lets the JVM exit after exhausting the heap. Each scenario runs in a separate JVM with
- * a small heap.
+ * A run that exhausts the heap must fail, release its permits and let the JVM exit. Each scenario runs in a separate JVM with a small heap.
  */
 @Tag("slow")
 class FullHeapTest {

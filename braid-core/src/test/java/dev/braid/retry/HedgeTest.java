@@ -330,8 +330,8 @@ class HedgeTest {
     }
 
     /**
-     * If the hedge delay started before the first attempt had a thread, the delay could expire too early on a busy machine. The hedge would
-     * then never start.
+     * If the hedge delay started any earlier, it could expire before the first attempt had a thread on a busy machine. The hedge would then
+     * never start.
      */
     @Test
     void the_hedge_delay_starts_only_when_the_first_attempt_is_running() throws Exception {

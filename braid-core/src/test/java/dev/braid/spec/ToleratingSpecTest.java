@@ -116,7 +116,7 @@ class ToleratingSpecTest {
                                     throw new IOException("disk on fire");
                                 }
                                 if (combination.input().isSized()) {
-                                    waiting.await(); // until cancelled
+                                    waiting.await(); // blocks until cancelled
                                 }
                                 return task;
                             }))))
