@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class OutsideVirtualTimeTest {
 
     /**
-     * For example, the JDK's socket pollers start inside a virtual time block if that block makes the first socket call on a virtual
-     * thread.
+     * The JDK's socket pollers are such threads. They start inside a virtual time block if that block makes the first socket call on a
+     * virtual thread.
      */
     @Test
     void a_thread_that_a_library_starts_in_virtual_time_keeps_working_afterward() throws Exception {

@@ -198,7 +198,7 @@ final class ScenarioRunner {
         }
     }
 
-    /** Returns whether the result depends on reading the source at index {@code i}, which may be the end of the source. */
+    /** Returns whether the result depends on reading position {@code i} of the source. That position may be past the last element. */
     private boolean isNeeded(Graph graph, int i) {
         Graph.Source source = graph.source();
         Graph cut = new Graph(new Graph.Source(source.kind(), source.values(), i, source.fn(), source.resourceUse()), graph.stages());

@@ -83,7 +83,7 @@ public final class Scenario {
         assertThat(rows).containsExactlyInAnyOrderElementsOf(returned);
     }
 
-    /** Runs {@code task} together with a sibling that fails or wins after {@link #trigger}. Returns the task's result, if it is returned. */
+    /** Runs {@code task} together with a sibling that fails or wins after {@link #trigger}. Returns the task's result, if delivered. */
     public <R> List<R> call(FanOut policy, TaskCallable<R, Exception> task) throws Exception {
         List<TaskCallable<@Nullable R, Exception>> tasks = List.of(task, () -> {
             runSibling();

@@ -28,8 +28,10 @@ public final class WindowByHand {
     private final AtomicLong sum = new AtomicLong();
     private final AtomicIntegerArray parked = new AtomicIntegerArray(WORKERS);
 
-    // Written by the reader: the number of results seen so far, and the completion count at which a worker must wake the reader.
+    /** The number of results seen so far. Written by the reader. */
     private volatile int delivered;
+
+    /** The completion count at which a worker must wake the reader. Written by the reader. */
     private volatile int awaited;
 
     private WindowByHand(int tasks, int window, IntUnaryOperator function) {
