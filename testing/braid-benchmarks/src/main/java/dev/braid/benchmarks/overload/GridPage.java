@@ -1,16 +1,16 @@
 package dev.braid.benchmarks.overload;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** Writes the overload results page, using the output that {@link GridRunner} produced for three versions of Braid. */
+/** Runs all overload {@link Workloads} with Braid's overload rule and in arrival order, and writes the results page. */
 public final class GridPage {
 
+    private static final int SEEDS = 3;
     private static final int TOLERANCE = 3;
 
     private static final String INTRODUCTION = """
@@ -24,44 +24,49 @@ public final class GridPage {
             - **Latency (ms)** is the median time from sending a request to its answer, including the wait in the queue; **lower is
               better**. It covers only the answered requests, so compare latencies only where the goodput is similar.
 
-            Braid's [overload rule](../../../docs/policies.md#overload) is compared with two earlier versions, running the same programs.
-            *Arrival order* (85dccc1f) never skips a waiter. *Two thresholds* (cd6d85be) switches between 1.25 times the median duration and
-            twice the 95th percentile. *Loss* is the goodput that Braid loses against the better of them, in bold if it exceeds %d points.
-            A dash means that the version has no `withMaxWaiting`.
+            Braid's [overload rule](../../../docs/policies.md#overload) is compared with *arrival order*, which never skips a waiter, like a
+            fair semaphore. Both run the same programs on the same code, with the rule switched off for arrival order. *Loss* is the
+            goodput that Braid loses against arrival order, in bold if it exceeds %d points.
 
             Unless a row says otherwise, the limit is a pool, a query takes 100 ms on average, and the timeout is 1 s. "2×" means twice the
             capacity, where about 50%% can be answered. Calls to a hung shard are not counted, nor is a batch that competes with users.
-            """.formatted(GridRunner.SEEDS, TOLERANCE);
+            """.formatted(SEEDS, TOLERANCE);
 
     private static final String HEADER = """
-            | Workload | Arrival order (%) | Two thresholds (%) | Braid (%) | Loss | Arrival order (ms) | Two thresholds (ms) | Braid (ms) |
-            |---|--:|--:|--:|--:|--:|--:|--:|
+            | Workload | Arrival order (%) | Braid (%) | Loss | Arrival order (ms) | Braid (ms) |
+            |---|--:|--:|--:|--:|--:|
             """;
 
     private GridPage() {}
 
-    /**
-     * Writes the page. The arguments are the output file and the result files of three versions: "arrival order", "two thresholds" and the
-     * current one.
-     */
-    public static void main(String[] args) throws IOException {
-        Iterator<Result> arrivalOrder = read(args[1]);
-        Iterator<Result> twoThresholds = read(args[2]);
-        Iterator<Result> braid = read(args[3]);
+    /** The only argument is the output file. */
+    public static void main(String[] args) throws Exception {
+        var loader = new ArrivalOrderLoader();
         var page = new StringBuilder(INTRODUCTION);
-        Workloads.bySection().forEach((title, workloads) -> {
-            page.append("\n## ").append(title).append("\n\n").append(HEADER);
-            workloads.forEach(workload -> page.append(row(workload.name(), arrivalOrder.next(), twoThresholds.next(), braid.next())));
-        });
+        for (var section : Workloads.bySection().entrySet()) {
+            page.append("\n## ").append(section.getKey()).append("\n\n").append(HEADER);
+            for (Workload workload : section.getValue()) {
+                page.append(measure(workload, loader));
+            }
+        }
         Files.writeString(Path.of(args[0]), page);
     }
 
-    static String row(String name, Result arrivalOrder, Result twoThresholds, Result braid) {
-        List<Result> results = List.of(arrivalOrder, twoThresholds, braid);
-        double best = results.stream().filter(Result::isSupported).mapToDouble(Result::percentAnswered).max().orElseThrow();
+    private static String measure(Workload workload, ArrivalOrderLoader loader) throws Exception {
+        List<Result> arrivalOrder = new ArrayList<>();
+        List<Result> braid = new ArrayList<>();
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            arrivalOrder.add(loader.run(workload, seed));
+            braid.add(workload.run(seed));
+        }
+        return row(workload.name(), Result.meanOf(arrivalOrder), Result.meanOf(braid));
+    }
+
+    static String row(String name, Result arrivalOrder, Result braid) {
+        List<Result> results = List.of(arrivalOrder, braid);
         var cells = new StringJoiner(" | ", "| ", " |\n").add(name);
         results.forEach(result -> cells.add(format("%.1f", result.percentAnswered())));
-        cells.add(formatLoss(best - braid.percentAnswered()));
+        cells.add(formatLoss(arrivalOrder.percentAnswered() - braid.percentAnswered()));
         results.forEach(result -> cells.add(format("%,.0f", result.medianMillis())));
         return cells.toString();
     }
@@ -72,9 +77,5 @@ public final class GridPage {
 
     private static String format(String pattern, double value) {
         return Double.isNaN(value) ? "–" : String.format(Locale.ROOT, pattern, value);
-    }
-
-    private static Iterator<Result> read(String file) throws IOException {
-        return Files.readAllLines(Path.of(file)).stream().map(Result::parse).iterator();
     }
 }

@@ -10,26 +10,9 @@ import java.util.List;
  */
 record Result(double percentAnswered, double medianMillis) {
 
-    /** The placeholder result for a workload that calls a method missing from this version of Braid. */
-    static final Result UNSUPPORTED = new Result(Double.NaN, Double.NaN);
-
     static Result meanOf(List<Result> results) {
         return new Result(
                 results.stream().mapToDouble(Result::percentAnswered).average().orElseThrow(),
                 results.stream().mapToDouble(Result::medianMillis).average().orElseThrow());
-    }
-
-    /** Reads a line that {@link #toLine} has written. */
-    static Result parse(String line) {
-        String[] fields = line.split(" ");
-        return new Result(Double.parseDouble(fields[0]), Double.parseDouble(fields[1]));
-    }
-
-    String toLine() {
-        return percentAnswered + " " + medianMillis;
-    }
-
-    boolean isSupported() {
-        return !Double.isNaN(percentAnswered);
     }
 }

@@ -26,10 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The workloads of the overload benchmark. They also run on the older Braid versions that serve as baselines, so they must not use newer
- * classes. If a workload's setup calls a newer method, the baseline has no result for that workload.
- */
+/** The workloads of the overload benchmark. Their names are unique. */
 final class Workloads {
 
     private final List<Workload> added = new ArrayList<>();
@@ -56,6 +53,10 @@ final class Workloads {
 
     static List<Workload> all() {
         return bySection().values().stream().flatMap(List::stream).toList();
+    }
+
+    static Workload named(String name) {
+        return all().stream().filter(workload -> workload.name().equals(name)).findFirst().orElseThrow();
     }
 
     private void uniform() {

@@ -1,4 +1,4 @@
-/** The overload benchmark, which runs a grid of workloads in virtual time and compares Braid's goodput with that of earlier versions. */
+/** The overload benchmark, which runs a grid of workloads in virtual time and compares Braid's overload rule with arrival order. */
 @NullMarked
 package dev.braid.benchmarks.overload;
 

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs a quick subset of the overload workloads. Each minimum goodput is about 3 percentage points below the better of the two baseline
- * versions. Where both baselines collapse, the minimum is close to the capacity.
+ * Runs a quick subset of the overload workloads. Each minimum goodput is a few percentage points below what a simpler rule, such as arrival
+ * order, achieves. Where simpler rules collapse, the minimum is close to the capacity.
  */
 class OverloadGridTest {
 
@@ -51,26 +52,36 @@ class OverloadGridTest {
         assertThat(result.medianMillis()).isCloseTo(millis, within(10.0));
     }
 
-    @Test
-    void the_page_shows_the_goodput_and_then_the_latency_of_each_version() {
-        assertThat(GridPage.row("wins", new Result(10, 1200), new Result(20, 434.4), new Result(30, 873.6)))
-                .isEqualTo("| wins | 10.0 | 20.0 | 30.0 |  | 1,200 | 434 | 874 |\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"constant, 2×", "rate, exponential, 2×"})
+    void goodput_collapses_in_arrival_order(String name) throws Exception {
+        assertThat(new ArrivalOrderLoader().run(Workloads.named(name), 1).percentAnswered()).isBetween(1.0, 15.0);
     }
 
     @Test
-    void the_page_shows_the_goodput_lost_relative_to_the_better_baseline_and_highlights_large_losses() {
-        assertThat(GridPage.row("close", answering(31), answering(20), answering(30))).contains("| 30.0 | 1.0 |");
-        assertThat(GridPage.row("loses", answering(10), answering(35), answering(30))).contains("| 30.0 | **5.0** |");
+    void workload_names_are_unique() {
+        assertThat(Workloads.all()).extracting(Workload::name).doesNotHaveDuplicates();
     }
 
     @Test
-    void the_page_shows_dashes_for_a_baseline_that_cannot_run_the_workload() {
-        assertThat(GridPage.row("bounded", Result.UNSUPPORTED, answering(31), answering(30)))
-                .isEqualTo("| bounded | – | 31.0 | 30.0 | 1.0 | – | 100 | 100 |\n");
+    void the_page_shows_the_goodput_and_then_the_latency_of_each_rule() {
+        assertThat(GridPage.row("wins", new Result(10, 1200), new Result(30, 873.6)))
+                .isEqualTo("| wins | 10.0 | 30.0 |  | 1,200 | 874 |\n");
+    }
+
+    @Test
+    void the_page_shows_the_goodput_lost_relative_to_arrival_order_and_highlights_large_losses() {
+        assertThat(GridPage.row("close", answering(31), answering(30))).contains("| 30.0 | 1.0 |");
+        assertThat(GridPage.row("loses", answering(35), answering(30))).contains("| 30.0 | **5.0** |");
+    }
+
+    @Test
+    void the_page_shows_a_dash_for_the_latency_if_no_request_was_answered() {
+        assertThat(GridPage.row("none", new Result(0, Double.NaN), answering(30))).isEqualTo("| none | 0.0 | 30.0 |  | – | 100 |\n");
     }
 
     private static Result run(String name) throws Exception {
-        return Workloads.all().stream().filter(workload -> workload.name().equals(name)).findFirst().orElseThrow().run(1);
+        return Workloads.named(name).run(1);
     }
 
     private static Result answering(double percent) {
