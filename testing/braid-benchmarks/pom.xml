@@ -88,6 +88,16 @@
       <version>${resilience4j.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-retry</artifactId>
+      <version>${resilience4j.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.failsafe</groupId>
+      <artifactId>failsafe</artifactId>
+      <version>3.3.2</version>
+    </dependency>
+    <dependency>
       <groupId>com.bucket4j</groupId>
       <artifactId>bucket4j_jdk17-core</artifactId>
       <version>8.21.0</version>
@@ -235,14 +245,22 @@
                 <compileSourceRoot>${project.basedir}/src/preview/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${preview.classes}</outputDirectory>
-              <proc>none</proc>
-              <compilerArgs combine.self="override">
+              <compilerArgs combine.children="append">
                 <arg>--enable-preview</arg>
-                <arg>-Xlint:all,-preview,-processing,-path</arg>
+                <arg>-Xlint:-preview,-path</arg>
               </compilerArgs>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>@{jacoco.agent} ${test.jvm.flags} --enable-preview</argLine>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${preview.classes}</additionalClasspathElement>
+          </additionalClasspathElements>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

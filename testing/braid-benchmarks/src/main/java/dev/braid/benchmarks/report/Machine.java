@@ -25,7 +25,7 @@ public record Machine(String hardware, String system, LocalDate date, List<Strin
     private static final String JOX = "channels"; // the name of Jox's jar
     private static final List<String> PEERS = List.of(
             "parallel-collectors", "mug", "reactor-core", "rxjava", "kotlin-stdlib", "kotlinx-coroutines-core-jvm", JOX,
-            "resilience4j-bulkhead", "bucket4j_jdk17-core");
+            "resilience4j-bulkhead", "resilience4j-retry", "failsafe", "bucket4j_jdk17-core");
 
     /** Describes this machine, with today's date. */
     public static Machine here(Optional<String> go) throws IOException {

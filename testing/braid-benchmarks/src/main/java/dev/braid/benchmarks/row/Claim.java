@@ -8,6 +8,7 @@ import dev.braid.benchmarks.peer.InvokeAll;
 import dev.braid.benchmarks.peer.MapConcurrent;
 import dev.braid.benchmarks.peer.ParallelStream;
 import dev.braid.benchmarks.peer.Preview;
+import dev.braid.benchmarks.peer.Protections;
 import dev.braid.benchmarks.peer.SemaphoreExecutor;
 import dev.braid.benchmarks.peer.Sequential;
 import dev.braid.benchmarks.peer.TracedThreads;
@@ -29,6 +30,15 @@ public record Claim(String row, String work, String usualPeer) {
 
     /** All lines of the table, in the order of the rows. */
     public static final List<Claim> ALL = List.of(
+            new Claim("protected-timeout-cpu", "CPU time of 5 blocking tasks with a timeout, 500 callers", Preview.TASK_SCOPE),
+            new Claim("protected-permits-cpu", "CPU time of 5 blocking tasks with a timeout, retries and permits", Protections.RESILIENCE4J),
+            new Claim("protected-scarce-cpu", "The same, with scarce permits", Protections.RESILIENCE4J),
+            new Claim("protected-task-timeout-cpu", "The same, with free permits and a task timeout", Protections.FAILSAFE),
+            new Claim("protected-hedge-cpu", "CPU time of 5 blocking tasks with hedges that never fire", Protections.NESTED_SCOPES),
+            new Claim("protected-parts-cpu", "CPU time of 5 blocking `parts` (the scope's caller waits only once)", Preview.TASK_SCOPE),
+            new Claim("protected-permits-bytes", "Allocation of 5 blocking tasks with a timeout, retries and permits",
+                    Protections.RESILIENCE4J),
+            new Claim("protected-permits-p99", "Latency of the same call", Protections.RESILIENCE4J),
             new Claim("trivial", "1,000,000 trivial tasks (Braid batches them; `invokeAll` starts a thread each)", InvokeAll.NAME),
             new Claim("trivial-64", "The same, limit 64 (Reactor is unordered, with one thread per core)", new MapConcurrent(64).name()),
             new Claim("calls-2", "A call with 2 trivial tasks (streams can stay on the calling thread)", InvokeAll.NAME),

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 /** A page of results, whose comparisons are all measured in one run on one machine. */
 public enum Page {
+    PROTECTED_CALLS("protected-calls", Sections::protectedCalls),
     FAN_OUT("fan-out", Sections::fanOut),
     FAILURES("failures", Sections::failures),
     OVERHEAD("overhead", Sections::overhead),

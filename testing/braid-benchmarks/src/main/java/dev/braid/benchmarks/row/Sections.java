@@ -14,6 +14,11 @@ public final class Sections {
         return Arrays.stream(Page.values()).flatMap(page -> page.sections(size).stream()).toList();
     }
 
+    static List<Section> protectedCalls(Size size) {
+        var calls = new ProtectedCalls(size);
+        return List.of(calls.cpu(), calls.allocation(), calls.latency());
+    }
+
     static List<Section> fanOut(Size size) {
         return List.of(
                 TrivialTasks.section(size),

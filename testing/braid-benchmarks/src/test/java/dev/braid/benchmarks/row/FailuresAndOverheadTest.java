@@ -31,7 +31,7 @@ class FailuresAndOverheadTest {
     }
 
     static Stream<Row> rows() {
-        return Stream.of(Page.FAILURES, Page.OVERHEAD)
+        return Stream.of(Page.FAILURES, Page.OVERHEAD, Page.PROTECTED_CALLS)
                 .flatMap(page -> page.sections(Size.QUICK).stream())
                 .flatMap(section -> section.rows().stream());
     }
