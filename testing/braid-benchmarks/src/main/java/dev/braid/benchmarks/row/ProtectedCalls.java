@@ -28,7 +28,6 @@ final class ProtectedCalls {
     private static final Duration HEDGE_DELAY = Duration.ofMinutes(10);
 
     private static final Protections PEERS = new Protections(CALL_TIMEOUT);
-    private static final Turns TURNS = new Turns(2, 5);
 
     private record Comparison(String id, String title, Supplier<List<Peer>> peers, Target cpuTarget) {}
 
@@ -54,32 +53,30 @@ final class ProtectedCalls {
                 "CPU time of a protected call",
                 "500 virtual threads each make one call after another. A call has a timeout and five tasks that block for 2 ms. Each table"
                         + " [adds the same protection](../src/main/java/dev/braid/benchmarks/peer/Protections.java) to Braid and to"
-                        + " `StructuredTaskScope`, but nothing fails or times out. With scarce permits, the 2,500 tasks share 1,000."
+                        + " `StructuredTaskScope`, but nothing fails or times out. With scarce permits, 2,500 tasks share 1,000 permits."
                         + " Reactor waits on a timer, as a non-blocking client would, so it needs no thread per task. CPU time covers"
                         + " the whole process, including garbage collection.",
-                comparisons.stream()
-                        .map(each -> row(each, "cpu", "µs of CPU time per call", CallCost::cpuMicros, TURNS, each.cpuTarget()))
-                        .toList());
+                comparisons.stream().map(each -> row(each, "cpu", "µs per call", CallCost::cpuMicros, each.cpuTarget())).toList());
     }
 
     Section allocation() {
         return new Section(
                 "Allocation of a protected call",
                 "The bytes that all threads allocate under the same load.",
-                comparisons.stream().map(each -> row(each, "bytes", "bytes per call", CallCost::bytes, new Turns(1, 1))).toList());
+                comparisons.stream().map(each -> row(each, "bytes", "bytes per call", CallCost::bytes)).toList());
     }
 
     Section latency() {
         return new Section(
                 "Latency of a protected call",
                 "The time until a call returns under the same load, including the 2 ms of its tasks. Callers do not pause between calls,"
-                        + " so on a small machine most of this time is spent waiting for a CPU.",
-                comparisons.stream().map(each -> row(each, "p99", "ms, 99th percentile", CallCost::p99Millis, TURNS)).toList());
+                        + " so on a small machine the rest is mostly spent waiting for a CPU or a permit.",
+                comparisons.stream().map(each -> row(each, "p99", "ms, 99th percentile", CallCost::p99Millis)).toList());
     }
 
-    private Row row(Comparison comparison, String suffix, String unit, ToDoubleFunction<CallCost> metric, Turns turns, Target... targets) {
+    private Row row(Comparison comparison, String suffix, String unit, ToDoubleFunction<CallCost> metric, Target... targets) {
         Supplier<List<Candidate>> candidates = () -> comparison.peers().get().stream().map(peer -> candidate(peer, metric)).toList();
-        return new Row("protected-" + comparison.id() + "-" + suffix, comparison.title(), unit, turns, candidates, List.of(targets));
+        return new Row("protected-" + comparison.id() + "-" + suffix, comparison.title(), unit, Turns.ONE, candidates, List.of(targets));
     }
 
     private Candidate candidate(Peer peer, ToDoubleFunction<CallCost> metric) {

@@ -3,12 +3,12 @@ package dev.braid.benchmarks.peer;
 import static dev.braid.benchmarks.peer.Protections.FALLBACK;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -78,9 +78,10 @@ class ProtectionsTest {
         });
     }
 
+    /** The wait is bounded, in case a peer's timeout fires before the task can be interrupted. */
     private static Integer hang() throws InterruptedException {
-        new CountDownLatch(1).await();
-        throw new AssertionError("unreachable");
+        Thread.sleep(ofMinutes(2));
+        return 0;
     }
 
     private static Integer refuse() throws IOException {
