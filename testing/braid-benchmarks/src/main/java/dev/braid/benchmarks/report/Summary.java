@@ -80,7 +80,7 @@ public record Summary(Path file, Path results) {
     }
 
     private static String comparison(ResultsPage.Line peer) {
-        return "**%s** %s".formatted(new BigDecimal(peer.ratio()).round(new MathContext(2)).toPlainString(), peer.candidate());
+        return "**%s** %s".formatted(BigDecimal.valueOf(peer.ratio()).round(new MathContext(2)).toPlainString(), peer.candidate());
     }
 
     private ResultsPage page(Page page) {

@@ -49,6 +49,11 @@ class SummaryTest {
     }
 
     @Test
+    void a_ratio_of_exactly_one_keeps_its_decimal_place() throws IOException {
+        assertThat(new Summary(OVERVIEW, RESULTS).text()).doesNotContain("**1**");
+    }
+
+    @Test
     void each_claim_has_a_row_that_measures_it() {
         assertThat(Sections.all(Size.FULL))
                 .flatExtracting(Section::rows)
