@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code braid run --cluster} against real members that share a secret. The tests shut down one member and kill another. */
+/** Tests {@code braid run --cluster} against real members that share a secret. The tests shut down two members and kill another. */
 @Tag("slow")
 class ClusterIT {
 
@@ -42,7 +42,7 @@ class ClusterIT {
 
     @BeforeAll static void startMembers() throws Exception {
         secret = ClusterSecret.read(MemberProcess.createSecret(directory));
-        List<String> addresses = FreeAddresses.find(4);
+        List<String> addresses = FreeAddresses.find(5);
         String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2", "--classpath", MemberProcess.testClasses()};
         for (String address : addresses) {
             MEMBERS.add(MemberProcess.start(directory, address, addresses, MEMBERS.size() == 1 ? offers : new String[0]));
@@ -154,6 +154,18 @@ class ClusterIT {
         assertThat(run.join()).isEqualTo(new Result(0, "1\n2\n3\n4\n5\n6\n", ""));
         assertThat(Files.readAllLines(directory.resolve("begun-drain"))).hasSize(6);
         assertThat(member.process().waitFor()).isZero();
+    }
+
+    @Test void if_SIGTERM_reaches_a_member_and_its_job_then_the_job_runs_on_another_member() throws Exception {
+        MemberProcess member = MEMBERS.get(4);
+        CompletableFuture<Result> run = startBlockedJobs("reboot", member);
+
+        run("kill -TERM %1$s $(pgrep -P %1$s)".formatted(member.process().pid()));
+        assertThat(member.process().waitFor()).isZero();
+        Files.createFile(directory.resolve("go-reboot"));
+
+        assertThat(run.join()).isEqualTo(new Result(0, "1\n2\n3\n4\n5\n6\n", ""));
+        assertThat(Files.readAllLines(directory.resolve("begun-reboot"))).hasSize(7);
     }
 
     @Test void the_jobs_of_a_killed_member_are_rerun_on_other_members() throws Exception {

@@ -74,8 +74,10 @@ final class ProcessCodec {
                     .putBytes(ended.out().bytes())
                     .putLong(ended.out().size())
                     .putBytes(ended.err().bytes())
-                    .putLong(ended.err().size());
+                    .putLong(ended.err().size())
+                    .putDuration(ended.end().signalWait());
             case ProcessReply.Busy() -> new Output().putInt(BUSY);
+            case ProcessReply.Interrupted() -> new Output().putInt(BUSY).putInt(1);
             case ProcessReply.NotStarted(int exitStatus, String message, boolean isShortage) ->
                     new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message).putInt(isShortage ? 1 : 0);
             case ProcessReply.NotStored(String message) -> new Output().putInt(NOT_STORED).putText(message);
@@ -87,19 +89,26 @@ final class ProcessCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int kind = in.getInt();
         return switch (kind) {
-            case ENDED -> new ProcessReply.Ended(
-                    getBytes(in).text(),
-                    getBytes(in),
-                    in.getInt(),
-                    new ProcessEnd(new TerminationStatus(in.getInt(), in.getInt()), in.getInt() != 0, in.getInt() != 0),
-                    in.getLong(),
-                    new StreamStart(getBytes(in), in.getLong()),
-                    new StreamStart(getBytes(in), in.getLong()));
-            case BUSY -> new ProcessReply.Busy();
+            case ENDED -> getEnded(in);
+            case BUSY -> in.hasRemaining() && in.getInt() != 0 ? new ProcessReply.Interrupted() : new ProcessReply.Busy();
             case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text(), in.hasRemaining() && in.getInt() != 0);
             case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
             default -> throw new IllegalArgumentException("a member sent a reply of unknown kind " + kind);
         };
+    }
+
+    private static ProcessReply.Ended getEnded(ByteBuffer in) {
+        String member = getBytes(in).text();
+        Bytes file = getBytes(in);
+        int pid = in.getInt();
+        var termination = new TerminationStatus(in.getInt(), in.getInt());
+        boolean wasStopped = in.getInt() != 0;
+        boolean leftBackgroundProcesses = in.getInt() != 0;
+        long output = in.getLong();
+        var out = new StreamStart(getBytes(in), in.getLong());
+        var err = new StreamStart(getBytes(in), in.getLong());
+        var end = new ProcessEnd(termination, wasStopped, leftBackgroundProcesses, in.hasRemaining() ? getDuration(in) : Duration.ZERO);
+        return new ProcessReply.Ended(member, file, pid, end, output, out, err);
     }
 
     private static Duration getDuration(ByteBuffer in) {

@@ -44,8 +44,11 @@ sealed interface ProcessReply {
         }
     }
 
-    /** The process was not started because all of this member's slots are in use. The caller can try another member. */
+    /** The process was not started because this member is full or is shutting down. The caller can try another member. */
     record Busy() implements ProcessReply {}
+
+    /** The process failed after it got the signal that is stopping the member. Older callers see {@link Busy}, and also resubmit it. */
+    record Interrupted() implements ProcessReply {}
 
     /**
      * The program could not be started. {@code exitStatus} is the status that a shell would report.

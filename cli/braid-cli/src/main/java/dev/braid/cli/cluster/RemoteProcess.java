@@ -29,6 +29,7 @@ final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeExcep
             case ProcessReply.NotStarted(_, String message, _) -> throw new JobFailedException(message, reply);
             case ProcessReply.NotStored(String message) -> throw new JobFailedException(message, reply);
             case ProcessReply.Busy() -> throw new MemberBusyException();
+            case ProcessReply.Interrupted() -> throw MemberBusyException.interrupted();
         }
     }
 }

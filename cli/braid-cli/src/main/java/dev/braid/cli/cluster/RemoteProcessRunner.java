@@ -55,6 +55,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /** The maximum number of affinity keys to try when looking for a key that routes to a given member. */
     private static final int AFFINITY_KEYS = 1_000;
 
+    /** Bounds the reruns of a job that itself shuts down its members. The limit is high enough for a rolling restart. */
+    private static final int MAX_INTERRUPTIONS = 10;
+
     private static final String RUN_NAME = "cluster";
 
     /** Matches the library's task name in an error message. The name is replaced because it means nothing to the user. */
@@ -135,7 +138,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     @Override
     public ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException {
-        Call call = callUntilAccepted(process, listener);
+        Call call = callWithFailover(process, listener);
         onMember.accept(call.member);
         listener.onMember(call.member);
         return switch (call.reply) {
@@ -154,6 +157,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
                 yield ended.end();
             }
             case ProcessReply.Busy() -> throw new AssertionError(call);
+            case ProcessReply.Interrupted() ->
+                    throw new IOException("the job was abandoned because " + MAX_INTERRUPTIONS + " member shutdowns interrupted it");
             case ProcessReply.NotStarted(int status, String message, boolean isShortage) -> throw isShortage
                     ? SpawnException.shortageElsewhere(call.withoutMember(message))
                     : SpawnException.elsewhere(status, call.withoutMember(message));
@@ -177,6 +182,24 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private record Reservation(long id, Optional<Integer> affinity) {
 
         static final Reservation NONE = new Reservation(ProcessRequest.NO_RESERVATION, Optional.empty());
+    }
+
+    /** Submits a job, and resubmits it if a member's shutdown interrupts it. */
+    private Call callWithFailover(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
+        Call call = callUntilAccepted(process, listener);
+        for (int count = 1; call.reply instanceof ProcessReply.Interrupted && count < MAX_INTERRUPTIONS; count++) {
+            listener.onRequeue();
+            try {
+                call = callUntilAccepted(process, listener);
+            } catch (PoisonJobException e) {
+                throw e;
+            } catch (IOException e) {
+                // The library knows only about the latest submission, so it claims that the job never ran.
+                String reason = String.valueOf(e.getMessage()).replace("the job was not run: ", "");
+                throw new IOException("the shutdown of member " + call.member + " interrupted the job, and its rerun failed: " + reason, e);
+            }
+        }
+        return call;
     }
 
     private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
@@ -267,7 +290,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         } catch (JobFailedException e) {
             return e.reply();
         } catch (MemberBusyException e) {
-            return new ProcessReply.Busy();
+            return e.reply();
         } catch (TaskTimeoutException e) {
             return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {

@@ -153,6 +153,10 @@ final class RunReference {
                     jobs, missing or non-executable programs, rejected inputs, and jobs that lost three or more members are always
                     logged."""),
             new Paragraph("""
+                    If SIGTERM reaches braid and all its child processes, as it does under systemd, the running jobs count as cancelled
+                    whatever their exit status. When a job dies of SIGTERM, SIGINT or SIGHUP, the run pauses for half a second to see
+                    whether braid was signaled too. If not, the job fails, and there is no such pause for the next minute."""),
+            new Paragraph("""
                     A run locks its job log, so a second run with the same log exits with status 2 before it reads input or changes a
                     file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only reads the log. If
                     the file system does not support locks, braid warns and continues. GNU parallel ignores the lock."""),

@@ -13,6 +13,7 @@ import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.JobRate;
 import dev.braid.cli.plan.RunOptions.Pace;
+import dev.braid.cli.process.SharedSignal;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.run.MachineGate.GatedResult;
@@ -60,6 +61,7 @@ final class FanOutRun {
     private final Trace trace;
     private final HaltLimit limit;
     private final MachineGate gate;
+    private final SharedSignal signal;
     private final AttemptCounter attemptCounter;
 
     /**
@@ -79,7 +81,7 @@ final class FanOutRun {
     /** @param context the context in which all jobs run; the halt policy may cancel it */
     FanOutRun(
             RunOptions options, JobLimit jobs, CancellableContext context, Input input, JobRunner runner, MachineGate gate,
-            Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
+            SharedSignal signal, Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
         this.options = options;
         this.pace = options.pace();
         this.jobs = jobs;
@@ -93,6 +95,7 @@ final class FanOutRun {
         this.trace = trace;
         this.limit = new HaltLimit(options.halt(), input, context);
         this.gate = gate;
+        this.signal = signal;
         this.attemptCounter = new AttemptCounter(pace.retries(), context, limit);
     }
 
@@ -202,7 +205,11 @@ final class FanOutRun {
                     Thread.currentThread().interrupt();
                     return false; // the run was cancelled
                 }
-                if (input.hasNext()) {
+                boolean hasNext = input.hasNext();
+                if (isStoppedBySignal()) {
+                    return false;
+                }
+                if (hasNext) {
                     return gate.awaitRoom();
                 }
                 limit.recheck(); // the total number of jobs is known now
@@ -221,6 +228,22 @@ final class FanOutRun {
                 return job;
             }
         };
+    }
+
+    /**
+     * Returns whether a signal has reached all processes, and if so, waits until it has cancelled the run. The signal may also have killed
+     * the program that writes the input, so the last line may be truncated, and the end of the input does not mean success.
+     */
+    private boolean isStoppedBySignal() {
+        if (!signal.awaitReachedAll()) {
+            return false;
+        }
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return true;
     }
 
     /** Runs one attempt of a job. If the run has halted, starts nothing and returns the result of the previous attempt, if any. */

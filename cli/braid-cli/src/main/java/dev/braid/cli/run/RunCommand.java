@@ -26,6 +26,7 @@ import dev.braid.cli.plan.OptionParser;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.process.ProgramFinder;
+import dev.braid.cli.process.SharedSignal;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.report.JsonReport;
 import dev.braid.cli.report.LineReport;
@@ -161,7 +162,7 @@ public final class RunCommand {
                     .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
             views.open(options.views(), canceller);
             files.openJobLog(); // opened last, because this truncates the file
-            return runJobs(command, input, runner, report, files, canceller);
+            return runJobs(command, input, runner, report, files, canceller, processes.sharedSignal());
         }
     }
 
@@ -177,14 +178,15 @@ public final class RunCommand {
     }
 
     private int runJobs(
-            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
+            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller,
+            SharedSignal signal) {
         Trace trace = views.record(
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
         JobRunner runner = new JobRunner(command, processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
         JobLimit jobs = jobLimit(processRunner);
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
-        FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, report, files, tally, screen, trace);
+        FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, signal, report, files, tally, screen, trace);
         canceller.listen(run);
         EndedRun endedRun = runAndReport(run, input, files, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);

@@ -17,6 +17,7 @@ import dev.braid.cli.text.DurationText;
 import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +99,7 @@ public final class JobRunner {
 
         // Accessed only by the task's thread.
         private Instant start = Instant.now();
+        private Duration signalWait = Duration.ZERO;
         private String member = "";
         private boolean hasTimedOutAtMember;
         private boolean hasVerdict = true;
@@ -167,6 +169,7 @@ public final class JobRunner {
             List<Bytes> fallback = launch.fallback().map(other -> other.fill(job, slot)).orElse(List.of());
             var process = new ProcessSpec(launch.preferred().fill(job, slot), fallback, variables, directory, job.standardInput());
             ProcessEnd end = processes.run(process, this::takeOutput, jobTrace.err(), this);
+            signalWait = end.signalWait();
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
         }
@@ -247,7 +250,7 @@ public final class JobRunner {
 
         private JobResult result(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             JobResult result = new JobResult(
-                    job.withoutInput(), form, number, slot, member, start, Instant.now(),
+                    job.withoutInput(), form, number, slot, member, start, Instant.now().minus(signalWait),
                     outcome, hasVerdict || poisonJobs.contains(job.number()), termination, problem, outputBytes, output);
             jobTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {

@@ -57,13 +57,31 @@ class ProcessCodecTest {
         assertThat(ProcessCodec.write(new ProcessReply.NotStarted(126, "x", true))).startsWith(older);
     }
 
+    @Test void the_reply_for_a_finished_process_only_appends_fields_to_the_older_format() {
+        byte[] older = HexFormat.of().parseHex("00000000" + "000000016d" + "00000000" + "00000002" + "00000003" + "00000000".repeat(3)
+                + "0000000000000004" + "00000000".repeat(6));
+        var none = new StreamStart(EMPTY, 0);
+        var end = new ProcessEnd(new TerminationStatus(3, 0), false, false, Duration.ZERO);
+        var reply = new ProcessReply.Ended("m", EMPTY, 2, end, 4, none, none);
+
+        assertThat(ProcessCodec.readReply(older)).isEqualTo(reply);
+        assertThat(ProcessCodec.write(reply)).startsWith(older);
+    }
+
+    @Test void older_callers_read_an_interrupted_job_as_a_busy_member() {
+        assertThat(ProcessCodec.write(new ProcessReply.Interrupted())).startsWith(ProcessCodec.write(new ProcessReply.Busy()));
+    }
+
     static List<ProcessReply> replies() {
         StreamStart none = new StreamStart(EMPTY, 0);
         StreamStart large = new StreamStart(new Bytes("\u00ff".repeat(ProcessHost.PIECE_BYTES)), 7_000_000_000L);
         return List.of(
-                new ProcessReply.Ended("[::1]:5701", NO_TEXT, 4_000_000, new ProcessEnd(new TerminationStatus(255, 0), false, true), 1, large, none),
-                new ProcessReply.Ended("host:1", EMPTY, 2, new ProcessEnd(new TerminationStatus(0, 15), true, false), Long.MAX_VALUE, none, large),
+                new ProcessReply.Ended("[::1]:5701", NO_TEXT, 4_000_000,
+                        new ProcessEnd(new TerminationStatus(255, 0), false, true, Duration.ZERO), 1, large, none),
+                new ProcessReply.Ended("host:1", EMPTY, 2,
+                        new ProcessEnd(new TerminationStatus(0, 15), true, false, Duration.ofMillis(500)), Long.MAX_VALUE, none, large),
                 new ProcessReply.Busy(),
+                new ProcessReply.Interrupted(),
                 new ProcessReply.NotStarted(127, "größe: there is no such program", false),
                 new ProcessReply.NotStarted(126, "too many open files", true),
                 new ProcessReply.NotStored("the disk is full"));

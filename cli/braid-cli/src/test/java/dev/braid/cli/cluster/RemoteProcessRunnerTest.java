@@ -15,6 +15,7 @@ import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.Engine;
 import dev.braid.engine.TaskServer;
+import dev.braid.fixtures.shell.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -209,6 +210,65 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
+    @Test void a_member_that_is_signaled_with_its_job_keeps_a_successful_result() throws Exception {
+        Job job = signaledJob("echo done").start();
+
+        assertThat(job.end.get().termination().isSuccess()).isTrue();
+        assertThat(job.end.get().wasStopped()).isFalse();
+        assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("done\n");
+    }
+
+    @Test void a_member_that_is_signaled_with_its_job_declines_further_jobs() throws Exception {
+        signaledJob("true").start().end.get();
+
+        assertThat(host.run(new ProcessRequest(words("true"), Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO)))
+                .isEqualTo(new ProcessReply.Busy());
+    }
+
+    @Test void a_failure_on_a_draining_member_is_not_rerun() throws Exception {
+        host.markDraining();
+
+        assertThat(new Job(Optional.empty(), "sh", "-c", "exit 7").start().end.get().termination().exitStatus()).isEqualTo(7);
+    }
+
+    @Test void an_interrupted_job_that_no_member_can_rerun_is_not_reported_as_never_run() throws Exception {
+        Job job = signaledJob("exit 1");
+        job.onRequeue = () -> cluster.failure = Optional.of(new EngineException("cluster/0 was not run: no member is left"));
+
+        assertThatThrownBy(job.start().end::get).cause().isExactlyInstanceOf(IOException.class)
+                .hasMessage("the shutdown of member host:1 interrupted the job, and its rerun failed: no member is left");
+    }
+
+    @Test void a_job_that_stops_every_member_is_abandoned_and_each_rerun_obeys_the_rate_limit() {
+        var clock = new SkippingClock();
+        pacer = Optional.of(new StartPacer(Rate.of(1, Duration.ofDays(1)), Duration.ofDays(1), clock));
+        Job job = new Job(Optional.empty(), "true");
+        cluster.failure = Optional.of(MemberBusyException.interrupted());
+
+        assertThatThrownBy(job.start().end::get).cause().isExactlyInstanceOf(IOException.class)
+                .hasMessage("the job was abandoned because 10 member shutdowns interrupted it");
+        assertThat(clock.elapsed()).isGreaterThan(Duration.ofDays(8));
+    }
+
+    /** Returns a job that simulates a service manager by signaling the member's watchdog, and then runs {@code script}. */
+    private Job signaledJob(String script) throws IOException {
+        host.markDraining();
+        return new Job(Optional.empty(), "sh", "-c", "kill " + awaitWatchdog() + "; " + script);
+    }
+
+    /** Returns the watchdog's PID once it has changed its directory. Before that, it may discard signals. */
+    private static long awaitWatchdog() throws IOException {
+        for (int polls = 0; polls < 30_000; polls++) {
+            for (ProcessHandle watchdog : Shell.running("watchdog-of " + ProcessHandle.current().pid() + " ")) {
+                if (Files.isSameFile(Path.of("/proc/" + watchdog.pid() + "/cwd"), Path.of("/proc"))) {
+                    return watchdog.pid();
+                }
+            }
+            LockSupport.parkNanos(10_000_000);
+        }
+        throw new AssertionError("the watchdog did not start");
+    }
+
     /** Starts jobs with a rate limit of one per day, and returns when the member has declined each of them. */
     private List<Job> startDailyJobsOnFullMember(int count, StartPacer.Clock clock) throws InterruptedException {
         pacer = Optional.of(new StartPacer(Rate.of(1, Duration.ofDays(1)), Duration.ofDays(1), clock));
@@ -241,6 +301,7 @@ class RemoteProcessRunnerTest {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final CountDownLatch requeued = new CountDownLatch(1);
         final FutureTask<ProcessEnd> end;
+        Runnable onRequeue = requeued::countDown;
         String member = "";
         boolean hasTimedOut;
 
@@ -268,7 +329,7 @@ class RemoteProcessRunnerTest {
 
         @Override
         public void onRequeue() {
-            requeued.countDown();
+            onRequeue.run();
         }
 
         @Override

@@ -189,6 +189,21 @@ class TerminationTest {
         assertThat(command.death()).isNotDone();
     }
 
+    @Test
+    void a_job_that_kills_itself_fails_and_its_run_time_excludes_the_wait_for_a_signal() throws Exception {
+        Path log = directory.resolve("log");
+        long start = System.nanoTime();
+
+        Result result = new Command().run("--joblog", log.toString(), "sh", "-c", "kill $$", ":::", "a");
+
+        double elapsedSeconds = (System.nanoTime() - start) / 1e9;
+        String[] entry = Files.readAllLines(log).getLast().split("\t", -1);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(entry[7]).isEqualTo("15");
+        // This holds on a machine of any speed, because the wait lasts at least half a second.
+        assertThat(Double.parseDouble(entry[3])).isBetween(0.0, elapsedSeconds - 0.5);
+    }
+
     private static void assertAllExited(Path pids) throws IOException {
         List<String> started = Files.readAllLines(pids);
         assertThat(started).isNotEmpty();

@@ -1,0 +1,208 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that no work is lost if SIGTERM reaches Braid, with or without its jobs. */
+@Tag("slow")
+class ShutdownIT {
+
+    /**
+     * Shell functions for the run whose PID is {@code $braid}. {@code terminate} suspends Braid while it sends the signals, so that they
+     * arrive together on a machine of any speed, and the jobs get a head start.
+     */
+    private static final String FUNCTIONS = """
+            await() { until "$@"; do ((SECONDS < 400)) && kill -0 $braid || exit; sleep 0.01; done; }
+            descendants() { for child in $(pgrep -P $1); do echo $child; descendants $child; done; }
+            is_suspended() { ! ps -L -o state= -p $braid | grep -qv T; }
+            terminate() {
+              await test /proc/$(pgrep -P $braid -f watchdog-of)/cwd -ef /proc
+              kill -STOP $braid
+              await is_suspended
+              kill -TERM $braid "$@"
+              kill -CONT $braid
+              wait $braid
+              echo "stopped with $?"
+            }
+            """;
+
+    /** Takes its items from the arguments or standard input. In the first run, items 13 and 19 block with their output half written. */
+    private static final String JOB = """
+            [ $# -gt 0 ] || set -- $(cat)
+            for item; do echo begin-$item; done
+            for item; do
+              if [ ! -e resumed ] && [ $item = 13 -o $item = 19 ]; then
+                . ./reaction
+                sh -c 'echo -$PPID >group-$0; exec sleep 600' $item &
+                wait
+                exit 99
+              fi
+            done
+            for item; do echo end-$item; done
+            """;
+
+    private static final List<String> INPUTS = List.of(
+            "sh job < <(cat items)",
+            "-a items sh job",
+            "'. ./job {}' ::: $(cat items)",
+            "--csv -a items sh job {1}",
+            "-N 2 -a items sh job",
+            "-X sh job ::: $(cat items)",
+            "--pipe -N 2 sh job <items",
+            "--pipe-part --block 6 -a items sh job");
+
+    private static final List<String> OUTPUTS =
+            List.of("--keep-order", "--unordered", "--line-buffer", "--ungroup", "--tagstring {#}", "--jsonl", "--results results");
+
+    private static final List<String> POLICIES = List.of("", "--keep-going", "--retries 2", "--task-timeout 1h", "--halt soon,fail=1");
+
+    /** The processes that get the signal in addition to Braid. */
+    enum Recipients {
+        NONE(""),
+        DESCENDANTS("$(descendants $braid)"),
+        CHILDREN("$(pgrep -P $braid)"),
+        JOB_GROUPS("$(cat group-*)");
+
+        final String pids;
+
+        Recipients(String pids) {
+            this.pids = pids;
+        }
+    }
+
+    enum Reaction {
+        DIES(""),
+        EXITS_WITH_143("trap 'exit 143' TERM"),
+        IGNORES("trap '' TERM"),
+        EXITS_WITH_0("trap 'exit 0' TERM"),
+        EXITS_WITH_1("trap 'exit 1' TERM"),
+        CLEANS_UP("trap 'kill $!; sleep 0.2 && echo $item >>cleaned; exit 1' TERM");
+
+        final String trap;
+
+        Reaction(String trap) {
+            this.trap = trap;
+        }
+    }
+
+    record Stop(Recipients recipients, Reaction reaction) {}
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    /** Pairs every input with every output, and cycles through the stops and policies. */
+    static List<Arguments> runs() {
+        List<Stop> stops = new ArrayList<>();
+        for (Reaction reaction : Reaction.values()) {
+            for (Recipients recipients : List.of(Recipients.NONE, Recipients.DESCENDANTS, Recipients.CHILDREN)) {
+                stops.add(new Stop(recipients, reaction));
+            }
+        }
+        // If the signal misses the watchdog, only a job's exit status can show that the job was signaled.
+        stops.add(new Stop(Recipients.JOB_GROUPS, Reaction.DIES));
+        stops.add(new Stop(Recipients.JOB_GROUPS, Reaction.EXITS_WITH_143));
+        List<Arguments> runs = new ArrayList<>();
+        for (String input : INPUTS) {
+            for (String output : OUTPUTS) {
+                String policy = POLICIES.get(runs.size() / 3 % POLICIES.size());
+                runs.add(Arguments.of(stops.get(runs.size() % stops.size()), policy + " " + output + " " + input));
+            }
+        }
+        return runs;
+    }
+
+    @ParameterizedTest
+    @MethodSource("runs")
+    void a_stopped_and_resumed_run_completes_the_output_of_every_input_exactly_once(Stop stop, String arguments) throws Exception {
+        boolean cleansUp = stop.reaction() == Reaction.CLEANS_UP;
+        Files.writeString(directory.resolve("job"), JOB);
+        Files.writeString(directory.resolve("reaction"), stop.reaction().trap);
+
+        Result result = run("""
+                seq 11 22 >items
+                braid run -j 2 --joblog log --grace %1$s %2$s >out & braid=$!
+                await test -s group-13 -a -s group-19
+                terminate %3$s
+                touch resumed
+                braid run -j 2 --joblog log --resume %2$s >>out
+                echo "resumed with $?"
+                [ ! -d results ] || cat results/*/stdout >out
+                grep -o 'end-[0-9]*' out >ledger
+                """.formatted(cleansUp ? "1h" : "100ms", arguments, stop.recipients().pids));
+
+        assertThat(result.out()).as(result.err()).isEqualTo("stopped with 143\nresumed with 0\n");
+        assertThat(Files.readAllLines(directory.resolve("ledger")))
+                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(11, 22).mapToObj(item -> "end-" + item).toList());
+        if (cleansUp) {
+            assertThat(Files.readAllLines(directory.resolve("cleaned"))).containsExactlyInAnyOrder("13", "19");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "b", "b,"})
+    void input_that_the_signal_cuts_short_is_neither_run_nor_taken_for_complete(String truncatedLine) throws Exception {
+        Result result = run("""
+                { echo $BASHPID >producer; printf 'a,1\\n%s'; exec sleep 600; } | braid run --joblog log -C , touch ran-{1}{2} & braid=$!
+                await grep -qs ran-a1 log
+                terminate $(cat producer) $(descendants $braid)
+                echo ran-* $(cut -f 1 log)
+                """.formatted(truncatedLine));
+
+        assertThat(result.out()).as(result.err()).isEqualTo("stopped with 143\nran-a1 Seq 1\n");
+    }
+
+    @Test
+    void failures_before_the_signal_stay_logged() throws Exception {
+        Result result = run("""
+                braid run -k -j 1 --joblog log ::: 'exit 3' 'kill $$' ': >ready; exec sleep 600' & braid=$!
+                await test -e ready
+                terminate $(descendants $braid)
+                tail -n +2 log | cut -f 1,7,8 | sort
+                """);
+
+        assertThat(result.out()).as(result.err()).isEqualTo("stopped with 143\n1\t3\t0\n2\t0\t15\n");
+    }
+
+    @Test
+    void a_job_that_missed_the_signal_gets_SIGTERM_before_SIGKILL() throws Exception {
+        Result result = run("""
+                braid run --grace 200ms --jsonl ::: ': >ready; exec sleep 600' & braid=$!
+                await test -e ready
+                terminate $(pgrep -P $braid -f watchdog-of)
+                """);
+
+        assertThat(result.out()).as(result.err()).contains("\"cancelled\"", "\"SIGTERM\"", "stopped with 143");
+    }
+
+    @Test
+    void SIGHUP_under_nohup_changes_nothing() throws Exception {
+        Result result = run("""
+                nohup braid run -j 1 ': >ready; until [ -e go ]; do sleep 0.01; done; echo {}' ::: a b & braid=$!
+                await test -e ready
+                kill -HUP $braid $(descendants $braid) 2>/dev/null
+                touch go
+                wait $braid
+                """);
+
+        assertThat(result).isEqualTo(new Result(0, "a\nb\n", ""));
+    }
+
+    private Result run(String script) throws IOException, InterruptedException {
+        return new Shell(directory).run(FUNCTIONS + script);
+    }
+}
