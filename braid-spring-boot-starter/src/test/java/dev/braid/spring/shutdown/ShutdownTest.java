@@ -25,6 +25,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -109,6 +110,37 @@ class ShutdownTest {
         }
     }
 
+    /** A queue consumer that handles one last message on its own thread while it is being stopped. */
+    private static final class Consumer implements SmartLifecycle {
+
+        private final CompletableFuture<List<Integer>> lastMessage = new CompletableFuture<>();
+        private final FanOut policy;
+        private final int phase;
+
+        Consumer(FanOut policy, int phase) {
+            this.policy = policy;
+            this.phase = phase;
+        }
+
+        @Override
+        public int getPhase() {
+            return phase;
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            CompletableFuture.runAsync(() -> complete(lastMessage, () -> policy.map(TWO, i -> i)), Thread.ofPlatform()::start).join();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return !lastMessage.isDone();
+        }
+    }
+
     private static <R> void complete(CompletableFuture<R> result, Callable<R> call) {
         try {
             result.complete(call.call());
@@ -164,6 +196,22 @@ class ShutdownTest {
             assertThat(controller.endedBeforeDestroy).isEqualTo(4);
             assertThatThrownBy(job::get).hasCauseInstanceOf(CancelledException.class);
             assertThatThrownBy(controller.result::get).hasCauseInstanceOf(CancelledException.class);
+        }
+    }
+
+    @Test
+    void a_consumer_can_finish_its_messages_only_if_it_stops_in_a_phase_before_Braid() throws Exception {
+        try (TestServer server = TestServer.start(new Controller())) {
+            FanOut policy = server.application().getBean(FanOut.class);
+            var early = new Consumer(policy, SmartLifecycle.DEFAULT_PHASE);
+            var late = new Consumer(policy, SmartLifecycle.DEFAULT_PHASE - 1025);
+            server.application().getBeanFactory().registerSingleton("early", early);
+            server.application().getBeanFactory().registerSingleton("late", late);
+
+            server.application().close();
+
+            assertThat(early.lastMessage).isCompletedWithValue(TWO);
+            assertThatThrownBy(late.lastMessage::get).hasCauseInstanceOf(CancelledException.class);
         }
     }
 

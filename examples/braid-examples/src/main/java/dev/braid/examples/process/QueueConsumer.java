@@ -1,0 +1,114 @@
+package dev.braid.examples.process;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.braid.CancellableContext;
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.TaskConsumer;
+import dev.braid.TaskFunction;
+import dev.braid.pipeline.Generator.Emitter;
+import dev.braid.pipeline.Pipeline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * Handles a queue's messages in parallel, stores the results in batches, and drains on SIGTERM or Ctrl-C. Every message that it takes is
+ * acknowledged or requeued. A requeued message may already have been handled, so handling and storing must be idempotent.
+ */
+public final class QueueConsumer {
+
+    /** A message, with an ID that is unique to this delivery. */
+    public record Message(long id, String body) {}
+
+    /** The result of handling a message. */
+    public record Result(Message message, String value) {}
+
+    /** A thread-safe client for a message broker. */
+    public interface Broker {
+
+        /** Claims the next message, waiting up to {@code timeout} for one to arrive. */
+        Optional<Message> poll(Duration timeout) throws InterruptedException;
+
+        void acknowledge(Message message);
+
+        void requeue(Message message);
+    }
+
+    private final Broker broker;
+    private final TaskFunction<Message, Result, IOException> handler;
+    private final TaskConsumer<List<Result>, IOException> database;
+
+    private final Set<Message> unfinished = ConcurrentHashMap.newKeySet();
+
+    /** Set by the shutdown hook. Once it is true, no further poll starts. */
+    private volatile boolean stopping;
+
+    public QueueConsumer(
+            Broker broker, TaskFunction<Message, Result, IOException> handler, TaskConsumer<List<Result>, IOException> database) {
+        this.broker = broker;
+        this.handler = handler;
+        this.database = database;
+    }
+
+    /**
+     * Consumes messages until the JVM shuts down or a message fails. Call this method once, because its shutdown hook stays registered.
+     *
+     * @param policy the policy for the handler
+     * @param grace how long a shutdown waits for the messages in progress before it cancels them
+     * @param cleanup how much longer it waits for the cancelled work before it requeues the messages anyway
+     * @throws dev.braid.CancelledException if the grace period expires
+     */
+    public void run(FanOut policy, Duration grace, Duration cleanup) throws InterruptedException {
+        CancellableContext session = Context.current().withCancel();
+        var finished = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
+            stopping = true;
+            finished.await(grace.toMillis(), MILLISECONDS);
+            session.cancel();
+            finished.await(cleanup.toMillis(), MILLISECONDS);
+            requeueUnfinished(); // even if a task ignores cancellation
+        })));
+        try {
+            session.run(() -> Pipeline.generate(this::poll)
+                    .buffer(8) // claim no more than can finish in the grace period
+                    .parallelUnordered(policy, handler)
+                    .batch(50, Duration.ofSeconds(1))
+                    .forEachOnCaller(batch -> Context.shielded().run(() -> store(batch))));
+        } finally {
+            finished.countDown();
+            Context.shielded().run(this::requeueUnfinished);
+        }
+    }
+
+    private void poll(Emitter<Message> out) throws InterruptedException {
+        while (!stopping && !Context.current().isCancelled()) {
+            Optional<Message> message = Context.shielded().call(() -> broker.poll(Duration.ofMillis(200)));
+            if (message.isPresent()) {
+                unfinished.add(message.get());
+                out.emit(message.get());
+            }
+        }
+    }
+
+    private void store(List<Result> batch) throws IOException, InterruptedException {
+        database.accept(batch);
+        for (Result result : batch) {
+            broker.acknowledge(result.message());
+            unfinished.remove(result.message());
+        }
+    }
+
+    /** Synchronized, so that the hook cannot let the JVM exit while the consumer's thread is still requeueing. */
+    private synchronized void requeueUnfinished() {
+        for (Message message : List.copyOf(unfinished)) {
+            broker.requeue(message);
+            unfinished.remove(message);
+        }
+    }
+}
