@@ -91,7 +91,7 @@ class ShutdownIT {
         IGNORES("trap '' TERM"),
         EXITS_WITH_0("trap 'exit 0' TERM"),
         EXITS_WITH_1("trap 'exit 1' TERM"),
-        CLEANS_UP("trap 'kill $!; sleep 0.2 && echo $item >>cleaned; exit 1' TERM");
+        CLEANS_UP("trap 'trap - TERM; kill $!; sleep 0.2 && echo $item >>cleaned; exit 1' TERM");
 
         final String trap;
 
