@@ -80,6 +80,9 @@ class ShopTest {
 
     @Test
     void a_timeout_is_a_504_and_a_cancellation_is_a_503() throws Exception {
+        // Load the REST client first. If a timeout interrupts its class initialization, it stays broken for the other tests.
+        assertEquals(200, get("/stock?article=tea").statusCode());
+
         assertEquals(504, get("/deadline").statusCode());
         assertEquals(504, get("/task-timeout").statusCode());
         assertEquals(503, get("/cancelled").statusCode());
