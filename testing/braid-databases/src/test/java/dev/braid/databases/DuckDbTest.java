@@ -86,6 +86,17 @@ class DuckDbTest {
         assertThat(countRows(monitor, "from orders")).isEqualTo(3);
     }
 
+    @Test
+    void later_writes_can_be_rolled_back_if_a_cancel_request_has_stopped_the_implicit_begin() throws Exception {
+        driver.createStatement().execute("rollback"); // as after a cancelled BEGIN, only the driver believes that a transaction is open
+        Connection connection = cancelAsExecutionFinishes("select 1");
+
+        connection.createStatement().execute("insert into orders values (2)");
+        connection.rollback();
+
+        assertThat(countRows(monitor, "from orders")).isZero();
+    }
+
     /** Counts the rows of {@code sql} in a task, whose cancel request arrives just before the driver returns the result. */
     private Connection cancelAsExecutionFinishes(String sql) throws InterruptedException {
         CancellableContext context = clock.call(() -> Context.current().withCancel());
