@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Page page(long id) throws IOException, InterruptedException {
  *     return PAGE.parts(page -> {
  *         var product = page.required("product", () -> products.get(id));
- *         var reviews = page.optional("reviews", () -> reviews.of(id));
+ *         var reviews = page.optional("reviews", () -> reviewService.of(id));
  *         return new Page(product.get(), reviews.or(List.of()), page.missing());
  *     });
  * }

@@ -13,10 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * <pre>{@code
  * Channel<Page> pages = Channel.buffered(16);
  * // producer thread
- * try (pages) {
+ * try {
  *     for (URI url : urls) {
  *         pages.send(fetch(url));
  *     }
+ *     pages.close();
+ * } catch (Throwable e) {
+ *     pages.close(e); // makes the consumer fail too, so that it does not mistake partial results for complete ones
+ *     throw e;
  * }
  * // consumer thread
  * for (Page page : pages) {

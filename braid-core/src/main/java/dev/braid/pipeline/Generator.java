@@ -47,6 +47,20 @@ public interface Generator<T> {
          * }
          * }</pre>
          *
+         * <p><b>A callback must check for cancellation too.</b> Otherwise, the pauses block the client's event loop, and all its other
+         * users, for up to 100 ms each time a pipeline stops. Do not acknowledge the messages that the callback skips.
+         *
+         * <pre>{@code
+         * Context generator = Context.current();
+         * try (var subscription = client.subscribe(message -> {
+         *     if (!generator.isCancelled()) {
+         *         Context.runUnchecked(() -> emitter.emit(message));
+         *     }
+         * })) {
+         *     subscription.awaitCompletion();
+         * }
+         * }</pre>
+         *
          * @throws InterruptedException if the calling thread is interrupted while it waits or after the pipeline has stopped, or if the
          *     generator or one of its tasks emits after the pipeline has stopped
          */

@@ -13,8 +13,8 @@
  *
  * <h2 id="lost-elements">Lost elements</h2>
  *
- * <p>If a pipeline stops early, it loses the elements that it has read from an iterator, channel or publisher but not yet passed to a
- * function. The number of lost elements depends on the first stage that reads ahead.
+ * <p>If a pipeline stops early, it loses the elements that it has read from an iterator, channel, generator or publisher but not yet passed
+ * to a function. The number of lost elements depends on the first stage that reads ahead.
  *
  * <table class="striped">
  * <caption>Maximum number of lost elements</caption>
@@ -26,6 +26,8 @@
  * <tr><td>{@code parallelPer}, or a policy with {@code withLimitPer}<td>The concurrency limit plus the window
  * <tr><td>{@code balance}<td>One per branch
  * <tr><td>{@code buffer(n)}<td>n + 2
+ * <tr><td>{@code generate}<td>258, or n + 2 if followed by {@code buffer(n)}. Elements that other threads
+ *     {@linkplain dev.braid.pipeline.Generator.Emitter#emit emit} after the pipeline has stopped are lost too
  * <tr><td>{@code merge}, {@code broadcast}, {@code partition}, {@code groupBy}, timed {@code batch}, {@code debounce}, {@code
  *     idleTimeout}<td>258 per input, branch or open group, or n + 2 if resized with {@code buffer(n)}. In addition, {@code debounce} holds
  *     up to 256 failed elements
