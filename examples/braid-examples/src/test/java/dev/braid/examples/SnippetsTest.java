@@ -55,7 +55,7 @@ class SnippetsTest {
     @MethodSource("snippets")
     void a_snippet_compiles_and_behaves_as_documented(Snippet snippet) throws Throwable {
         assumeTrue(!snippet.isPreview() || Runtime.version().feature() == 25, "a preview API changes with each JDK");
-        compile(snippet);
+        compile(snippet, directory);
         try (URLClassLoader classes = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
             if (snippet.isProgram()) {
                 Class<?> main = classes.loadClass("Main");
@@ -149,11 +149,11 @@ class SnippetsTest {
         assertThat(Snippet.of(GUIDE))
                 .isNotEmpty()
                 .allMatch(Snippet::isProgram)
-                .allSatisfy(snippet -> compile(snippet, "--class-path", core.toString()));
+                .allSatisfy(snippet -> compile(snippet, directory, "--class-path", core.toString()));
     }
 
     /** Compiles the snippet exactly as a reader would copy it, without adding imports. */
-    private void compile(Snippet snippet, String... extraOptions) throws IOException {
+    static void compile(Snippet snippet, Path directory, String... extraOptions) throws IOException {
         Path source = Files.writeString(directory.resolve("Main.java"), snippet.code());
         List<String> options = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
         options.addAll(List.of(extraOptions));
@@ -169,7 +169,7 @@ class SnippetsTest {
     }
 
     /** Calls {@code main} the way the {@code java} launcher does, and returns the program's output. */
-    private static String printedBy(Class<?> program) throws ReflectiveOperationException {
+    static String printedBy(Class<?> program) throws ReflectiveOperationException {
         Constructor<?> constructor = program.getDeclaredConstructor();
         constructor.setAccessible(true);
         Method main = program.getDeclaredMethod("main");

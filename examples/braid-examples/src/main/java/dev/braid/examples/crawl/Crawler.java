@@ -103,8 +103,8 @@ public final class Crawler {
                 .timeout(Context.current().remainingAtMost(REQUEST_TIMEOUT).plusMillis(1))
                 .build();
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
-        if (response.statusCode() >= 500) {
-            throw new IOException("status " + response.statusCode()); // server errors may be transient, so trigger a retry
+        if (response.statusCode() == 429 || response.statusCode() >= 500) {
+            throw new IOException("status " + response.statusCode()); // these errors may be transient, so trigger a retry
         }
         List<URI> links = response.statusCode() == 200 ? links(page, response.body()) : List.of();
         links.forEach(this::visit);

@@ -82,8 +82,8 @@ public final class LevelCrawler {
     private static Page fetch(URI page) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(page).timeout(Context.current().remainingAtMost(ofSeconds(20)).plusMillis(1)).build();
         HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
-        if (response.statusCode() >= 500) {
-            throw new IOException("status " + response.statusCode()); // server errors may be transient, so trigger a retry
+        if (response.statusCode() == 429 || response.statusCode() >= 500) {
+            throw new IOException("status " + response.statusCode()); // these errors may be transient, so trigger a retry
         }
         return new Page(response.statusCode(), Crawler.links(page, response.body()));
     }

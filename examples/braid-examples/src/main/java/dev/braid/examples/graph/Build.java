@@ -25,24 +25,26 @@ public final class Build {
     /** A build step. Its action receives the results of its dependencies, in the order in which they are listed. */
     public record Step(String name, List<String> dependencies, TaskFunction<List<String>, String, IOException> action) {}
 
-    private static final FanOut WORKERS = FanOut.unlimited().withPermits(Permits.of(4)).withTaskTimeout(ofMinutes(5));
+    private static final Permits WORKERS = Permits.of(4);
 
     private Build() {}
 
     /**
      * Returns the results in input order. The first failure cancels the other steps.
      *
+     * @param base an unlimited policy that propagates the values that the steps need
      * @throws IllegalArgumentException before any step starts, if a name is used twice or a step is not listed after its dependencies
      */
-    public static List<String> run(List<Step> steps) throws IOException, InterruptedException {
+    public static List<String> run(FanOut base, List<Step> steps) throws IOException, InterruptedException {
         requireTopologicalOrder(steps);
-        return FanOut.unlimited().parts(build -> {
+        FanOut workers = base.withPermits(WORKERS).withTaskTimeout(ofMinutes(5));
+        return base.parts(build -> {
             Map<String, Parts.Required<String>> parts = new LinkedHashMap<>();
             for (Step step : steps) {
                 var dependencies = step.dependencies().stream().map(parts::get).toList();
                 parts.put(step.name(), build.required(step.name(), () -> {
                     List<String> inputs = resultsOf(dependencies); // waits for each dependency
-                    return WORKERS.call(() -> step.action().apply(inputs));
+                    return workers.call(() -> step.action().apply(inputs));
                 }));
             }
             return resultsOf(parts.values());

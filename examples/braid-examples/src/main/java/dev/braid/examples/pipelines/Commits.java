@@ -29,6 +29,9 @@ public final class Commits {
         /** Returns the messages that follow the previous poll's, whether or not those were committed. */
         Iterable<Message> poll();
 
+        /** Makes the next poll of a partition start at {@code offset}. */
+        void seek(int partition, long offset);
+
         /** Stores, for each given partition, the offset at which a new consumer starts. */
         void commitSync(Map<Integer, Long> nextOffsets);
     }
@@ -40,12 +43,14 @@ public final class Commits {
      * within a partition.
      *
      * <p>If a message fails, all earlier messages are still handled and committed, and the failure is thrown, unless the commit throws too.
-     * Then close the consumer, or seek back to the committed offsets, because its next poll would skip the failed message.
+     * The next call starts with the failed message.
      */
     public static void handleNextPoll(MessageConsumer consumer, TaskConsumer<Message, IOException> handler) throws InterruptedException {
+        Iterable<Message> messages = consumer.poll();
         Map<Integer, Long> nextOffsets = new HashMap<>();
+        messages.forEach(message -> nextOffsets.putIfAbsent(message.partition(), message.offset()));
         try {
-            Pipeline.from(consumer.poll().iterator())
+            Pipeline.from(messages.iterator())
                     .parallel(HANDLING, message -> {
                         handler.accept(message);
                         return message;
@@ -53,6 +58,9 @@ public final class Commits {
                     .outcomes()
                     .map(Outcome::getOrThrow)
                     .forEach(message -> nextOffsets.put(message.partition(), message.offset() + 1));
+        } catch (Throwable e) {
+            Context.shielded().run(() -> nextOffsets.forEach(consumer::seek)); // or the next poll would skip the failed message
+            throw e;
         } finally {
             Context.shielded().run(() -> consumer.commitSync(nextOffsets));
         }

@@ -1,5 +1,6 @@
 package dev.braid.examples.pipelines;
 
+import dev.braid.FanOut;
 import dev.braid.pipeline.Pipeline;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -8,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Splits a log into one file per host. The first word of each line is the host name.
@@ -21,30 +25,48 @@ public final class SplitLog {
 
     private SplitLog() {}
 
-    /** Appends each line of {@code log} to its host's file in {@code directory}, and returns the number of lines. */
-    static long split(Path log, Path directory) throws InterruptedException {
-        return Pipeline.lines(log)
-                .groupBy(SplitLog::host, OPEN, (host, lines) ->
-                        Pipeline.using(() -> open(directory, host), file -> lines.peek(line -> file.append(line).append('\n'))))
-                .count();
+    /**
+     * Writes each line of {@code log} to its host's file in {@code directory}, and returns the number of lines. Fails if one of these files
+     * already exists. A failed call deletes the files that it has created, so a retry does not duplicate lines.
+     *
+     * @param base a policy that propagates the values that {@code directory} needs, such as the tenant
+     */
+    static long split(FanOut base, Path log, Supplier<Path> directory) throws IOException, InterruptedException {
+        Set<Path> created = ConcurrentHashMap.newKeySet();
+        try {
+            return Pipeline.lines(log)
+                    .groupBy(SplitLog::host, OPEN, (host, lines) -> Pipeline.using(
+                            () -> openForAppend(directory.get(), host, created),
+                            file -> lines.peek(line -> file.append(line).append('\n'))))
+                    .under(base)
+                    .count();
+        } catch (Throwable e) {
+            for (Path file : created) {
+                Files.delete(file); // so that a retry starts from scratch
+            }
+            throw e;
+        }
     }
 
     private static String host(String line) {
         return line.split(" ", 2)[0];
     }
 
-    private static BufferedWriter open(Path directory, String host) throws IOException {
+    private static BufferedWriter openForAppend(Path directory, String host, Set<Path> created) throws IOException {
         // The host name is untrusted input, so encode it to prevent path traversal.
-        String name = URLEncoder.encode(host, StandardCharsets.UTF_8) + ".log";
-        return Files.newBufferedWriter(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Path file = directory.resolve(URLEncoder.encode(host, StandardCharsets.UTF_8) + ".log");
+        if (!created.contains(file)) {
+            created.add(Files.createFile(file));
+        }
+        return Files.newBufferedWriter(file, StandardOpenOption.APPEND);
     }
 
     /** Splits a log and prints its line count. */
-    public static void main(String[] args) throws InterruptedException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length != 2) {
             System.err.println("usage: split LOG DIR");
             return;
         }
-        System.out.println(split(Path.of(args[0]), Path.of(args[1])) + " lines");
+        System.out.println(split(FanOut.unlimited(), Path.of(args[0]), () -> Path.of(args[1])) + " lines");
     }
 }

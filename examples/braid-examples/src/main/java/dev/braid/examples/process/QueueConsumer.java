@@ -5,9 +5,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Propagator;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
-import dev.braid.pipeline.Generator.Emitter;
+import dev.braid.pipeline.Generator;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,14 +61,17 @@ public final class QueueConsumer {
      * Consumes messages until the JVM shuts down or a message fails. Call this method once, because its shutdown hook stays registered.
      *
      * @param policy the policy for the handler
+     * @param tenant propagates the caller's thread-locals to the handler, the poller and the shutdown hook
      * @param grace how long a shutdown waits for the messages in progress before it cancels them
      * @param cleanup how much longer it waits for the cancelled work before it requeues the messages anyway
      * @throws dev.braid.CancelledException if the grace period expires
      */
-    public void run(FanOut policy, Duration grace, Duration cleanup) throws InterruptedException {
+    public void run(FanOut policy, Propagator tenant, Duration grace, Duration cleanup) throws InterruptedException {
         CancellableContext session = Context.current().withCancel();
         var finished = new CountDownLatch(1);
+        Propagator.Snapshot callersTenant = tenant.capture();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
+            callersTenant.set();
             stopping = true;
             finished.await(grace.toMillis(), MILLISECONDS);
             session.cancel();
@@ -77,8 +81,9 @@ public final class QueueConsumer {
         try {
             session.run(() -> Pipeline.generate(this::poll)
                     .buffer(8) // claim no more than can finish in the grace period
-                    .parallelUnordered(policy, handler)
+                    .parallelUnordered(policy.withPropagator(tenant), handler)
                     .batch(50, Duration.ofSeconds(1))
+                    .under(p -> p.withPropagator(tenant))
                     .forEachOnCaller(batch -> Context.shielded().run(() -> store(batch))));
         } finally {
             finished.countDown();
@@ -86,7 +91,7 @@ public final class QueueConsumer {
         }
     }
 
-    private void poll(Emitter<Message> out) throws InterruptedException {
+    private void poll(Generator.Emitter<Message> out) throws InterruptedException {
         while (!stopping && !Context.current().isCancelled()) {
             Optional<Message> message = Context.shielded().call(() -> broker.poll(Duration.ofMillis(200)));
             if (message.isPresent()) {

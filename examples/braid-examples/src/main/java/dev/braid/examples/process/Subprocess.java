@@ -4,6 +4,8 @@ import dev.braid.Context;
 import dev.braid.TaskConsumer;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +22,16 @@ public final class Subprocess {
 
     private Subprocess() {}
 
+    /** Runs {@code command}, and returns the lines of its output if it succeeds. A retry never sees the lines of a failed attempt. */
+    public static List<String> output(ProcessBuilder command) throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        run(command, lines::add);
+        return lines;
+    }
+
     /**
-     * Runs {@code command} with empty input, and passes each line of its output to {@code onLine}.
+     * Runs {@code command} with empty input, and passes each line of its output to {@code onLine}. A retry would repeat those lines, so use
+     * {@link #output} in a task.
      *
      * @throws IOException if the command cannot be started, or exits with a nonzero status
      */

@@ -9,14 +9,19 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 
 /** Stores each response in a file named after the hash of its request. The files survive a process crash, but not a power failure. */
 final class ResponseStore {
 
-    private final Path directory;
+    private final Supplier<Path> directory;
 
-    ResponseStore(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
+    ResponseStore(Supplier<Path> directory) {
+        this.directory = directory;
+    }
+
+    void createDirectory() throws IOException {
+        Files.createDirectories(directory.get());
     }
 
     boolean contains(String request) {
@@ -29,13 +34,13 @@ final class ResponseStore {
 
     /** Writes a temporary file and renames it atomically, so that a crash never leaves a truncated response. */
     void put(String request, String response) throws IOException {
-        Path partial = Files.writeString(Files.createTempFile(directory, null, ".partial"), response);
+        Path partial = Files.writeString(Files.createTempFile(directory.get(), null, ".partial"), response);
         Files.move(partial, fileOf(request), ATOMIC_MOVE);
     }
 
     private Path fileOf(String request) {
         try {
-            return directory.resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(request.getBytes(UTF_8))));
+            return directory.get().resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(request.getBytes(UTF_8))));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
         }

@@ -8,6 +8,7 @@ import dev.braid.TaskFunction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Sends a batch of requests to a paid service, and skips any request whose response was stored by an earlier run.
@@ -17,24 +18,30 @@ import java.util.List;
  */
 public final class ResumableBatch {
 
-    private static final FanOut CALLS = FanOut.limit(8).withTaskTimeout(ofSeconds(30));
-
+    private final FanOut base;
     private final ResponseStore store;
     private final TaskFunction<String, String, IOException> service;
 
-    /** Creates a batch that stores the responses from {@code service} in {@code directory}. */
-    public ResumableBatch(Path directory, TaskFunction<String, String, IOException> service) throws IOException {
+    /**
+     * Creates a batch that stores the responses from {@code service}.
+     *
+     * @param base a policy that propagates the values that {@code directory} and {@code service} need
+     * @param directory returns the directory for the current tenant's responses
+     */
+    public ResumableBatch(FanOut base, Supplier<Path> directory, TaskFunction<String, String, IOException> service) {
+        this.base = base;
         this.store = new ResponseStore(directory);
         this.service = service;
     }
 
     /** Returns the responses in input order. The first failure stops the batch; call this method again to resume it. */
     public List<String> responses(List<String> requests) throws IOException, InterruptedException {
+        store.createDirectory();
         List<String> missing = requests.stream().distinct().filter(request -> !store.contains(request)).toList();
-        CALLS.forEach(missing, request -> {
+        base.withLimit(8).withTaskTimeout(ofSeconds(30)).forEach(missing, request -> {
             String response = service.apply(request);
             Context.shielded().run(() -> store.put(request, response));
         });
-        return FanOut.limit(8).map(requests, store::get);
+        return base.withLimit(8).map(requests, store::get);
     }
 }

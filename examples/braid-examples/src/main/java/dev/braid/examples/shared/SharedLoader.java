@@ -12,24 +12,35 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 
 /**
  * Lets concurrent callers share one load per key. Caches nothing once the load has finished.
  *
  * <p>The load runs on an executor, with its own timeout. Otherwise, cancelling the first caller would fail all the others. Each caller
- * waits until its own deadline, and the load continues even if all of them give up. If the value depends on the user or tenant, include
- * that in the key.
+ * waits until its own deadline, and the load continues even if all of them give up. Only callers of the same tenant share a load. If
+ * the value also depends on the user, include the user in the key.
  */
 public final class SharedLoader<K, V> {
 
-    private static final FanOut LOAD = FanOut.unlimited().withTimeout(ofSeconds(10));
+    private record TenantKey<K>(String tenant, K key) {}
 
-    private final Executor executor = FanOut.unlimited().withName("loads").executor();
-    private final ConcurrentMap<K, Future<V>> inFlight = new ConcurrentHashMap<>();
+    private final FanOut loading;
+    private final Executor executor;
+    private final Supplier<String> tenant;
+    private final ConcurrentMap<TenantKey<K>, Future<V>> inFlight = new ConcurrentHashMap<>();
     private final TaskFunction<K, V, IOException> source;
 
-    /** Creates a loader that gets its values from {@code source}. */
-    public SharedLoader(TaskFunction<K, V, IOException> source) {
+    /**
+     * Creates a loader that gets its values from {@code source}.
+     *
+     * @param base a policy that propagates the values that {@code source} needs
+     * @param tenant returns the caller's tenant, or a constant if there is only one
+     */
+    public SharedLoader(FanOut base, Supplier<String> tenant, TaskFunction<K, V, IOException> source) {
+        this.loading = base.withTimeout(ofSeconds(10));
+        this.executor = base.withName("loads").executor();
+        this.tenant = tenant;
         this.source = source;
     }
 
@@ -39,14 +50,15 @@ public final class SharedLoader<K, V> {
      * @throws ExecutionException if the load failed or timed out
      */
     public V get(K key) throws ExecutionException, InterruptedException {
+        var tenantKey = new TenantKey<>(tenant.get(), key);
         var mine = new FutureTask<V>(() -> {
             try {
-                return LOAD.call(() -> source.apply(key));
+                return loading.call(() -> source.apply(key));
             } finally {
-                inFlight.remove(key);
+                inFlight.remove(tenantKey);
             }
         });
-        Future<V> load = inFlight.putIfAbsent(key, mine);
+        Future<V> load = inFlight.putIfAbsent(tenantKey, mine);
         if (load == null) {
             load = mine;
             executor.execute(mine);

@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,6 +40,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -352,6 +355,24 @@ class CrawlerTest {
         assertThat(errorOf("10", "ftp://localhost/"))
                 .isEqualTo("crawl: ftp://localhost/ is not the address of a page, such as http://localhost:8080/\n");
         assertThat(errorOf("10", "http://local host/")).startsWith("crawl: ").contains("http://local host/");
+    }
+
+    @Test
+    void both_crawlers_retry_a_page_that_responds_with_429() throws Exception {
+        var requests = new AtomicInteger();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+            exchange.sendResponseHeaders(requests.incrementAndGet() % 2 == 1 ? 429 : 200, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            URI page = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+
+            assertThat(pageOf(of(crawl(NO_BACKOFF, 1, List.of(page)), page)).status()).isEqualTo(200);
+            assertThat(pageOf(of(LevelCrawler.crawl(LevelCrawler.here(), 1, page), page)).status()).isEqualTo(200);
+        } finally {
+            server.stop(0);
+        }
     }
 
     private static String errorOf(String... args) throws Exception {

@@ -60,21 +60,41 @@ class CommitsTest {
                 }))))
                 .isInstanceOf(DeadlineExceededException.class);
 
-        assertThat(commits).containsExactly(Map.of(0, 4L));
+        assertThat(commits).containsExactly(Map.of(0, 4L, 1, 0L));
+    }
+
+    @Test
+    void polling_again_after_a_failure_skips_no_message() throws InterruptedException {
+        var consumer = new ConfinedConsumer();
+        assertThatThrownBy(() -> Commits.handleNextPoll(consumer, message -> {
+            if (message.offset() == 3) {
+                throw new IOException("HTTP 503");
+            }
+        })).hasRootCauseMessage("HTTP 503");
+        Queue<Message> handled = new ConcurrentLinkedQueue<>();
+
+        Commits.handleNextPoll(consumer, handled::add);
+
+        assertThat(handled).contains(new Message(0, 3, "text"), new Message(1, 0, "text"));
+        assertThat(commits.getLast()).isEqualTo(Map.of(0, 13L, 1, 10L));
     }
 
     /** Returns ten messages from each of two partitions per poll. Only the thread that created it may use it, and not while cancelled. */
     private final class ConfinedConsumer implements MessageConsumer {
 
         private final Thread owner = Thread.currentThread();
-        private long position;
+        private final long[] positions = new long[2];
 
         @Override
         public List<Message> poll() {
             checkCaller();
-            long first = position;
-            position += 10;
-            return IntStream.range(0, 20).mapToObj(i -> new Message(i / 10, first + i % 10, "text")).toList();
+            return IntStream.range(0, 20).mapToObj(i -> new Message(i / 10, positions[i / 10]++, "text")).toList();
+        }
+
+        @Override
+        public void seek(int partition, long offset) {
+            checkCaller();
+            positions[partition] = offset;
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.examples.StoppedClock;
+import dev.braid.examples.Tenant;
 import dev.braid.examples.process.QueueConsumer.Message;
 import dev.braid.examples.process.QueueConsumer.Result;
 import dev.braid.fixtures.jvm.ChildJvm;
@@ -93,6 +94,7 @@ class QueueConsumerTest {
     private void assertNothingIsLost() {
         assertThat(Stream.concat(messages("done").stream(), messages("requeued").stream()).sorted().toList()).isEqualTo(messages("taken"));
         assertThat(messages("stored")).isEqualTo(messages("done"));
+        assertThat(events).contains("polling as acme").doesNotContain("polling as default", "handling as default", "requeueing as default");
     }
 
     private List<Long> messages(String event) {
@@ -114,7 +116,10 @@ class QueueConsumerTest {
 
         public static void main(String[] args) throws Exception {
             try {
-                new Program(Load.valueOf(args[0])).consume();
+                Tenant.callAs("acme", () -> {
+                    new Program(Load.valueOf(args[0])).consume();
+                    return "drained";
+                });
             } finally {
                 IO.println("returned");
             }
@@ -125,10 +130,11 @@ class QueueConsumerTest {
             Duration cleanup = load == Load.IGNORING_INTERRUPTS ? ZERO : ofHours(1);
             Duration grace = load == Load.STUCK ? ofMillis(1) : cleanup;
             FanOut policy = FanOut.limit(4).withRetry(Retry.times(2));
-            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(policy, grace, cleanup)));
+            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(policy, Tenant.PROPAGATOR, grace, cleanup)));
         }
 
         private Result handle(Message message) throws IOException, InterruptedException {
+            IO.println("handling as " + Tenant.current());
             if (message.id() == TRIGGER) {
                 switch (load) {
                     case BUSY, IDLE -> IO.println("ready");
@@ -168,6 +174,7 @@ class QueueConsumerTest {
             }
             long id = lastId.incrementAndGet();
             IO.println("taken " + id);
+            IO.println("polling as " + Tenant.current());
             Thread.sleep(1); // the broker has handed over the message, and its response is on the way
             return Optional.of(new Message(id, String.valueOf(id)));
         }
@@ -180,6 +187,7 @@ class QueueConsumerTest {
         @Override
         public void requeue(Message message) {
             IO.println("requeued " + message.id());
+            IO.println("requeueing as " + Tenant.current());
         }
     }
 }

@@ -108,6 +108,15 @@ class SubprocessTest {
         assertThat(log).hasContent("warning");
     }
 
+    @Test
+    void the_output_of_a_retried_script_has_no_lines_from_the_failed_attempt(@TempDir Path directory) throws Exception {
+        ProcessBuilder failsOnce = shell("echo a; if mkdir tried 2>/dev/null; then exit 1; fi; echo b").directory(directory.toFile());
+
+        List<String> lines = FanOut.limit(1).withRetry(Retry.times(1)).call(() -> Subprocess.output(failsOnce));
+
+        assertThat(lines).containsExactly("a", "b");
+    }
+
     private void assertScriptStops(Ending ending, UnaryOperator<FanOut> options) throws Exception {
         var scenario = new Scenario(ending);
         List<String> succeeded = new ArrayList<>();

@@ -2,19 +2,27 @@ package dev.braid.examples.race;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.braid.DeadlineExceededException;
 import dev.braid.examples.StoppedClock;
+import dev.braid.examples.Tenant;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,13 +35,31 @@ class LeaseTest {
         try (HttpClient client = HttpClient.newHttpClient(); // closed last, because closing it waits for its calls
                 var server = new StallingServer(path)) {
             var clock = new StoppedClock();
-            var lease = BackgroundRace.start(clock, () -> Lease.use(new Http(client), RaceServer.at(server.port(), "/")));
+            var lease = BackgroundRace.start(clock, () -> Lease.use(Tenant.BASE, new Http(client), RaceServer.at(server.port(), "/")));
             server.stalled.await();
 
             clock.advance(ofSeconds(30));
 
             assertThatThrownBy(lease::result).isInstanceOf(DeadlineExceededException.class);
         }
+    }
+
+    @Test
+    void the_resource_is_opened_used_and_released_as_the_callers_tenant() throws Exception {
+        List<String> tenants = new CopyOnWriteArrayList<>();
+        var cookies = new CookieManager() {
+            @Override
+            public Map<String, List<String>> get(URI uri, Map<String, List<String>> headers) {
+                tenants.add(Tenant.current()); // the client looks up cookies on the thread that calls send
+                return Map.of();
+            }
+        };
+        try (HttpClient client = HttpClient.newBuilder().cookieHandler(cookies).build();
+                var server = new StallingServer("/unused")) {
+            Tenant.callAs("acme", () -> Lease.use(Tenant.BASE, new Http(client), RaceServer.at(server.port(), "/")));
+        }
+
+        assertThat(tenants).containsExactly("acme", "acme", "acme");
     }
 
     /** A server that stalls halfway through the response body for one path, and responds normally for all other paths. */

@@ -9,6 +9,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Outcomes;
+import dev.braid.examples.Tenant;
 import dev.braid.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,8 +61,23 @@ class SharedLoaderTest {
         });
     }
 
+    @Test
+    void tenants_that_load_the_same_key_concurrently_get_their_own_values() throws Exception {
+        VirtualTime.run(() -> {
+            var loader = new SharedLoader<String, String>(Tenant.BASE, Tenant::current, _ -> {
+                Context.sleep(loadTime);
+                return Tenant.current();
+            });
+            List<String> tenants = List.of("acme", "globex");
+
+            List<String> values = FanOut.unlimited().map(tenants, tenant -> Tenant.callAs(tenant, () -> loader.get("a")));
+
+            assertThat(values).isEqualTo(tenants);
+        });
+    }
+
     private SharedLoader<String, String> newLoader() {
-        return new SharedLoader<>(key -> {
+        return new SharedLoader<>(Tenant.BASE, Tenant::current, key -> {
             loads.add(key);
             Context.sleep(loadTime);
             return key;

@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /** A database connection for the {@code hit} table. This class is not thread-safe. */
-final class HitTable implements AutoCloseable {
+final class HitTable implements HitStore, AutoCloseable {
 
     private final Connection connection;
 
@@ -23,10 +23,11 @@ final class HitTable implements AutoCloseable {
         HitTable table = new HitTable(DriverManager.getConnection(url));
         try (Statement statement = table.connection.createStatement()) {
             table.connection.setAutoCommit(false);
+            statement.execute("SET WRITE_DELAY 0"); // with delayed writes, SIGKILL can corrupt an H2 file
             statement.execute("""
                     CREATE TABLE IF NOT EXISTS hit (
                         file VARCHAR, line BIGINT, time TIMESTAMP WITH TIME ZONE, host VARCHAR, path VARCHAR,
-                        status INT CHECK (status BETWEEN 100 AND 599),
+                        status INT CHECK (status BETWEEN 100 AND 599), checksum BIGINT,
                         PRIMARY KEY (file, line))""");
             return table;
         } catch (SQLException e) {
@@ -35,16 +36,17 @@ final class HitTable implements AutoCloseable {
         }
     }
 
-    /** Stores the hits in one transaction, which is rolled back on failure. Existing rows are replaced, so a batch is safe to retry. */
-    int store(List<Hit> hits) throws SQLException {
-        try (PreparedStatement merge = connection.prepareStatement("MERGE INTO hit KEY (file, line) VALUES (?, ?, ?, ?, ?, ?)")) {
+    @Override
+    public int upsert(List<Hit> hits) throws SQLException {
+        try (PreparedStatement merge = connection.prepareStatement("MERGE INTO hit KEY (file, line) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
             for (Hit hit : hits) {
-                merge.setString(1, hit.line().file());
+                merge.setString(1, hit.line().file().name());
                 merge.setLong(2, hit.line().number());
                 merge.setObject(3, hit.time().atOffset(ZoneOffset.UTC));
                 merge.setString(4, hit.host());
                 merge.setString(5, hit.path());
                 merge.setInt(6, hit.status());
+                merge.setLong(7, hit.line().file().checksum());
                 merge.addBatch();
             }
             merge.executeBatch();
@@ -53,6 +55,18 @@ final class HitTable implements AutoCloseable {
         } catch (SQLException e) {
             connection.rollback();
             throw reason(e);
+        }
+    }
+
+    @Override
+    public void deleteOtherVersions(List<LogFile> logs) throws SQLException {
+        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM hit WHERE file = ? AND checksum <> ?")) {
+            for (LogFile log : logs) {
+                delete.setString(1, log.name());
+                delete.setLong(2, log.checksum());
+                delete.executeUpdate();
+                connection.commit();
+            }
         }
     }
 

@@ -4,25 +4,25 @@ import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.Retry;
 import dev.braid.TaskConsumer;
-import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
-import java.io.InputStream;
+import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Imports compressed logs into a database. Lines are parsed, grouped by host, and stored in batches, with one transaction per batch.
  *
- * <p>Malformed lines and the unreadable remainder of a corrupt file are reported and skipped. A batch that fails with a transient error is
- * retried. Any other database error aborts the import, but committed batches stay in the table. Storing a batch is idempotent, so it is
- * safe to rerun the program.
+ * <p>Up to three malformed lines are reported and skipped, and a batch that fails with a transient error is retried. A corrupt file, more
+ * malformed lines or any other database error aborts the import, but committed batches stay in the table.
+ *
+ * <p>After a crash or a repair, run the program again. It reads every file from the start, and stores each good line once. A repair can
+ * renumber the lines, and a corrupt file can yield wrong ones before gzip detects the damage. A successful run therefore finishes by
+ * deleting the rows from earlier versions of its files. Files are identified by name, so repair them in place, and never reuse a name.
  *
  * <p>{@code java dev.braid.examples.pipelines.logs.LogsToDatabase DIR JDBC-URL} reads all {@code .gz} files in the directory.
  */
@@ -30,50 +30,47 @@ public final class LogsToDatabase {
 
     private static final int READERS = 4;
 
-    private static final int HOSTS = 64;
+    private static final int MAX_OPEN_GROUPS = 64;
 
     /** The maximum number of hits per transaction. */
     static final int BATCH = 100;
 
-    /**
-     * Stores one batch at a time, because there is only one connection. Interrupts are disabled, because an interrupt would close an
-     * embedded database's file.
-     */
-    private static final FanOut STORING = FanOut.limit(1)
-            .withName("store")
-            .withoutInterrupts()
-            .withRetry(Retry.times(3).backoff(Duration.ofMillis(20), 2.0).on(SQLTransientException.class));
+    /** The maximum number of malformed lines that one run skips. */
+    static final int MAX_BAD_LINES = 3;
+
+    private static final Retry RETRY = Retry.times(3).backoff(Duration.ofMillis(20), 2.0).on(SQLTransientException.class);
 
     private LogsToDatabase() {}
 
     /**
-     * Imports all logs in {@code directory} and returns the number of hits stored. Passes the exception for each skipped line or file to
-     * {@code onSkipped}.
+     * Imports all logs in {@code directory} and returns the number of hits stored.
+     *
+     * @param base a policy that propagates the values that {@code table} and {@code onSkipped} need
+     * @param onSkipped receives the exception for each malformed line
      */
-    @SuppressWarnings("StreamResourceLeak") // the pipeline closes the stream
-    static long load(
-            Path directory,
-            TaskFunction<List<Hit>, Integer, SQLException> store,
-            TaskConsumer<Throwable, RuntimeException> onSkipped)
-            throws InterruptedException {
-        return Pipeline.fromStream(() -> Files.list(directory))
-                .filter(file -> file.toString().endsWith(".gz"))
-                .balance(READERS, files -> files.flatMap(LogsToDatabase::lines).map(Hit::of))
-                .dropFailed(onSkipped)
-                .groupBy(Hit::host, HOSTS, (_, hits) -> hits.batch(BATCH))
-                .parallel(STORING, store)
+    static long load(FanOut base, Path directory, HitStore table, TaskConsumer<Throwable, RuntimeException> onSkipped)
+            throws IOException, SQLException, InterruptedException {
+        List<LogFile> logs = LogFile.list(directory);
+        // There is only one connection, and an interrupt would close an embedded database's file.
+        FanOut storing = base.withName("store").withLimit(1).withoutInterrupts().withRetry(RETRY);
+        var badLines = new AtomicInteger();
+        long stored = Pipeline.from(logs)
+                .balance(READERS, files -> files.flatMap(LogFile::lines).map(Hit::of))
+                .dropFailed((input, failure) -> {
+                    if (!(failure instanceof BadLineException)) {
+                        throw new IOException("cannot read " + input + ": " + failure, failure);
+                    }
+                    onSkipped.accept(failure);
+                    if (badLines.incrementAndGet() > MAX_BAD_LINES) {
+                        throw new IOException("more than " + MAX_BAD_LINES + " malformed lines", failure);
+                    }
+                })
+                .groupBy(Hit::host, MAX_OPEN_GROUPS, (_, hits) -> hits.batch(BATCH))
+                .parallel(storing, table::upsert)
+                .under(base)
                 .fold(0L, Long::sum);
-    }
-
-    /** Emits the lines of a gzip file. The file is closed even if it turns out not to be in gzip format. */
-    static Pipeline<LogLine> lines(Path file) {
-        String name = file.getFileName().toString();
-        return Pipeline.using(() -> Files.newInputStream(file), LogsToDatabase::unzipped)
-                .zip(Pipeline.range(1, Long.MAX_VALUE), (text, number) -> new LogLine(name, number, text));
-    }
-
-    private static Pipeline<String> unzipped(InputStream in) {
-        return Pipeline.using(() -> new GZIPInputStream(in), unzipped -> Pipeline.lines(unzipped));
+        storing.run(() -> table.deleteOtherVersions(logs));
+        return stored;
     }
 
     /** Imports the logs and prints the number of hits stored, or an error message. */
@@ -88,10 +85,11 @@ public final class LogsToDatabase {
         }
         try (HitTable table = HitTable.open(args[1])) {
             try {
-                out.println("stored " + load(Path.of(args[0]), table::store, bad -> err.println("left out: " + bad.getMessage())));
+                long stored = load(FanOut.unlimited(), Path.of(args[0]), table, bad -> err.println("left out: " + bad.getMessage()));
+                out.println("stored " + stored);
                 return 0;
-            } catch (FanOutException | UncheckedIOException e) {
-                err.println("logs: " + e.getMessage() + "; hits in the table: " + table.count());
+            } catch (FanOutException | IOException e) {
+                err.println("logs: " + (e instanceof FanOutException ? e.getCause() : e) + "; hits in the table: " + table.count());
                 return 1;
             }
         }

@@ -1,10 +1,16 @@
 package dev.braid.examples.pipelines.logs;
 
 import static dev.braid.test.BraidAssertions.assertNothingLeaks;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.examples.StoppedClock;
+import dev.braid.examples.Tenant;
+import dev.braid.fixtures.jvm.ChildJvm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,12 +30,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,8 +116,12 @@ class LogsToDatabaseTest {
 
     private long load() throws Exception {
         try (HitTable table = HitTable.open(URL)) {
-            return LogsToDatabase.load(directory, table::store, bad -> leftOut.add(bad.getMessage()));
+            return load(table);
         }
+    }
+
+    private long load(HitStore table) throws Exception {
+        return LogsToDatabase.load(Tenant.BASE, directory, table, bad -> leftOut.add(bad.getMessage()));
     }
 
     @Test
@@ -156,20 +169,20 @@ class LogsToDatabaseTest {
         witness.setAutoCommit(false);
         // Lock the row for line 150 until an insert has failed once.
         try (Statement statement = witness.createStatement()) {
-            statement.execute("INSERT INTO hit VALUES ('a.gz', 150, CURRENT_TIMESTAMP, 'a', '/page', 200)");
+            statement.execute("INSERT INTO hit VALUES ('a.gz', 150, CURRENT_TIMESTAMP, 'a', '/page', 200, 0)");
         }
         List<SQLException> failed = new ArrayList<>();
 
         try (HitTable table = HitTable.open(URL)) {
-            long stored = LogsToDatabase.load(directory, hits -> {
+            long stored = load(new InterceptedStore(table, hits -> {
                 try {
-                    return table.store(hits);
+                    return table.upsert(hits);
                 } catch (SQLException e) {
                     failed.add(e);
                     witness.rollback();
                     throw e;
                 }
-            }, bad -> leftOut.add(bad.getMessage()));
+            }));
 
             assertThat(stored).isEqualTo(250);
         }
@@ -183,10 +196,10 @@ class LogsToDatabaseTest {
         List<Integer> tried = new ArrayList<>();
 
         try (HitTable table = HitTable.open(URL)) {
-            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(directory, hits -> {
+            assertNothingLeaks(() -> assertThatThrownBy(() -> load(new InterceptedStore(table, hits -> {
                         tried.add(hits.size());
-                        return table.store(hits);
-                    }, bad -> leftOut.add(bad.getMessage())))
+                        return table.upsert(hits);
+                    })))
                     .hasCauseInstanceOf(SQLIntegrityConstraintViolationException.class));
         }
 
@@ -216,18 +229,18 @@ class LogsToDatabaseTest {
         var batches = new AtomicInteger();
 
         try (HitTable table = HitTable.open("jdbc:h2:file:" + directory.resolve("hits").toAbsolutePath())) {
-            assertNothingLeaks(() -> assertThatThrownBy(() -> LogsToDatabase.load(directory, hits -> {
+            assertNothingLeaks(() -> assertThatThrownBy(() -> load(new InterceptedStore(table, hits -> {
                         if (batches.incrementAndGet() == 3) {
                             caller.interrupt();
                             awaitCancel();
                         }
-                        return table.store(hits);
-                    }, bad -> leftOut.add(bad.getMessage())))
+                        return table.upsert(hits);
+                    })))
                     .isInstanceOf(InterruptedException.class));
 
             assertThat(batches).hasValue(3);
             assertThat(table.count()).isEqualTo(300); // the third batch was stored completely
-            assertThat(LogsToDatabase.load(directory, table::store, bad -> leftOut.add(bad.getMessage()))).isEqualTo(5000);
+            assertThat(load(table)).isEqualTo(5000);
             assertThat(table.count()).isEqualTo(5000);
         }
     }
@@ -253,27 +266,101 @@ class LogsToDatabaseTest {
     }
 
     @Test
-    void a_truncated_file_is_reported_and_its_readable_lines_are_stored() throws Exception {
-        write("a.gz", hits("a", 20_000));
+    void a_truncated_file_fails_the_import_until_it_is_restored() throws Exception {
+        write("a.gz", hits("a", 2000));
         byte[] whole = Files.readAllBytes(directory.resolve("a.gz"));
         Files.write(directory.resolve("a.gz"), Arrays.copyOf(whole, whole.length / 2));
 
-        assertNothingLeaks(this::load);
+        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read a.gz", "Unexpected end of ZLIB"));
 
-        assertThat(leftOut).singleElement().asString().contains("Unexpected end of ZLIB input stream");
-
-        List<Long> lines = numbers("SELECT line FROM hit ORDER BY line");
-        assertThat(lines).hasSizeGreaterThan(5000).isEqualTo(IntStream.rangeClosed(1, lines.size()).mapToObj(Long::valueOf).toList());
+        Files.write(directory.resolve("a.gz"), whole);
+        assertRerunMatchesLoop(URL);
     }
 
     @Test
-    void an_uncompressed_file_is_reported_and_skipped() throws Exception {
+    void an_uncompressed_file_fails_the_import() throws Exception {
         Files.writeString(directory.resolve("plain.gz"), hit("a", 0, 200));
         write("a.gz", hits("a", 500));
 
-        assertNothingLeaks(() -> assertThat(load()).isEqualTo(500));
+        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read plain.gz", "Not in GZIP format"));
+    }
 
-        assertThat(leftOut).singleElement().asString().contains("Not in GZIP format");
+    @Test
+    void one_bad_line_too_many_fails_the_import_and_deleting_it_leaves_no_duplicates() throws Exception {
+        List<String> lines = new ArrayList<>(Collections.nCopies(LogsToDatabase.MAX_BAD_LINES, "bad"));
+        lines.addAll(hits("a", 500));
+        lines.add("bad");
+        write("a.gz", lines);
+
+        assertThatThrownBy(this::load).hasMessageContaining("more than 3 malformed lines");
+        assertThat(numbers("SELECT MAX(line) FROM hit")).containsExactly(503L);
+
+        write("a.gz", lines.subList(1, lines.size())); // renumbers every line
+        assertRerunMatchesLoop(URL);
+    }
+
+    @Test
+    void an_import_keeps_the_rows_of_files_that_have_been_archived() throws Exception {
+        write("a.gz", hits("a", 10));
+        load();
+        Files.delete(directory.resolve("a.gz"));
+        write("b.gz", hits("b", 5));
+
+        load();
+
+        assertThat(numbers("SELECT COUNT(*) FROM hit")).containsExactly(15L);
+    }
+
+    @Test
+    void a_deadline_fails_the_import_and_a_rerun_completes_it() throws Exception {
+        write("a.gz", hits("a", 1000));
+        var clock = new StoppedClock();
+
+        try (HitTable table = HitTable.open(URL)) {
+            var slow = new InterceptedStore(table, hits -> {
+                clock.advance(ofSeconds(1));
+                return table.upsert(hits);
+            });
+            assertThatThrownBy(() -> clock.run(() -> Context.current().withTimeout(ofSeconds(3)).run(() -> load(slow))))
+                    .isInstanceOf(DeadlineExceededException.class);
+        }
+
+        assertRerunMatchesLoop(URL);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_rerun_after_SIGKILL_stores_every_good_line_once() throws Exception {
+        write("a.gz", with(hits("a", 1000), 7, "bad"));
+        write("b.gz", hits("b", 1000));
+        String url = "jdbc:h2:file:" + directory.resolve("hits").toAbsolutePath();
+        Process program = ChildJvm.shortLived().command(StalledImport.class, directory.toString(), url).start();
+        try {
+            assertThat(program.inputReader().lines().anyMatch("stalled"::equals)).isTrue();
+        } finally {
+            program.destroyForcibly().waitFor();
+        }
+        try (HitTable table = HitTable.open(url)) {
+            assertThat(table.count()).isEqualTo(300);
+        }
+
+        assertRerunMatchesLoop(url);
+    }
+
+    @Test
+    void hits_are_stored_and_bad_lines_are_reported_as_the_callers_tenant() throws Exception {
+        write("a.gz", with(hits("a", 10), 5, "bad"));
+        List<String> tenants = new CopyOnWriteArrayList<>();
+
+        try (HitTable table = HitTable.open(URL)) {
+            var store = new InterceptedStore(table, hits -> {
+                tenants.add(Tenant.current());
+                return table.upsert(hits);
+            });
+            Tenant.callAs("acme", () -> LogsToDatabase.load(Tenant.BASE, directory, store, _ -> tenants.add(Tenant.current())));
+        }
+
+        assertThat(tenants).containsExactly("acme", "acme");
     }
 
     @Test
@@ -302,5 +389,48 @@ class LogsToDatabaseTest {
         var to = new PrintStream(printed, true, StandardCharsets.UTF_8);
         int status = LogsToDatabase.run(args, to, to);
         return status + "\n" + printed.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Runs the program, and compares the table with the good lines that a plain loop reads. */
+    private void assertRerunMatchesLoop(String url) throws Exception {
+        assertThat(run(directory.toString(), url)).startsWith("0\n");
+
+        List<String> expected = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(directory, "*.gz")) {
+            for (Path file : files) {
+                try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
+                            .filter(line -> !line.equals("bad"))
+                            .forEach(expected::add);
+                }
+            }
+        }
+        List<String> stored = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT host, EXTRACT(EPOCH FROM time), status FROM hit")) {
+            while (rows.next()) {
+                stored.add(hit(rows.getString(1), rows.getInt(2), rows.getInt(3)));
+            }
+        }
+        assertThat(stored.stream().sorted().toList()).isEqualTo(expected.stream().sorted().toList());
+    }
+
+    /** Stores three batches, and then waits until it is killed or its parent exits. */
+    static final class StalledImport {
+
+        private StalledImport() {}
+
+        public static void main(String[] args) throws Exception {
+            try (HitTable table = HitTable.open(args[1])) {
+                LogsToDatabase.load(FanOut.unlimited(), Path.of(args[0]), new InterceptedStore(table, hits -> {
+                    if (table.count() == 300) {
+                        IO.println("stalled");
+                        ProcessHandle.current().parent().orElseThrow().onExit().join();
+                    }
+                    return table.upsert(hits);
+                }), _ -> {});
+            }
+        }
     }
 }

@@ -1,0 +1,82 @@
+package dev.braid.examples.pitfalls;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Outcome;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.InVirtualTime;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests where a parallel stage differs from a loop or a plain fan-out, and that each documented remedy works. */
+@InVirtualTime
+class ParallelStagesTest {
+
+    private static final FanOut POLICY = FanOut.limit(4);
+
+    @Test
+    void a_failure_beyond_the_last_page_fails_the_run_unless_outcomes_defers_it() throws Exception {
+        Pipeline<String> pages = Pipeline.range(0, 100).parallel(POLICY, page -> {
+            if (page > 2) {
+                throw new IOException("404");
+            }
+            Context.sleep(ofSeconds(1));
+            return page == 2 ? "" : "rows";
+        });
+
+        assertThatThrownBy(pages.takeWhile(page -> !page.isEmpty())::count).hasRootCauseMessage("404");
+        assertThat(pages.outcomes().map(Outcome::getOrThrow).takeWhile(page -> !page.isEmpty()).count()).isEqualTo(2);
+    }
+
+    @Test
+    void a_busy_key_stalls_other_keys_unless_the_window_exceeds_its_backlog() throws Exception {
+        assertThat(positionAfterBacklogOf30(POLICY)).isGreaterThan(15);
+        assertThat(positionAfterBacklogOf30(POLICY.withWindow(31))).isLessThan(2);
+    }
+
+    @Test
+    void a_shortened_pipeline_checks_a_number_of_failures_but_not_a_fraction() throws Exception {
+        assertThat(mostlyFailing(POLICY.toleratingFraction(0.1)).take(20).count()).isEqualTo(20);
+        assertThatThrownBy(mostlyFailing(POLICY.tolerating(60)).take(20)::count).hasRootCauseMessage("500");
+    }
+
+    @Test
+    void a_source_failure_waits_for_running_tasks_unless_the_policy_reads_a_stream() {
+        Pipeline<Integer> shards = Pipeline.generate(out -> {
+            out.emit(1);
+            Context.sleep(ofSeconds(1));
+            throw new IOException("discovery failed");
+        });
+
+        assertThatThrownBy(() -> shards.forEach(POLICY, _ -> Context.sleep(ofSeconds(60)))).hasRootCauseMessage("discovery failed");
+        assertThat(VirtualTime.elapsed().toSeconds()).isEqualTo(60);
+
+        try (Stream<Integer> stream = shards.stream()) {
+            assertThatThrownBy(() -> POLICY.forEach(stream, _ -> Context.sleep(ofSeconds(60)))).hasRootCauseMessage("discovery failed");
+        }
+        assertThat(VirtualTime.elapsed().toSeconds()).isEqualTo(61);
+    }
+
+    private static int positionAfterBacklogOf30(FanOut policy) throws InterruptedException {
+        return Pipeline.range(0, 31).parallelPer(message -> message < 30, policy, message -> {
+            Context.sleep(ofSeconds(1));
+            return message;
+        }).toList().indexOf(30L);
+    }
+
+    private static Pipeline<Long> mostlyFailing(FanOut policy) {
+        return Pipeline.range(0, 600).parallel(policy, id -> {
+            Context.sleep(ofSeconds(1));
+            if (id % 20 != 0) {
+                throw new IOException("500");
+            }
+            return id;
+        });
+    }
+}
