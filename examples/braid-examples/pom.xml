@@ -42,6 +42,11 @@
       <groupId>io.github.resilience4j</groupId>
       <artifactId>resilience4j-circuitbreaker</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${commons-compress.version}</version>
+    </dependency>
     <!-- The SDK, and an exporter that keeps spans in memory. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -148,12 +153,6 @@
           <groupId>org.apache.lucene</groupId>
           <artifactId>lucene-core</artifactId>
           <version>${lucene.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.apache.commons</groupId>
-          <artifactId>commons-compress</artifactId>
-          <version>${commons-compress.version}</version>
           <scope>test</scope>
         </dependency>
         <!-- Needed to run the programs in the manual. -->

@@ -10,5 +10,7 @@ module dev.braid.examples {
     requires java.net.http;
     requires java.sql;
     requires jdk.management;
+    requires org.apache.commons.compress;
+    requires org.apache.commons.io;
     requires static org.jspecify;
 }

@@ -131,8 +131,9 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      * continues as long as the channel is open.
      *
      * <p>Each task must run exactly once. A fork that is cancelled or rejected before it starts never closes its sender, so receivers
-     * outside the scope would wait forever. A retried task would find its sender already closed. In these cases, close the channel after
-     * the call instead: {@code try (pages) { CRAWL.forEach(sites, site -> crawl(site, pages)); }}.
+     * outside the scope would wait forever. A retried task would find its sender already closed. After a task fails, receivers outside the
+     * scope can see a normal end of the channel. In these cases, call {@code CRAWL.forEach(sites, site -> crawl(site, pages))} instead, and
+     * then close the channel, {@linkplain #close(Throwable) with the failure} if there is one.
      *
      * @throws ChannelClosedException if the channel is closed
      */

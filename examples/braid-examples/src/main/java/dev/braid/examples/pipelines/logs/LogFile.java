@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /** One version of a compressed log. The checksum distinguishes a repaired file from the original. */
 record LogFile(Path path, long checksum) {
@@ -50,7 +50,9 @@ record LogFile(Path path, long checksum) {
         }
     }
 
+    /** Avoids the JDK's {@code GZIPInputStream}, which mistakes a damaged header in a concatenated file for the end of the file. */
     private static Pipeline<String> unzipped(InputStream in) {
-        return Pipeline.using(() -> new GZIPInputStream(in), unzipped -> Pipeline.lines(unzipped));
+        return Pipeline.using(
+                () -> GzipCompressorInputStream.builder().setInputStream(in).setDecompressConcatenated(true).get(), Pipeline::lines);
     }
 }

@@ -18,6 +18,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -271,10 +272,24 @@ class LogsToDatabaseTest {
         byte[] whole = Files.readAllBytes(directory.resolve("a.gz"));
         Files.write(directory.resolve("a.gz"), Arrays.copyOf(whole, whole.length / 2));
 
-        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read a.gz", "Unexpected end of ZLIB"));
+        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read a.gz", "EOFException"));
 
         Files.write(directory.resolve("a.gz"), whole);
         assertRerunMatchesLoop(URL);
+    }
+
+    @Test
+    void a_concatenated_file_that_is_cut_off_in_a_header_fails_the_import_and_keeps_its_rows() throws Exception {
+        write("a.gz", List.of(hit("a", 0, 200) + "\n"));
+        Path file = directory.resolve("a.gz");
+        byte[] member = Files.readAllBytes(file);
+        Files.write(file, member, StandardOpenOption.APPEND);
+        load();
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), member.length + 6));
+
+        assertThatThrownBy(this::load).hasMessageContaining("cannot read a.gz");
+
+        assertThat(numbers("SELECT COUNT(*) FROM hit")).containsExactly(2L);
     }
 
     @Test
@@ -282,7 +297,7 @@ class LogsToDatabaseTest {
         Files.writeString(directory.resolve("plain.gz"), hit("a", 0, 200));
         write("a.gz", hits("a", 500));
 
-        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read plain.gz", "Not in GZIP format"));
+        assertNothingLeaks(() -> assertThatThrownBy(this::load).hasMessageContainingAll("cannot read plain.gz", ".gz format"));
     }
 
     @Test
