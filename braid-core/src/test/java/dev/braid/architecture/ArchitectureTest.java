@@ -331,7 +331,7 @@ class ArchitectureTest {
                 .containsExactly("java.base");
         assertThat(module.exports())
                 .filteredOn(export -> export.source().contains("internal"))
-                .as("an internal package is exported only to the one module that needs it")
+                .as("an internal package must be exported only to the one module that needs it")
                 .extracting(export -> export.source() + " to " + export.targets())
                 .containsExactlyInAnyOrder(
                         "dev.braid.internal.host to [dev.braid.test]",

@@ -38,7 +38,7 @@ class CancelledWaitTest {
             if (receiver.returned()) {
                 assertThat(sent).isTrue();
                 assertThat(receiver.result()).isEqualTo("one");
-                assertThat(channel.tryReceive()).as("a second one").isEmpty();
+                assertThat(channel.tryReceive()).as("a duplicate of the received element").isEmpty();
             } else {
                 assertThat(receiver.thrown()).isInstanceOf(CancelledException.class);
                 assertThat(channel.tryReceive()).isEqualTo(sent ? Optional.of("one") : Optional.empty());

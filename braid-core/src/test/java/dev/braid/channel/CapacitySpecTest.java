@@ -60,11 +60,11 @@ class CapacitySpecTest {
             method.send(channel, i); // runs on the test thread, so the test hangs if this send blocks
         }
         TestThread<Boolean> waiting = TestThread.run(thread, () -> method.send(channel, kind.capacity)).awaitParked();
-        assertThat(channel.size()).as("without the elements of waiting senders").isEqualTo(kind.capacity);
+        assertThat(channel.size()).as("the size, which must exclude the waiting sender's element").isEqualTo(kind.capacity);
 
         for (int i = 0; i <= kind.capacity; i++) {
-            assertThat(channel.tryReceive()).as("the waiting sender's element is available at once").contains(i);
-            assertThat(waiting.result()).as("one receive ends the wait").isTrue();
+            assertThat(channel.tryReceive()).as("each element, including the waiting sender's, must be available immediately").contains(i);
+            assertThat(waiting.result()).as("one receive must unblock the sender").isTrue();
         }
         assertThat(channel.tryReceive()).isEmpty();
     }
@@ -75,7 +75,7 @@ class CapacitySpecTest {
         Channel<String> channel = kind.open();
         TestThread<String> waiting = TestThread.call(thread, () -> method.receive(channel)).awaitParked();
 
-        assertThat(channel.trySend("one")).as("the waiting receiver gets it at once").isTrue();
+        assertThat(channel.trySend("one")).as("trySend to a waiting receiver").isTrue();
         assertThat(channel.size()).isZero();
 
         assertThat(waiting.result()).isEqualTo("one");

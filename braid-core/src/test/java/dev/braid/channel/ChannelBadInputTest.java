@@ -96,7 +96,7 @@ class ChannelBadInputTest {
     void the_exception_for_a_null_argument_names_the_parameter(String argument, String call, ThrowingCallable callable) {
         assertThatThrownBy(callable).isInstanceOf(NullPointerException.class).hasMessageContaining(argument);
 
-        assertThat(CHANNEL.size()).as("nothing was sent").isZero();
+        assertThat(CHANNEL.size()).as("the channel's size after the rejected call").isZero();
         assertThat(CHANNEL.isClosed()).isFalse();
     }
 

@@ -119,6 +119,6 @@ class ElementReleaseTest {
             System.gc();
             Thread.yield();
         }
-        assertThat(all.stream().filter(reference -> reference.get() != null)).as("not garbage collected").isEmpty();
+        assertThat(all.stream().filter(reference -> reference.get() != null)).as("references that were not garbage collected").isEmpty();
     }
 }

@@ -28,7 +28,7 @@ class InterruptSpecTest {
         });
 
         assertThat(sender.thrown()).isInstanceOf(InterruptedException.class);
-        assertThat(sender.wasInterrupted()).as("the exception replaces the interrupt flag").isFalse();
+        assertThat(sender.wasInterrupted()).as("the sender's interrupt status after InterruptedException").isFalse();
         assertThat(channel.size()).isZero();
         assertThat(channel.trySend("two")).isTrue();
         assertThat(receiver.result()).isEqualTo("two");
@@ -111,7 +111,7 @@ class InterruptSpecTest {
         assertThat(receiver.wasInterrupted()).isFalse();
         assertThat(channel.trySend("one")).isTrue();
         assertThat(next.result()).isEqualTo("one");
-        assertThat(channel.trySend("two")).as("no receiver waits").isEqualTo(kind != ChannelKind.RENDEZVOUS);
+        assertThat(channel.trySend("two")).as("trySend with no receiver left waiting").isEqualTo(kind != ChannelKind.RENDEZVOUS);
         assertThat(channel.tryReceive()).isEqualTo(kind == ChannelKind.RENDEZVOUS ? Optional.empty() : Optional.of("two"));
     }
 
@@ -178,7 +178,7 @@ class InterruptSpecTest {
             if (receiver.returned()) {
                 assertThat(sent).isTrue();
                 assertThat(receiver.result()).isEqualTo("one");
-                assertThat(channel.tryReceive()).as("a second one").isEmpty();
+                assertThat(channel.tryReceive()).as("a duplicate of the received element").isEmpty();
             } else {
                 assertThat(receiver.thrown()).isInstanceOf(InterruptedException.class);
                 assertThat(channel.tryReceive()).isEqualTo(sent ? Optional.of("one") : Optional.empty());

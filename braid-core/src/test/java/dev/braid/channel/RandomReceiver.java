@@ -95,7 +95,7 @@ final class RandomReceiver {
             return iterator.hasNext() ? iterator.next() : markDrained(channel);
         } catch (CancellationException e) {
             if (!Thread.interrupted()) {
-                throw new AssertionError("not left interrupted", e);
+                throw new AssertionError("the iterator threw without preserving the interrupt status", e);
             }
             throw new InterruptedException();
         }

@@ -67,7 +67,7 @@ enum ReceiveMethod {
                 throw e; // the context was cancelled
             } catch (CancellationException e) {
                 if (!Thread.interrupted()) {
-                    throw new AssertionError("the thread is not left interrupted", e);
+                    throw new AssertionError("the iterator threw without preserving the interrupt status", e);
                 }
                 throw interruptedException(e);
             }

@@ -61,7 +61,7 @@ class ReceiveUntilDrainedTest {
         assertThat(channel.size()).isEqualTo(2);
         assertThat(iterator.next()).isEqualTo(1);
         assertThat(channel.size()).isEqualTo(2);
-        assertThat(iterator.next()).as("without hasNext").isEqualTo(2);
+        assertThat(iterator.next()).as("next() without a prior hasNext()").isEqualTo(2);
     }
 
     @Test
@@ -87,7 +87,7 @@ class ReceiveUntilDrainedTest {
         assertThat(channel.tryReceive()).contains(3);
 
         assertThat(one.hasNext()).isTrue();
-        assertThat(one.next()).as("found before the channel was drained").isEqualTo(1);
+        assertThat(one.next()).as("the element that hasNext() fetched before the channel was drained").isEqualTo(1);
         assertThatThrownBy(one::hasNext).isInstanceOf(ChannelClosedException.class).cause().isSameAs(cause);
     }
 
@@ -101,7 +101,7 @@ class ReceiveUntilDrainedTest {
         assertThat(iterator.hasNext()).isFalse();
         assertThat(iterator.hasNext()).isFalse();
         assertThatThrownBy(iterator::next).isInstanceOf(NoSuchElementException.class);
-        assertThatThrownBy(channel.iterator()::next).as("without hasNext").isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(channel.iterator()::next).as("next() without a prior hasNext()").isInstanceOf(NoSuchElementException.class);
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ class ReceiveUntilDrainedTest {
         assertThat(receiver.thrown()).isInstanceOf(CancellationException.class);
         assertThat(receiver.wasInterrupted()).isTrue();
         TestThread<Boolean> sender = TestThread.run(thread, () -> channel.send(1));
-        assertThat(iterator.next()).as("it can be used again").isEqualTo(1);
+        assertThat(iterator.next()).as("the iterator's next element after the interrupted call").isEqualTo(1);
         assertThat(sender.result()).isTrue();
     }
 

@@ -38,8 +38,8 @@ class RingBufferTest {
         pass(10);
         for (int sent = 0; sent <= 16; sent++) {
             for (int count = 1; count <= 16; count++) {
-                assertThat(buffer.hasElements(count)).as("%d elements, of %d", count, sent).isEqualTo(count <= sent);
-                assertThat(buffer.hasRoom(count)).as("%d free slots, besides %d elements", count, sent).isEqualTo(count <= 16 - sent);
+                assertThat(buffer.hasElements(count)).as("hasElements(%d) with %d elements buffered", count, sent).isEqualTo(count <= sent);
+                assertThat(buffer.hasRoom(count)).as("hasRoom(%d) with %d elements buffered", count, sent).isEqualTo(count <= 16 - sent);
             }
             buffer.offer(sent);
         }

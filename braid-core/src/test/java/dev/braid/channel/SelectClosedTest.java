@@ -54,7 +54,8 @@ class SelectClosedTest {
         channel.close(cause);
 
         Throwable told = Select.<Throwable, RuntimeException>select(
-                receive(channel, element -> new AssertionError(element), closed -> closed), otherwise(() -> new AssertionError("nothing")));
+                receive(channel, element -> new AssertionError(element), closed -> closed),
+                otherwise(() -> new AssertionError("no case was ready")));
 
         assertThat(told).isInstanceOf(ChannelClosedException.class).cause().isSameAs(cause);
         assertThatThrownBy(channel::receive).hasMessage(told.getMessage());
@@ -101,7 +102,7 @@ class SelectClosedTest {
 
             assertThat(told.result()).isEqualTo("drained by " + (withCause ? cause : null));
             assertThat(thrown.thrown()).isInstanceOf(ChannelClosedException.class).extracting(Throwable::getCause).isSameAs(withCause ? cause : null);
-            assertThat(other.trySend("one")).as("no receiver waits there").isEqualTo(kind != ChannelKind.RENDEZVOUS);
+            assertThat(other.trySend("one")).as("trySend with no receiver left waiting").isEqualTo(kind != ChannelKind.RENDEZVOUS);
         }
     }
 

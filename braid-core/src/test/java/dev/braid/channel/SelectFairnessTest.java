@@ -135,7 +135,7 @@ class SelectFairnessTest {
         int share = TRIES / Integer.bitCount(ready);
         for (int c = 0; c < CASES; c++) {
             if (isIn(ready, c)) {
-                assertThat(chosen[c]).as("of %s", Arrays.toString(chosen)).isBetween(share * 4 / 5, share * 6 / 5);
+                assertThat(chosen[c]).as("selections per case: %s", Arrays.toString(chosen)).isBetween(share * 4 / 5, share * 6 / 5);
             } else {
                 assertThat(chosen[c]).isZero();
             }

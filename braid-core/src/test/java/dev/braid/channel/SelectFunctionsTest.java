@@ -105,7 +105,7 @@ class SelectFunctionsTest {
             TestThread<String> sends = TestThread.call(
                             thread, () -> Select.<String, IOException>select(send(channel, "one", () -> read("fail"))))
                     .awaitParked();
-            assertThat(channel.tryReceive()).as("sent although the function then throws").contains("one");
+            assertThat(channel.tryReceive()).as("the element of the send case whose function threw").contains("one");
             assertThat(sends.thrown()).isSameAs(cause);
         }
     }
@@ -125,7 +125,7 @@ class SelectFunctionsTest {
         assertThatThrownBy(() -> select(afterRun(Duration.ZERO, () -> read("fail")))).isSameAs(cause);
         assertThatThrownBy(() -> select(otherwise(() -> read("fail")))).isSameAs(cause);
         assertThatThrownBy(() -> select(otherwiseRun(() -> read("fail")))).isSameAs(cause);
-        assertThat(orders.size()).as("sent although their functions threw").isEqualTo(2);
+        assertThat(orders.size()).as("elements sent by cases whose functions threw").isEqualTo(2);
     }
 
     @Test
@@ -151,7 +151,7 @@ class SelectFunctionsTest {
                     wait(alarm);
                 })))
                 .isInstanceOf(InterruptedException.class);
-        assertThat(alarms.tryReceive()).as("it was received").isEmpty();
+        assertThat(alarms.tryReceive()).as("the element must be consumed even though the function threw").isEmpty();
     }
 
     @Test

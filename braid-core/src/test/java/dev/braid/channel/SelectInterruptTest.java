@@ -74,7 +74,7 @@ class SelectInterruptTest {
 
         assertThat(selects.thrown()).isInstanceOf(InterruptedException.class);
         assertThat(selects.wasInterrupted()).isFalse();
-        assertThat(empty.trySend("one")).as("no receiver waits").isEqualTo(kind != ChannelKind.RENDEZVOUS);
+        assertThat(empty.trySend("one")).as("trySend with no receiver left waiting").isEqualTo(kind != ChannelKind.RENDEZVOUS);
         assertThat(empty.tryReceive().isPresent()).isEqualTo(kind != ChannelKind.RENDEZVOUS);
         for (int i = 0; i < kind.capacity; i++) {
             assertThat(full.tryReceive()).contains("before " + i);

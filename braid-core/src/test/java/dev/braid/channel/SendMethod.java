@@ -61,7 +61,7 @@ enum SendMethod {
 
     private static void requireSent(boolean sent) {
         if (!sent) {
-            throw new AssertionError("not sent");
+            throw new AssertionError("the element was not sent");
         }
     }
 

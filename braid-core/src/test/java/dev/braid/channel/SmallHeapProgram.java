@@ -33,7 +33,7 @@ enum SmallHeapProgram {
                     while (left.get() > 0) {
                         try {
                             select(receiveRun(empty, element -> {}), sendRun(full, large(), () -> {}));
-                            throw new AssertionError("selected");
+                            throw new AssertionError("select returned although no case could be ready");
                         } catch (InterruptedException e) {
                             left.decrementAndGet();
                         }

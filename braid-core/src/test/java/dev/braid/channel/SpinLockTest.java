@@ -31,7 +31,7 @@ class SpinLockTest {
                     lock.unlock();
                 }));
             }
-            assertThat(started.await(1, MINUTES)).as("the last waiter got a carrier").isTrue();
+            assertThat(started.await(1, MINUTES)).as("all waiters must get a carrier thread within a minute").isTrue();
         } finally {
             lock.unlock();
         }

@@ -102,7 +102,7 @@ class TimeoutSpecTest {
         assertThat(TestThread.call(thread, () -> channel.tryReceive(timeout)).result()).isEmpty();
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(timeout);
 
-        assertThat(channel.trySend("next")).as("the receiver that timed out gets nothing").isEqualTo(kind != ChannelKind.RENDEZVOUS);
+        assertThat(channel.trySend("next")).as("trySend after the only receiver timed out").isEqualTo(kind != ChannelKind.RENDEZVOUS);
         assertThat(channel.tryReceive()).isEqualTo(kind == ChannelKind.RENDEZVOUS ? Optional.empty() : Optional.of("next"));
     }
 

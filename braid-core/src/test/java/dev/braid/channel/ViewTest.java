@@ -75,7 +75,7 @@ class ViewTest {
 
         assertThat(in.isClosed()).isTrue();
         assertThat(channel.isClosed()).isTrue();
-        assertThat(handedOut.isClosed()).as("a view is not counted").isTrue();
+        assertThat(handedOut.isClosed()).as("closing the view must also close the open sender").isTrue();
         assertThatThrownBy(() -> in.send("one")).isInstanceOf(ChannelClosedException.class).hasNoCause();
         assertThat(channel.readOnly().receiveOrEmpty()).isEmpty();
         assertThat(channel.readOnly().iterator().hasNext()).isFalse();
@@ -148,7 +148,7 @@ class ViewTest {
         }
 
         assertThat(channel.receive()).isEqualTo("one");
-        assertThat(channel.isClosed()).as("all senders of both are closed").isTrue();
+        assertThat(channel.isClosed()).as("closing the senders of both the channel and its view must close the channel").isTrue();
         assertThat(named.isClosed()).isTrue();
         assertThatThrownBy(() -> channel.withName(" "))
                 .isInstanceOf(IllegalArgumentException.class)

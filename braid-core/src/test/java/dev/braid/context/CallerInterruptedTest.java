@@ -44,7 +44,7 @@ class CallerInterruptedTest {
 
         assertThat(end.thrown()).isInstanceOf(InterruptedException.class);
         assertThat(end.running()).isZero();
-        assertThat(end.flag()).as("it is thrown, not left in the flag as well").isFalse();
+        assertThat(end.flag()).as("the caller's interrupt status after InterruptedException").isFalse();
     }
 
     // By contrast, Gatherers.mapConcurrent keeps running when its caller is interrupted.
@@ -146,7 +146,7 @@ class CallerInterruptedTest {
         }));
 
         assertThat(thrown).isInstanceOf(InterruptedException.class);
-        assertThat(Thread.interrupted()).as("none is left in the flag").isFalse();
+        assertThat(Thread.interrupted()).as("the caller's interrupt status after InterruptedException").isFalse();
     }
 
     private Integer block(CountDownLatch there) throws InterruptedException {

@@ -117,7 +117,7 @@ class ContextRegistrationTest {
                 }
             });
 
-            assertThat(called.get() + removed.get()).as("runs and successful removes").isEqualTo(1);
+            assertThat(called.get() + removed.get()).as("calls of the action plus successful calls of remove()").isEqualTo(1);
             assertThat(calledAfterClose).hasValue(0);
         }
     }

@@ -91,7 +91,7 @@ class ContextTest {
             throw new IllegalStateException("bad listener");
         });
         child.onCancel(causes::add);
-        var closed = child.onCancel(cause -> causes.add(new AssertionError("was called off")));
+        var closed = child.onCancel(cause -> causes.add(new AssertionError("an unregistered action ran")));
         closed.close();
         closed.close();
 
@@ -101,7 +101,7 @@ class ContextTest {
 
         assertThat(causes).containsExactly(reason);
         child.onCancel(causes::add);
-        assertThat(causes).as("an action added after the cancel runs at once").containsExactly(reason, reason);
+        assertThat(causes).as("an action added after cancellation must run immediately").containsExactly(reason, reason);
     }
 
     @Test
@@ -110,11 +110,11 @@ class ContextTest {
         host.call(() -> {
             Context context = Context.current().withTimeout(Duration.ofSeconds(1));
             context.onCancel(causes::add);
-            context.onCancel(cause -> causes.add(new AssertionError("was called off"))).close();
+            context.onCancel(cause -> causes.add(new AssertionError("an unregistered action ran"))).close();
             assertThat(host.pendingTimers()).isEqualTo(1);
 
             Context other = Context.current().withTimeout(Duration.ofSeconds(1));
-            other.onCancel(cause -> causes.add(new AssertionError("was called off"))).close();
+            other.onCancel(cause -> causes.add(new AssertionError("an unregistered action ran"))).close();
             assertThat(host.pendingTimers()).as("timers after the last listener was removed").isEqualTo(1);
             host.advance(Duration.ofSeconds(1));
             return "";
@@ -201,7 +201,7 @@ class ContextTest {
                 })))
                 .isInstanceOf(CancelledException.class);
 
-        assertThat(Thread.interrupted()).as("an interrupt of Braid's is pending").isFalse();
+        assertThat(Thread.interrupted()).as("the caller's interrupt status after the call").isFalse();
     }
 
     @Test

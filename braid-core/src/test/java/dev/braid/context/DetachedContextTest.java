@@ -189,7 +189,7 @@ class DetachedContextTest {
             host.advance(ofSeconds(2));
             assertThat(timeoutOfSocket(context)).isEqualTo(1000);
             host.advance(ofSeconds(1).minusNanos(1));
-            assertThat(timeoutOfSocket(context)).as("a socket takes zero for no timeout").isEqualTo(1);
+            assertThat(timeoutOfSocket(context)).as("1 ns must round up, because 0 disables a socket's timeout").isEqualTo(1);
             host.advance(Duration.ofNanos(1));
             assertThatThrownBy(() -> timeoutOfSocket(context)).isInstanceOf(DeadlineExceededException.class);
             return "";

@@ -113,7 +113,8 @@ class StageAwaitTest {
                     return Context.await(call);
                 }))).isInstanceOf(CancelledException.class);
 
-                assertThat(exchange.getInputStream().readAllBytes()).as("the rest, up to the end of the stream").isNotEmpty();
+                assertThat(exchange.getInputStream().readAllBytes())
+                        .as("the rest of the request, read until the connection closed").isNotEmpty();
             }
         }
     }

@@ -127,8 +127,10 @@ class ClientTimeoutTest {
         TaskCallable<String, IOException> client = () -> giveUpAfter(TIMEOUT);
 
         assertThat(outcome(retrying.withTaskTimeout(TIMEOUT), client).attempts()).isEqualTo(attempts);
-        assertThat(outcome(retrying.withTaskTimeout(TIMEOUT).withHedge(ofHours(1)), client).attempts()).as("hedged").isEqualTo(attempts);
-        assertThat(outcome(retrying, () -> TIMED.call(client)).attempts()).as("nested").isEqualTo(attempts);
+        assertThat(outcome(retrying.withTaskTimeout(TIMEOUT).withHedge(ofHours(1)), client).attempts())
+                .as("attempts with hedging").isEqualTo(attempts);
+        assertThat(outcome(retrying, () -> TIMED.call(client)).attempts())
+                .as("attempts with the timeout in a nested call").isEqualTo(attempts);
     }
 
     @Test

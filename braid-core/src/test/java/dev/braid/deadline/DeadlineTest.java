@@ -230,7 +230,7 @@ class DeadlineTest {
             swallowed.acquireUninterruptibly();
             for (int times = 1; times <= 6; times++) {
                 host.advance(ofMillis(1_009));
-                assertThat(swallowed.tryAcquire()).as("interrupted during the cleanup time").isFalse();
+                assertThat(swallowed.tryAcquire()).as("the task must not be interrupted again during its cleanup time").isFalse();
                 host.advance(ofMillis(1));
                 swallowed.acquireUninterruptibly();
             }

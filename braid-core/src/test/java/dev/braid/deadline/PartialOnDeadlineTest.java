@@ -94,7 +94,7 @@ class PartialOnDeadlineTest {
     private static void assertPartial(List<Outcome<Integer>> outcomes) {
         assertThat(outcomes.get(0)).isEqualTo(new Outcome.Success<>(0));
         assertThat(outcomes.get(1)).isInstanceOf(Outcome.Failure.class);
-        assertThat(outcomes.get(3)).as("a success stays a success").isEqualTo(new Outcome.Success<>(3));
+        assertThat(outcomes.get(3)).as("the outcome of a task that succeeded").isEqualTo(new Outcome.Success<>(3));
         for (int index = 2; index < outcomes.size(); index += index == 2 ? 2 : 1) {
             assertThat(outcomes.get(index)).as("task " + index).isInstanceOf(Outcome.Cancelled.class);
             if (outcomes.get(index) instanceof Outcome.Cancelled<Integer>(Throwable cause, Optional<Throwable> thrown, _)) {
@@ -102,7 +102,7 @@ class PartialOnDeadlineTest {
                         .isInstanceOf(DeadlineExceededException.class)
                         .hasMessageStartingWith("crawl: ")
                         .hasMessageContaining("still running: crawl/");
-                assertThat(thrown.isPresent()).as("the task had started").isEqualTo(index == 2);
+                assertThat(thrown.isPresent()).as("only the task that had started must have an exception").isEqualTo(index == 2);
                 thrown.ifPresent(t -> assertThat(t).isInstanceOf(InterruptedException.class));
             }
         }

@@ -52,7 +52,7 @@ class FailFastTest {
         var observer = new Observer() {
             @Override
             public void taskStuck(Task task, Duration late, List<StackTraceElement> stack) {
-                assertThat(running).as("the call is waiting for it").hasValue(1);
+                assertThat(running).as("running tasks when the stuck task is reported").hasValue(1);
                 release.countDown();
             }
         };

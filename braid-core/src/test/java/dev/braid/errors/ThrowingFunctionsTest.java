@@ -161,7 +161,7 @@ class ThrowingFunctionsTest {
         Throwable thrown = catchThrowable(
                 () -> ANY.withPropagator(() -> raise(broken)).withPermits(permits).map(TASKS, task -> ran.incrementAndGet()));
         assertWrapped(thrown, broken);
-        assertThat(ran).as("before any task runs").hasValue(0);
+        assertThat(ran).as("tasks that ran although the propagator threw").hasValue(0);
 
         List<Outcome<Integer>> outcomes =
                 ANY.withPropagator(() -> () -> raise(broken)).withPermits(permits).outcomes(List.of(1), task -> ran.incrementAndGet());

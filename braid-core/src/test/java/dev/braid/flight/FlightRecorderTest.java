@@ -327,7 +327,7 @@ class FlightRecorderTest {
                 ALL,
                 () -> policy.forEach(List.of(1), task -> assertThat(found.get()).isEqualTo("crawl/0")));
 
-        assertThat(atEnd).as("the same as without a recording").containsExactly("nothing");
+        assertThat(atEnd).as("the value that ended() sees, which a recording must not change").containsExactly("nothing");
         assertThat(recorded.task("crawl/0").getString("outcome")).isEqualTo("succeeded");
     }
 

@@ -54,7 +54,7 @@ final class Jdk {
         try {
             Process process = command(tool, args).redirectOutput(file.toFile()).start();
             try {
-                assertThat(process.waitFor(4, TimeUnit.MINUTES)).as("%s comes to an end", tool).isTrue();
+                assertThat(process.waitFor(4, TimeUnit.MINUTES)).as("%s must exit within 4 minutes", tool).isTrue();
             } finally {
                 process.destroyForcibly();
             }

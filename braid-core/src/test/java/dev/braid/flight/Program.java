@@ -59,7 +59,7 @@ final class Program {
                 context.cancel(new CancelledException("enough"));
                 ignoreInterrupts(reported);
             }));
-            throw new AssertionError("was not cancelled");
+            throw new AssertionError("the cancelled run returned normally");
         } catch (CancelledException e) {
             assert reported.getCount() == 0;
         }

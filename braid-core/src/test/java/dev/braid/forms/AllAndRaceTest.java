@@ -40,7 +40,7 @@ class AllAndRaceTest {
     /** Blocks until interrupted. */
     private static String untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
-        throw new AssertionError("not cancelled");
+        throw new AssertionError("await() returned on a latch that is never released");
     }
 
     @Test

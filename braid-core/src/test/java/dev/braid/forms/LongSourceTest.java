@@ -108,6 +108,6 @@ class LongSourceTest {
         for (int i = 0; i < 1_000; i++) {
             Thread.yield();
         }
-        assertThat(pulled).as("taken after the call").hasValue(atReturn);
+        assertThat(pulled).as("elements read from the source, which must not increase after the call").hasValue(atReturn);
     }
 }

@@ -35,7 +35,7 @@ class AdaptivePermitsTest {
     void the_number_of_permits_follows_the_capacity_of_the_service() {
         Simulation.withSchedule(1, simulation -> {
             calls.forEach(IntStream.range(0, 3_000).boxed(), this::request);
-            assertThat(simulation.seconds()).as("at best 15").isLessThan(18);
+            assertThat(simulation.seconds()).as("elapsed seconds (15 at the service's full capacity)").isLessThan(18);
             assertThat(permits.total()).isBetween(15, 40);
 
             workers.resize(5);

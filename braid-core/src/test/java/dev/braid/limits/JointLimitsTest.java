@@ -95,7 +95,7 @@ class JointLimitsTest {
 
             ALL.withPermits(pool).withRate(Rate.of(20, ofSeconds(1))).forEach(nCopies(800, 10), mean -> work(random, mean));
 
-            assertThat(simulation.seconds()).as("the rate alone takes 40 seconds").isLessThan(75);
+            assertThat(simulation.seconds()).as("elapsed seconds (40 with the rate limit alone)").isLessThan(75);
             Simulation.awaitOthers();
         });
     }

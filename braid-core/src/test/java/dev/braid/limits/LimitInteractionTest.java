@@ -90,6 +90,6 @@ class LimitInteractionTest {
         }));
 
         assertThat(pool.total()).isBetween(8, 20);
-        assertThat(verdicts).as("the predicate runs once per result").hasValue(attempts.get());
+        assertThat(verdicts).as("the predicate must run once per result").hasValue(attempts.get());
     }
 }

@@ -97,7 +97,7 @@ class LimitIsolationTest {
 
             startBatch(simulation, ALL.withPermits(pool).withRate(rate), 10, 0);
             sleep(1);
-            assertThat(pool.inUse()).as("reserved after the congestion is over").isZero();
+            assertThat(pool.inUse()).as("permits in use after the congestion is over").isZero();
             Simulation.awaitOthers();
         });
     }

@@ -222,7 +222,7 @@ class LimitPerTest {
         List<Integer> values = List.copyOf(tasks.values());
 
         assertThat(policy.map(tasks, task -> task)).isEqualTo(tasks);
-        assertThat(asked).as("each value once, in order").isEqualTo(values);
+        assertThat(asked).as("values passed to the key function").isEqualTo(values);
         assertThat(policy.outcomes(tasks, task -> task)).hasSize(10);
         policy.forEach(tasks, task -> {});
         assertThat(policy.firstSuccess(tasks, task -> task).getKey()).startsWith("key ");

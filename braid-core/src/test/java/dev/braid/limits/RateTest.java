@@ -244,7 +244,7 @@ class RateTest {
         registration.close();
         runAttempts(rate, 1);
 
-        assertThat(begunAt).as("the returned turn can be used at once").containsExactly(-1L, 1_000_000_000L);
+        assertThat(begunAt).as("the returned token must be usable immediately").containsExactly(-1L, 1_000_000_000L);
     }
 
     /** The limiter must not try to make up for the delay, because two attempts would then start almost simultaneously. */
@@ -258,12 +258,12 @@ class RateTest {
         skewed.advance(ofMillis(100));
         threads.get(0).join();
         skewed.advance(ofMillis(99));
-        assertThat(limiter(rate).waiting()).as("waiting 99 ms after the first began").isEqualTo(2);
+        assertThat(limiter(rate).waiting()).as("waiters 99 ms after the first waiter started its attempt").isEqualTo(2);
         skewed.skew(ofSeconds(10));
         skewed.advance(ofMillis(1));
         threads.get(1).join();
         skewed.advance(ofMillis(99));
-        assertThat(limiter(rate).waiting()).as("waiting 99 ms after the second began").isEqualTo(1);
+        assertThat(limiter(rate).waiting()).as("waiters 99 ms after the second waiter started its attempt").isEqualTo(1);
         skewed.advance(ofMillis(1));
         threads.get(2).join();
 
@@ -294,7 +294,7 @@ class RateTest {
         }
         first.join();
         host.advance(ofMillis(99));
-        assertThat(limiter(rate).waiting()).as("waiting 99 ms after the first began").isEqualTo(1);
+        assertThat(limiter(rate).waiting()).as("waiters 99 ms after the first waiter started its attempt").isEqualTo(1);
         host.advance(ofMillis(1));
         threads.getLast().join();
 

@@ -92,7 +92,7 @@ final class AllocationSweep {
         if (caller.join(Duration.ofSeconds(TIMEOUT_SECONDS))) {
             return result.state() == Future.State.FAILED ? result.exceptionNow() : null; // get() would format the message, which allocates
         }
-        var stuck = new AssertionError("the call does not return");
+        var stuck = new AssertionError("the call did not return in time");
         stuck.setStackTrace(caller.getStackTrace());
         return stuck;
     }

@@ -25,7 +25,7 @@ public enum SmallPipeline implements Callable<@Nullable Object> {
                     .parallel(FanOut.limit(2), i -> i)
                     .parallelUnordered(FanOut.limit(2), SmallRun::failForOne)
                     .toList();
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally although a task should have failed");
         }
     },
     CLOSED_BEFORE_ITS_END {

@@ -44,7 +44,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             FanOut.unlimited().forEach(NUMBERS, failSecondTask());
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally although a task should have failed");
         }
     },
     OUTCOMES_IN_PART {
@@ -126,7 +126,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             FanOut.unlimited().withPermits(SHARED_PERMITS).forEach(NUMBERS, failSecondTask());
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally although a task should have failed");
         }
     },
     PERMITS_OF_A_CALL {
@@ -164,7 +164,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             FanOut.limit(2).withTaskTimeout(ofMillis(1)).forEach(NUMBERS, i -> untilCancelled());
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally despite the task timeout");
         }
     },
     HEDGE {
@@ -188,7 +188,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             FanOut.limit(2).withTimeout(ofMillis(1)).forEach(NUMBERS, i -> untilCancelled());
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally despite the deadline");
         }
     },
     CANCELLED_FROM_OUTSIDE {
@@ -202,7 +202,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
                     }
                     untilCancelled();
                 });
-                throw new AssertionError("returned");
+                throw new AssertionError("the call returned normally although its context was cancelled");
             });
         }
     },
@@ -229,7 +229,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
                 }
                 untilCancelled();
             });
-            throw new AssertionError("returned");
+            throw new AssertionError("the call returned normally although a task should have failed");
         }
     },
     ALL {

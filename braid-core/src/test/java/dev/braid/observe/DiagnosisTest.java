@@ -70,7 +70,7 @@ class DiagnosisTest {
         assertThatThrownBy(() -> FanOut.limit(2).withName("wrong").forEach(List.of(1, 2, 3), _ -> {
                     long id = FanOut.running().stream().filter(run -> run.name().equals("wrong")).findFirst().orElseThrow().id();
                     Diagnosis.cancel(id, reason);
-                    assertThat(Diagnosis.cancel(id, reason)).as("again").isFalse();
+                    assertThat(Diagnosis.cancel(id, reason)).as("a second cancel() for the same run").isFalse();
                     new CountDownLatch(1).await();
                 }))
                 .isInstanceOf(CancelledException.class)

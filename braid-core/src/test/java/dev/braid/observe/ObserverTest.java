@@ -241,7 +241,7 @@ class ObserverTest {
         assertThat(events).hasSize(2 + 2 * 1_000).startsWith("run many started: 1000 tasks, limit 8").endsWith("run many ended");
         Map<String, Integer> places = new HashMap<>();
         for (String event : events) {
-            assertThat(places.put(event, places.size())).as(event + ", once").isNull();
+            assertThat(places.put(event, places.size())).as(event + " must be reported only once").isNull();
         }
         for (int i = 0; i < 1_000; i++) {
             assertThat(places.get("many/" + i + " started")).isNotNull().isLessThan(places.get("many/" + i + " Success"));

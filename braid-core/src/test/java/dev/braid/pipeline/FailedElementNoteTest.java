@@ -176,7 +176,7 @@ class FailedElementNoteTest {
         assertThat(catchThrowable(failing::count)).isSameAs(shared);
         assertThat(catchThrowable(failing::count)).isSameAs(shared);
 
-        assertThat(notes(shared)).as("the second call found a note of the first").containsExactly("peek: element 0 failed");
+        assertThat(notes(shared)).as("notes on the exception after the second run").containsExactly("peek: element 0 failed");
     }
 
     @Test

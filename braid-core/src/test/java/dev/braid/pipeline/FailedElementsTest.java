@@ -384,7 +384,7 @@ class FailedElementsTest {
                 .hasMessage("mapped")
                 .hasCauseInstanceOf(IOException.class);
         assertThatThrownBy(() -> Pipeline.of(1).mapError(IllegalStateException::new).map(_ -> rejectTwo(2)).count())
-                .as("later failures are not mapped")
+                .as("a downstream failure must not be mapped")
                 .isInstanceOf(FanOutException.class);
     }
 

@@ -75,7 +75,7 @@ class FromPublisherTest {
                 .isEqualTo(IntStream.range(0, 1000).boxed().toList());
 
         assertThat(publisher.requests.subList(0, 4)).containsExactly(256L, 128L, 128L, 128L);
-        assertThat(publisher.cancels).as("the publisher has ended by itself").hasValue(0);
+        assertThat(publisher.cancels).as("cancellations of a subscription that completed normally").hasValue(0);
     }
 
     /** Simulates a server that reads from a socket inside {@code request}. The client waits for each response. */
@@ -198,7 +198,7 @@ class FromPublisherTest {
 
             @Override
             public void request(long n) {
-                throw new AssertionError("nothing is wanted");
+                throw new AssertionError("elements were requested after the pipeline was cancelled");
             }
 
             @Override

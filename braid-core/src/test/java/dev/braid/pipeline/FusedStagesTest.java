@@ -99,7 +99,7 @@ class FusedStagesTest {
     void drop_skips_the_first_elements(long count, List<Integer> rest) throws Exception {
         Pipeline<Integer> pipeline = upTo(3).drop(count);
         assertThat(pipeline.toList()).isEqualTo(rest);
-        assertThat(pipeline.toList()).as("again").isEqualTo(rest);
+        assertThat(pipeline.toList()).as("elements of the second run").isEqualTo(rest);
     }
 
     @Test
@@ -123,7 +123,7 @@ class FusedStagesTest {
         Pipeline<String> pipeline = upTo(4).scan("x", (before, i) -> before + i);
 
         assertThat(pipeline.toList()).containsExactly("x0", "x01", "x012", "x0123");
-        assertThat(pipeline.first()).as("again").contains("x0");
+        assertThat(pipeline.first()).as("the first element of the second run").contains("x0");
         assertThat(Pipeline.<Integer>empty().scan(0, Integer::sum).toList()).isEmpty();
     }
 
@@ -146,7 +146,7 @@ class FusedStagesTest {
         Pipeline<String> pipeline = Pipeline.of("a", "b", "a", "A", "b", "c").distinct();
 
         assertThat(pipeline.toList()).containsExactly("a", "b", "A", "c");
-        assertThat(pipeline.toList()).as("again").containsExactly("a", "b", "A", "c");
+        assertThat(pipeline.toList()).as("elements of the second run").containsExactly("a", "b", "A", "c");
         assertThat(Pipeline.of("a", "b", "A").distinct(String::toLowerCase).toList()).containsExactly("a", "b");
     }
 
@@ -168,8 +168,8 @@ class FusedStagesTest {
         Pipeline<Integer> pipeline = Pipeline.from(elements).distinctWithin(last);
 
         assertThat(pipeline.toList()).isEqualTo(passed);
-        assertThat(pipeline.toList()).as("again").isEqualTo(passed);
-        assertThat(Pipeline.from(elements).distinctWithin(last, i -> "key " + i).toList()).as("by key").isEqualTo(passed);
+        assertThat(pipeline.toList()).as("elements of the second run").isEqualTo(passed);
+        assertThat(Pipeline.from(elements).distinctWithin(last, i -> "key " + i).toList()).as("elements distinct by key").isEqualTo(passed);
     }
 
     @Test

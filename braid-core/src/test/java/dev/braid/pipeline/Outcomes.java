@@ -13,7 +13,7 @@ final class Outcomes {
             case Outcome.Success<T>(T value, _) -> value;
             case Outcome.Failure<T>(Exception exception, _) -> throw exception;
             case Outcome.Failure<T>(Throwable thrown, _) -> throw new AssertionError(thrown);
-            case Outcome.Cancelled<T>(Throwable cause, _, _) -> throw new AssertionError("cancelled", cause);
+            case Outcome.Cancelled<T>(Throwable cause, _, _) -> throw new AssertionError("the task was unexpectedly cancelled", cause);
         };
     }
 

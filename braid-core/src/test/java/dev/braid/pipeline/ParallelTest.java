@@ -63,7 +63,7 @@ class ParallelTest {
                     .toList();
 
             assertThat(results).isEqualTo(numbers(10));
-            assertThat(simulation.seconds()).as("all at once").isEqualTo(10);
+            assertThat(simulation.seconds()).as("elapsed seconds, which must equal those of the slowest task").isEqualTo(10);
         });
     }
 
@@ -230,10 +230,10 @@ class ParallelTest {
             for (int key = 0; key < 3; key++) {
                 int of = key;
                 assertThat(results.stream().filter(i -> i % 3 == of))
-                        .as("in order")
+                        .as("the results for one key")
                         .containsExactlyElementsOf(numbers(30).stream().filter(i -> i % 3 == of).toList());
             }
-            assertThat(simulation.seconds()).as("the slowest key alone").isEqualTo(30);
+            assertThat(simulation.seconds()).as("elapsed seconds, which must equal those of the slowest key").isEqualTo(30);
         });
     }
 

@@ -40,8 +40,8 @@ class PipelineAsGathererTest {
                 Pipeline.gatherer(in -> in.parallel(FanOut.limit(4), i -> i + 1).map(i -> i - 1));
 
         assertThat(MANY.stream().gather(gatherer).toList()).isEqualTo(MANY);
-        assertThat(MANY.stream().gather(gatherer).toList()).as("again").isEqualTo(MANY);
-        assertThat(MANY.parallelStream().gather(gatherer).toList()).as("of a parallel stream").isEqualTo(MANY);
+        assertThat(MANY.stream().gather(gatherer).toList()).as("elements when the gatherer is reused").isEqualTo(MANY);
+        assertThat(MANY.parallelStream().gather(gatherer).toList()).as("elements gathered from a parallel stream").isEqualTo(MANY);
         assertThat(Stream.<Integer>empty().gather(gatherer).toList()).isEmpty();
     }
 

@@ -114,9 +114,9 @@ final class PipelineProbe {
 
     /** Asserts that no function is running, and that each opened resource was closed once. */
     void assertEnded() {
-        assertThat(running).as("functions that run").hasValue(0);
+        assertThat(running).as("functions that are still running").hasValue(0);
         int closeCalls = place == Place.CLOSE ? closed.get() + 1 : closed.get();
-        assertThat(closeCalls).as("closed").isEqualTo(opened.get());
+        assertThat(closeCalls).as("each opened resource must be closed once").isEqualTo(opened.get());
     }
 
     /** Returns a pipeline of the integers from 0, inclusive, to {@code end}, exclusive. */

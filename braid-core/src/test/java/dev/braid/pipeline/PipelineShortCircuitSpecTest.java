@@ -102,7 +102,7 @@ class PipelineShortCircuitSpecTest {
             int slack = boundary.isOrdered() ? 0 : boundary.readAhead();
             assertThat(probe.requested()).isBetween(NEEDED - slack, NEEDED + end.extraRequests() + boundary.readAhead() + slack);
             Simulation.sleep(100);
-            assertThat(probe.calls()).as("nothing was called afterwards").isEqualTo(calls);
+            assertThat(probe.calls()).as("no function may be called after the pipeline has stopped").isEqualTo(calls);
         });
     }
 

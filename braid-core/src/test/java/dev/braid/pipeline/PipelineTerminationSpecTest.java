@@ -76,15 +76,15 @@ class PipelineTerminationSpecTest {
 
             probe.assertEnded();
             int calls = probe.calls();
-            assertThat(simulation.seconds()).as("stopped at once").isEqualTo(10);
+            assertThat(simulation.seconds()).as("the pipeline must stop as soon as it is cancelled").isEqualTo(10);
             switch (cause) {
                 case INTERRUPT -> assertThat(thrown).isExactlyInstanceOf(InterruptedException.class);
                 case PARENT -> assertThat(thrown).isInstanceOf(CancelledException.class).hasCause(reason);
                 case DEADLINE -> assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
             }
-            assertThat(Thread.currentThread().isInterrupted()).as("interrupt flag").isFalse();
+            assertThat(Thread.currentThread().isInterrupted()).as("the caller's interrupt status after the call").isFalse();
             Simulation.sleep(100);
-            assertThat(probe.calls()).as("nothing was called afterwards").isEqualTo(calls);
+            assertThat(probe.calls()).as("no function may be called after the pipeline has stopped").isEqualTo(calls);
         });
     }
 
@@ -103,7 +103,7 @@ class PipelineTerminationSpecTest {
             int calls = probe.calls();
             assertThat(thrown).isInstanceOf(FanOutException.class).hasCause(failure);
             Simulation.sleep(100);
-            assertThat(probe.calls()).as("nothing was called afterwards").isEqualTo(calls);
+            assertThat(probe.calls()).as("no function may be called after the pipeline has stopped").isEqualTo(calls);
         });
     }
 
@@ -143,7 +143,7 @@ class PipelineTerminationSpecTest {
                 assertThat(probe.arrived()).containsExactlyInAnyOrderElementsOf(all);
             }
             assertThat(probe.timesOpened()).isEqualTo(1);
-            assertThat(probe.requested()).as("each element and the end, once").isEqualTo(MANY + 1);
+            assertThat(probe.requested()).as("reads of the source: one per element, plus one to find its end").isEqualTo(MANY + 1);
         });
     }
 

@@ -60,14 +60,14 @@ class RecordingSubscriber<T> implements Flow.Subscriber<T> {
     @Override
     public void onError(Throwable thrown) {
         if (!end.completeExceptionally(thrown)) {
-            throw new AssertionError("ended twice", thrown);
+            throw new AssertionError("onError was called after a terminal signal", thrown);
         }
     }
 
     @Override
     public void onComplete() {
         if (!end.complete("complete")) {
-            throw new AssertionError("ended twice");
+            throw new AssertionError("onComplete was called after a terminal signal");
         }
     }
 

@@ -23,7 +23,7 @@ class ReopenedGroupTest {
                 long count = Pipeline.from(keys)
                         .groupBy(key -> key, 2, (key, group) -> Pipeline.using(
                                 () -> {
-                                    assertThat(open.add(key)).as("only group of key %s", key).isTrue();
+                                    assertThat(open.add(key)).as("only one group with key %s may be open at a time", key).isTrue();
                                     return (AutoCloseable) () -> {
                                         Thread.yield();
                                         open.remove(key);

@@ -97,7 +97,7 @@ class SinksTest {
                     list.add(i);
                 },
                 (_, _) -> {
-                    throw new AssertionError("nothing to combine");
+                    throw new AssertionError("the combiner must not be called");
                 },
                 list -> {
                     threads.add(Thread.currentThread());
@@ -166,7 +166,7 @@ class SinksTest {
         assertThat(upTo(1_000).reduce(policy, Integer::sum)).contains(499_500);
         assertThat(upTo(2).reduce(policy, (_, _) -> {
             throw new IOException("disk on fire");
-        })).as("the elements of a tolerated failure are left out").isEmpty();
+        })).as("the elements of a tolerated failure must be omitted").isEmpty();
     }
 
     @Test
@@ -320,7 +320,7 @@ class SinksTest {
 
         assertThat(catchThrowable(() -> parent.run(() -> upTo(3).into(channel)))).isNotNull();
 
-        assertThat(channel.isClosed()).as("a receiver would wait forever").isTrue();
+        assertThat(channel.isClosed()).as("the channel must be closed, or a receiver would wait forever").isTrue();
     }
 
     @Test

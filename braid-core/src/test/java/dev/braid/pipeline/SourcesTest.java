@@ -287,7 +287,7 @@ class SourcesTest {
 
             @Override
             public int read() {
-                throw new AssertionError("read one by one");
+                throw new AssertionError("the stream must not be read one byte at a time");
             }
 
             @Override
@@ -340,7 +340,7 @@ class SourcesTest {
         channel.close();
 
         assertThat(Pipeline.from(channel).toList()).containsExactly(1, 2);
-        assertThat(Pipeline.from(channel).toList()).as("again").isEmpty();
+        assertThat(Pipeline.from(channel).toList()).as("elements of the second run").isEmpty();
     }
 
     @Test
@@ -380,7 +380,7 @@ class SourcesTest {
         });
 
         assertThat(pipeline.toList()).isEqualTo(IntStream.range(0, 1_000).boxed().toList());
-        assertThat(pipeline.count()).as("again").isEqualTo(1_000);
+        assertThat(pipeline.count()).as("the element count of the second run").isEqualTo(1_000);
     }
 
     @Test
@@ -442,7 +442,7 @@ class SourcesTest {
                 1, state -> state > 100 ? Optional.empty() : Optional.of(new Unfolded<>(state, 2 * state)));
 
         assertThat(powers.toList()).containsExactly(1, 2, 4, 8, 16, 32, 64);
-        assertThat(powers.count()).as("again").isEqualTo(7);
+        assertThat(powers.count()).as("the element count of the second run").isEqualTo(7);
     }
 
     static Stream<Arguments> onceOnly() {
@@ -474,7 +474,7 @@ class SourcesTest {
         assertThatThrownBy(once::count).isInstanceOf(IllegalStateException.class).hasMessageContaining("once");
         assertThatThrownBy(pipeline::count).isInstanceOf(IllegalStateException.class).hasMessageContaining("once");
 
-        assertThat(opened).as(name + ": work").hasValue(0);
+        assertThat(opened).as(name + ": resources opened by the rejected run").hasValue(0);
     }
 
     @ParameterizedTest(name = "{0}")

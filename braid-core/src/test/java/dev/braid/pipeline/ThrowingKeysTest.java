@@ -102,7 +102,7 @@ class ThrowingKeysTest {
                 assertThat(thrown instanceof FanOutException ? thrown.getCause() : thrown).as(how).isSameAs(calls.thrown);
             }
             return thrown != null;
-        })).as("calls that throw").isGreaterThanOrEqualTo(2 * ELEMENTS.size());
+        })).as("calls on keys that were made to throw").isGreaterThanOrEqualTo(2 * ELEMENTS.size());
     }
 
     @ParameterizedTest(name = "{0}")
@@ -118,7 +118,7 @@ class ThrowingKeysTest {
                 assertThat(outcomes).as(how).hasSameSizeAs(ELEMENTS);
             }
             return !failed.isEmpty();
-        })).as("calls that throw").isGreaterThanOrEqualTo(2 * ELEMENTS.size());
+        })).as("calls on keys that were made to throw").isGreaterThanOrEqualTo(2 * ELEMENTS.size());
     }
 
     /** A run of a pipeline whose keys throw. */

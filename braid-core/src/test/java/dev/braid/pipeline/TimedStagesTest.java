@@ -175,7 +175,7 @@ class TimedStagesTest {
 
             assertThat(times).hasSize(10);
             for (int i = 2; i < 10; i++) {
-                assertThat(times.get(i) - times.get(i - 2)).as("between %s and %s", i - 2, i).isGreaterThanOrEqualTo(5);
+                assertThat(times.get(i) - times.get(i - 2)).as("seconds between elements %s and %s", i - 2, i).isGreaterThanOrEqualTo(5);
             }
             assertThat(times.getLast()).isLessThanOrEqualTo(23);
         });
@@ -190,7 +190,8 @@ class TimedStagesTest {
 
             assertThat(times).hasSize(6);
             for (int i = 2; i < 6; i++) {
-                assertThat(times.get(i) - times.get(i - 2)).as("between %s and %s of %s", i - 2, i, times).isGreaterThanOrEqualTo(10);
+                assertThat(times.get(i) - times.get(i - 2))
+                        .as("seconds between elements %s and %s in %s", i - 2, i, times).isGreaterThanOrEqualTo(10);
             }
         });
     }
@@ -221,7 +222,7 @@ class TimedStagesTest {
             Throwable thrown = failureOf(emittingAt(simulation, 2, 5, 9, 99).idleTimeout(ofSeconds(5)), simulation);
 
             assertThat(simulation.notes()).containsExactly("0 at 2", "1 at 5", "2 at 9");
-            assertThat(simulation.seconds()).as("the source was interrupted").isEqualTo(14);
+            assertThat(simulation.seconds()).as("seconds until the idle timeout stopped the source").isEqualTo(14);
             assertThat(thrown)
                     .isInstanceOfSatisfying(TaskTimeoutException.class, e -> assertThat(e.timeout()).isEqualTo(ofSeconds(5)))
                     .hasMessage("Pipeline.idleTimeout: no element arrived for 5 s after 3 elements; check the source, or"
@@ -324,7 +325,8 @@ class TimedStagesTest {
             Pipeline<Long> all = split.apply(source, branch -> branch.idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
 
             assertThat(catchThrowable(all::count)).isInstanceOf(TaskTimeoutException.class);
-            assertThat(simulation.seconds()).as("the sibling held the source back at first").isBetween(40L, 90L);
+            assertThat(simulation.seconds())
+                    .as("seconds until the timeout, including backpressure from the slow branch").isBetween(40L, 90L);
         });
     }
 

@@ -44,7 +44,7 @@ class ReplayTest {
                         .toList())
                 .collect(Collectors.toSet());
 
-        assertThat(orders).as("all 24 orders of four tasks").hasSize(24);
+        assertThat(orders).as("distinct completion orders of four tasks").hasSize(24);
     }
 
     @Test

@@ -92,7 +92,7 @@ final class RunDriver {
                     call.recordDelivery();
                 },
                 (a, b) -> {
-                    throw new AssertionError("a collector is used by one thread at a time");
+                    throw new AssertionError("the combiner must not be called");
                 });
     }
 

@@ -141,7 +141,8 @@ class HedgeTest {
                 .isNull();
 
         assertThat(outcomes).containsExactly(new Outcome.Failure<>(failure));
-        assertThat(failure.getSuppressed()).as("no internal exceptions").hasOnlyElementsOfType(FailureNote.class);
+        assertThat(failure.getSuppressed())
+                .as("internal exceptions must not be attached to the failure").hasOnlyElementsOfType(FailureNote.class);
         assertThat(attemptsBegun).hasValue(1);
     }
 
@@ -190,7 +191,7 @@ class HedgeTest {
                 .filteredOn(each -> !(each instanceof FailureNote))
                 .extracting(Throwable::getMessage)
                 .containsExactlyInAnyOrder("the first", "the second");
-        assertThat(events).as("a hedge does not count as another attempt").containsExactly("crawl/0 1");
+        assertThat(events).as("a hedge must not count as another attempt").containsExactly("crawl/0 1");
     }
 
     @ParameterizedTest

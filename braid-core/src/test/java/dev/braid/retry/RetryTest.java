@@ -576,7 +576,7 @@ class RetryTest {
                     .allMatch(Outcome.Failure.class::isInstance);
         }
 
-        assertThat(attempts.get()).as("2,000 tasks, 200 retries and the initial 5").isBetween(2_150, 2_205);
+        assertThat(attempts.get()).as("attempts: 2,000 tasks, plus a budget of 200 earned and 5 initial retries").isBetween(2_150, 2_205);
     }
 
     @Test

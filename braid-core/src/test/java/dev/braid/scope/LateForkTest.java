@@ -48,7 +48,7 @@ class LateForkTest {
             try {
                 context.run(() -> fork.set(scope.fork(call)));
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         });
         entered.await();
@@ -73,7 +73,7 @@ class LateForkTest {
                 .extracting("message")
                 .isEqualTo("crawl has finished");
         assertThat(fork.get().outcome()).isInstanceOf(Outcome.Cancelled.class);
-        assertThat(ran.getCount()).as("the fork has not run").isEqualTo(1);
+        assertThat(ran.getCount()).as("the late fork must not run").isEqualTo(1);
     }
 
     @Test
@@ -165,7 +165,7 @@ class LateForkTest {
                     atItsEnd.countDown();
                 });
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         });
         awaitOrFail(atItsEnd);
@@ -216,7 +216,7 @@ class LateForkTest {
         } catch (IllegalStateException e) {
             assertThat(e).hasMessageContaining("the scope has finished");
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts", e);
+            throw new AssertionError("unexpected interrupt", e);
         }
     }
 }

@@ -34,7 +34,7 @@ class PartsEarlyExitTest {
     /** Blocks until interrupted. */
     private static String hang() throws InterruptedException {
         new CountDownLatch(1).await();
-        throw new AssertionError("nobody counts down");
+        throw new AssertionError("await() returned on a latch that is never released");
     }
 
     static Stream<FanOut> policies() {

@@ -50,7 +50,7 @@ class PartsTest {
 
     private static String late() throws InterruptedException {
         new CountDownLatch(1).await();
-        throw new AssertionError("nobody counts down");
+        throw new AssertionError("await() returned on a latch that is never released");
     }
 
     /** Assembles a page from four parts. This also checks that the compiler infers {@code IOException} and the type of each part. */

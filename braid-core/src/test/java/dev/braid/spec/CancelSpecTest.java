@@ -106,8 +106,8 @@ class CancelSpecTest {
         })));
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
-        assertThat(inShield).as("cleaned up").hasValue(4);
-        assertThat(after).as("interrupted after it").hasValue(0);
+        assertThat(inShield).as("tasks that completed their cleanup inside the shield").hasValue(4);
+        assertThat(after).as("tasks that were interrupted right after the shield").hasValue(0);
         canceller.join();
     }
 

@@ -60,9 +60,9 @@ class EarlyTerminationSpecTest {
                 }
             });
 
-            assertThat(running).as("running").hasValue(0);
+            assertThat(running).as("tasks still running after the call").hasValue(0);
             assertThat(winners).containsExactlyInAnyOrderElementsOf(range(wanted));
-            assertThat(started).as("each winner but the last frees a slot for one more task").hasValueLessThan(atOnce + wanted);
+            assertThat(started).as("started tasks (each winner but the last frees a slot for one more)").hasValueLessThan(atOnce + wanted);
         }
     }
 
@@ -97,7 +97,7 @@ class EarlyTerminationSpecTest {
 
         assertThat(running).hasValue(0);
         assertThat(cancelled).hasValueLessThanOrEqualTo(combination.concurrency(TASKS));
-        assertThat(kept).as("the reader's own interrupt").isTrue();
+        assertThat(kept).as("the reader's interrupt status after closing the stream").isTrue();
     }
 
     @ParameterizedTest
@@ -121,7 +121,7 @@ class EarlyTerminationSpecTest {
 
         assertThat(combination.unwrapped(thrown)).isInstanceOf(InterruptedException.class);
         assertThat(running).hasValue(0);
-        assertThat(kept).as("interrupt flag").isEqualTo(combination.form() == Form.STREAM);
+        assertThat(kept).as("the caller's interrupt status after the call").isEqualTo(combination.form() == Form.STREAM);
         if (combination.form() != Form.STREAM) { // a stream's first read starts the run before noticing the interrupt
             assertThat(started).hasValue(0);
         }
@@ -147,7 +147,7 @@ class EarlyTerminationSpecTest {
         assertThat(combination.unwrapped(thrown))
                 .isInstanceOf(InterruptedException.class)
                 .hasSuppressedException(failure);
-        assertThat(kept).as("interrupt flag").isEqualTo(thrown instanceof FanOutException);
+        assertThat(kept).as("the caller's interrupt status after the call").isEqualTo(thrown instanceof FanOutException);
     }
 
     @ParameterizedTest

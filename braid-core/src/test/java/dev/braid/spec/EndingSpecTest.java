@@ -99,15 +99,15 @@ class EndingSpecTest {
             }
         })));
 
-        assertThat(running).as("running").hasValue(0);
-        assertThat(started).as("started").hasValueLessThanOrEqualTo(atOnce);
+        assertThat(running).as("tasks still running after the call").hasValue(0);
+        assertThat(started).as("started tasks").hasValueLessThanOrEqualTo(atOnce);
         if (ending != Ending.DEADLINE) {
-            assertThat(started).as("started, up to the limit").hasValue(atOnce);
+            assertThat(started).as("started tasks, which must reach the concurrency limit").hasValue(atOnce);
         }
         assertThat(combination.unwrapped(thrown)).isInstanceOf(expected(ending));
         boolean flag = Thread.interrupted();
         assertThat(flag)
-                .as("interrupt flag: only a stream cannot throw the interrupt and has to keep it")
+                .as("the caller's interrupt status, which must stay set only for a stream, since it cannot throw InterruptedException")
                 .isEqualTo(ending == Ending.INTERRUPT && combination.form() == Form.STREAM);
         while (allThere.getCount() > 0) {
             allThere.countDown(); // releases the helper thread if the deadline passed before all tasks started

@@ -142,7 +142,7 @@ class FailureSpecTest {
             firstThrown.await();
             throw new IOException("second");
         }));
-        assertThat(thrown).as("settling").isNull();
+        assertThat(thrown).as("the exception thrown by outcomes()").isNull();
 
         var both = new CountDownLatch(2);
         Throwable failFast = catchThrowable(() -> FanOut.unlimited().quorum(1, List.of(1, 2), task -> {

@@ -127,7 +127,7 @@ enum Form {
     /** Returns the values, after checking that the keys are in input order. The keys of tolerated failures are absent. */
     private static <V> List<V> inOrderOf(Map<String, Integer> tasks, Map<String, V> results) {
         if (!tasks.keySet().stream().filter(results::containsKey).toList().equals(List.copyOf(results.keySet()))) {
-            throw new AssertionError("keys " + results.keySet());
+            throw new AssertionError("the keys are not in input order: " + results.keySet());
         }
         return new ArrayList<>(results.values());
     }

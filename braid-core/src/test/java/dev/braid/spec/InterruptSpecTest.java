@@ -38,7 +38,7 @@ class InterruptSpecTest {
         });
 
         assertThat(disturbed).hasValue(0);
-        assertThat(Thread.interrupted()).as("the caller").isFalse();
+        assertThat(Thread.interrupted()).as("the caller's interrupt status after the call").isFalse();
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class InterruptSpecTest {
 
         assertThat(timedOut).hasValue(TASKS);
         assertThat(disturbed).hasValue(0);
-        assertThat(Thread.interrupted()).as("the caller").isFalse();
+        assertThat(Thread.interrupted()).as("the caller's interrupt status after the call").isFalse();
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ class InterruptSpecTest {
                     untilCancelled();
                     return task;
                 });
-                throw new AssertionError("no failure");
+                throw new AssertionError("the nested run returned normally although a task failed");
             } catch (Exception e) {
                 assertThat(combination.unwrapped(e)).isInstanceOf(IOException.class);
             }

@@ -116,7 +116,7 @@ class LimitPerSpecTest {
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
         boolean taken = !combination.input().isSized();
-        assertThat(started).as("the first of the slow ones, and the quick one").hasValue(taken ? 5 : 2);
+        assertThat(started).as("started tasks: one per key, plus any deferred from an iterator or stream").hasValue(taken ? 5 : 2);
     }
 
     private static int key(Integer task) {

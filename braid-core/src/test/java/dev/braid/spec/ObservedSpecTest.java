@@ -111,7 +111,7 @@ class ObservedSpecTest {
 
         @Override
         public void runEnded(Run run, Summary newSummary) {
-            assertThat(summary.getAndSet(newSummary)).as("an earlier summary").isNull();
+            assertThat(summary.getAndSet(newSummary)).as("the summary from an earlier call of runEnded").isNull();
         }
 
         void check(boolean sized) {

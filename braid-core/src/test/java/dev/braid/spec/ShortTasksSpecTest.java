@@ -77,7 +77,7 @@ class ShortTasksSpecTest {
 
         assertThat(combination.unwrapped(thrown)).isInstanceOf(IOException.class);
         assertThat(started.get() - startedBefore.get())
-                .as("started after that: at most the tasks already claimed")
+                .as("tasks started after the failure became visible")
                 .isLessThan(combination.limit());
     }
 

@@ -98,7 +98,7 @@ class SourceSpecTest {
                 }));
 
         assertThat(sum).isEqualTo(n * (n - 1) / 2);
-        assertThat(maxUndelivered).as("pulled and not yet delivered").hasValueLessThanOrEqualTo(8 + 1);
+        assertThat(maxUndelivered).as("the peak number of elements read but not yet delivered").hasValueLessThanOrEqualTo(8 + 1);
     }
 
     @ParameterizedTest
@@ -256,7 +256,7 @@ class SourceSpecTest {
 
         @Override
         public Integer get(int index) {
-            throw new AssertionError("not pulled, but taken by index");
+            throw new AssertionError("the source must be iterated, not accessed by index");
         }
 
         @Override

@@ -93,7 +93,7 @@ class UnstartedSpecTest {
 
         assertThat(begun).containsExactly(0);
         assertThat(unstarted).hasSizeGreaterThanOrEqualTo(15).startsWith(1, 2, 3);
-        assertThat(calls.next()).as("the first that is still in the iterator").isEqualTo(unstarted.getLast() + 1);
+        assertThat(calls.next()).as("the first element left in the iterator").isEqualTo(unstarted.getLast() + 1);
     }
 
     @RepeatedTest(50)

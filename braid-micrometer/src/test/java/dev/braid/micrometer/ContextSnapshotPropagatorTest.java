@@ -51,7 +51,7 @@ class ContextSnapshotPropagatorTest {
         UNKNOWN.set("nobody registered this");
 
         assertThat(valuesInTasks(new ContextSnapshotPropagator())).containsOnly(Optional.of("crawl"));
-        assertThat(SPAN.get()).as("the caller's is untouched").isEqualTo("crawl");
+        assertThat(SPAN.get()).as("the caller's value after the run").isEqualTo("crawl");
     }
 
     @Test

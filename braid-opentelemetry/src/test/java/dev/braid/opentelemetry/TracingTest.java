@@ -243,7 +243,7 @@ class TracingTest {
                 .containsEntry(SpanNames.RUN_END, "completed")
                 .containsEntry(SpanNames.CODE_FILE, "TracingTest.java");
         assertThat(run.getAttributes().get(SpanNames.CODE_FUNCTION)).startsWith(TracingTest.class.getName() + ".the_span_of_a_run");
-        assertThat(run.getStatus().getStatusCode()).as("a settling run tolerates failures").isEqualTo(StatusCode.UNSET);
+        assertThat(run.getStatus().getStatusCode()).as("the status of a run whose failures are tolerated").isEqualTo(StatusCode.UNSET);
         SpanData succeeded = task(0);
         assertThat(succeeded.getAttributes().get(SpanNames.TASK_OUTCOME)).isEqualTo("success");
         assertThat(succeeded.getAttributes().get(SpanNames.TASK_WAIT)).isNotNegative();
@@ -382,7 +382,7 @@ class TracingTest {
         assertThat(events(first)).singleElement().satisfies(event ->
                 assertThat(event.getEventName()).isEqualTo("braid.attempt.exception"));
         assertThat(attempts.getLast().getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
-        assertThat(span("try 1").getParentSpanId()).as("whether another attempt follows is not yet known").isEqualTo(task.getSpanId());
+        assertThat(span("try 1").getParentSpanId()).as("the parent of a span created in the first attempt").isEqualTo(task.getSpanId());
         assertThat(span("try 2").getParentSpanId()).isEqualTo(attempts.getLast().getSpanId());
         assertThat(span("crawl").getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
     }
@@ -450,7 +450,8 @@ class TracingTest {
                 .containsEntry(SpanNames.SUCCEEDED, 19_981L)
                 .containsEntry(SpanNames.FAILED, 19L)
                 .containsEntry(SpanNames.WITH_SPAN, (long) tasks().size());
-        assertThat(tasks().size()).as("first, failed, slowest, one that needed it, sample").isBetween(100 + 19 + 20, 100 + 19 + 20 + 1 + 32 * 9);
+        assertThat(tasks().size())
+                .as("task spans: first 100, failed, slowest, one parent, sampled").isBetween(100 + 19 + 20, 100 + 19 + 20 + 1 + 32 * 9);
         assertThat(tasks()).containsKeys(0L, 1L, 2L, (long) slow, 17_777L, 19_007L);
         assertThat(span("inner").getParentSpanId()).isEqualTo(task(17_777).getSpanId());
         assertThat(spans("crawl task")).filteredOn(task -> task.getStatus().getStatusCode() == StatusCode.ERROR).hasSize(19);

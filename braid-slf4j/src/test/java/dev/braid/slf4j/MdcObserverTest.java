@@ -93,7 +93,7 @@ class MdcObserverTest {
 
         assertThat(List.of(0, 1, 2)).allSatisfy(
                 task -> assertThat(log.mdc("fetched " + task)).containsExactly(names("crawl", task)));
-        assertThat(log.mdc("stored 1")).as("no task of that policy").containsExactly(Map.of());
+        assertThat(log.mdc("stored 1")).as("the MDC in the sink, outside the policy's tasks").containsExactly(Map.of());
     }
 
     @Test
@@ -214,7 +214,7 @@ class MdcObserverTest {
 
         assertThat(log.mdc("fetched 1"))
                 .containsExactly(Map.of("request", "r-17", "braid.run", "crawl", "braid.task", "crawl/1"));
-        assertThat(mdc()).as("the caller's").isEqualTo(before);
+        assertThat(mdc()).as("the caller's MDC after the run").isEqualTo(before);
     }
 
     @Test

@@ -44,7 +44,7 @@ class MdcPropagatorTest {
                             Map.of("request", "r-17", "task", "2"),
                             Map.of("request", "r-17", "task", "3"));
         }
-        assertThat(mdc()).as("the caller's is untouched").isEqualTo(Map.of("request", "r-17"));
+        assertThat(mdc()).as("the caller's MDC after the run").isEqualTo(Map.of("request", "r-17"));
     }
 
     @Test

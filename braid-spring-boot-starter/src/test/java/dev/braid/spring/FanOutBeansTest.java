@@ -344,7 +344,7 @@ class FanOutBeansTest {
 
                     changed.put("braid.permits.database", "0");
                     context.publishEvent(new EnvironmentChangeEvent(context, changed.keySet()));
-                    assertThat(database.total()).as("an invalid size leaves the pool unchanged").isEqualTo(20);
+                    assertThat(database.total()).as("the pool's size after an invalid update").isEqualTo(20);
                 });
     }
 

@@ -53,7 +53,7 @@ class JavaAgentTest {
                     BraidAutoConfiguration.class, BraidObservationAutoConfiguration.class, BraidPropagationAutoConfiguration.class)) {
                 FanOut policy = context.getBean(FanOut.class).withLimit(1);
                 Span request = GlobalOpenTelemetry.getTracer("shop").spanBuilder("request").startSpan();
-                assertThat(request.getSpanContext().isValid()).as("the agent is active").isTrue();
+                assertThat(request.getSpanContext().isValid()).as("the OpenTelemetry agent must be active").isTrue();
 
                 try (Scope _ = request.makeCurrent()) {
                     assertThat(policy.map(List.of(1, 2), _ -> current())).containsOnly(current());

@@ -169,7 +169,7 @@ class ScheduleTest {
                 .hasMessage("2, 1, 0");
         assertThat(LongStream.range(0, 100).filter(other -> catchThrowable(
                         () -> VirtualTime.withSeed(other).run(ScheduleTest::failsInSomeOrders)) != null))
-                .as("other seeds")
+                .as("seeds from 0 to 99 that fail")
                 .hasSizeLessThan(50);
     }
 

@@ -132,7 +132,7 @@ class ScopesInVirtualTimeTest {
             ends.put(seed, VirtualTime.withSeed(seed).call(ScopesInVirtualTimeTest::race));
         }
 
-        assertThat(new HashSet<>(ends.values())).as("three winners after six orders").hasSize(18);
+        assertThat(new HashSet<>(ends.values())).as("distinct results (3 winners times 6 completion orders)").hasSize(18);
         for (long seed = 0; seed < 200; seed++) {
             assertThat(VirtualTime.withSeed(seed).call(ScopesInVirtualTimeTest::race)).isEqualTo(ends.get(seed));
         }

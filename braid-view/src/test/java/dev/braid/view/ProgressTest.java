@@ -74,7 +74,8 @@ class ProgressTest {
     }
 
     private void startInTerminal() throws Exception {
-        assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))).as("tmux is installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
+        assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator)))
+                .as("tmux must be installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
         Path script = Files.writeString(
                 directory.resolve("script"), "trap : INT; unset CI; '" + String.join("' '", program()) + "'; echo ended; exec sleep 100\n");
         tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "20", "sh", script.toString());

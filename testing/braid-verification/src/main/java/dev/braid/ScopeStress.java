@@ -169,7 +169,7 @@ public final class ScopeStress {
             } catch (IllegalStateException e) {
                 // The scope rejected the fork.
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
             runThreads();
         }

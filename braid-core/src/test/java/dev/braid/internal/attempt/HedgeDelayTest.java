@@ -50,7 +50,7 @@ class HedgeDelayTest {
         IntStream.range(0, 256).forEach(i -> delay.recordSuccess(host, host.nanoTime() - i));
         assertThat(delay.nanos()).isEqualTo(243);
         IntStream.range(0, 256).forEach(i -> delay.recordSuccess(host, host.nanoTime() + 5));
-        assertThat(delay.nanos()).as("latencies measured by a clock that went back").isZero();
+        assertThat(delay.nanos()).as("the delay after the clock went backward").isZero();
     }
 
     /** If the clock is set back, a task's negative latency is recorded as 0 ns. */

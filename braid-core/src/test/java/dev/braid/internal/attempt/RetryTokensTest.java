@@ -24,6 +24,6 @@ class RetryTokensTest {
         IntStream.range(0, 4).forEach(task -> uneven.deposit());
         assertThat(uneven.withdraw()).isTrue();
         IntStream.range(0, 3).forEach(task -> uneven.deposit());
-        assertThat(uneven.withdraw()).as("3 deposits of 0.3, with no rest of the earlier 1.2").isFalse();
+        assertThat(uneven.withdraw()).as("a withdrawal after 3 deposits of 0.3; the earlier excess must not carry over").isFalse();
     }
 }

@@ -76,7 +76,7 @@ class ContextCompletionTest {
         assertThat(kept().cause()).isEmpty();
         kept().throwIfCancelled();
         Context.Registration late = kept().onCancel(heard::add);
-        assertThat(late.remove()).as("it will never run").isTrue();
+        assertThat(late.remove()).as("remove() of an action registered after the context completed").isTrue();
         assertThat(heard).isEmpty();
     }
 
@@ -154,7 +154,7 @@ class ContextCompletionTest {
         var reason = new IOException("all of you");
         outer.cancel(reason);
 
-        assertThat(heard).as("listeners added before and after the end of the run").containsExactly(reason, reason);
+        assertThat(heard).as("causes passed to listeners added before and after the run finished").containsExactly(reason, reason);
         assertThat(children).allSatisfy(child -> assertThat(child.cause()).containsSame(reason));
         assertThat(((CancellableContextNode) outer).isListenedTo()).isFalse();
     }

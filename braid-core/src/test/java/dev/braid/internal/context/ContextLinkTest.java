@@ -50,7 +50,7 @@ class ContextLinkTest {
 
         child.onCancel(heard::add);
         parent.cancel();
-        assertThat(heard).as("a listener that was added later").hasSize(1);
+        assertThat(heard).as("causes passed to a listener added after the child was unlinked").hasSize(1);
     }
 
     @Test

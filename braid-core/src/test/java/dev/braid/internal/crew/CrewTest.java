@@ -65,7 +65,7 @@ class CrewTest {
 
             @Override
             public void execute(Runnable action) {
-                throw new AssertionError("nobody is stuck");
+                throw new AssertionError("unexpected background action: no task should be stuck");
             }
 
             @Override
@@ -178,9 +178,9 @@ class CrewTest {
 
         crew.start();
 
-        assertThat(work.granted).as("the limit of 8 less 3 reserved by others").isEqualTo(5);
-        assertThat(work.reserved).as("3 of others, and all claimed tasks but the running one").isEqualTo(7);
-        assertThat(crew.claimer().reserved()).as("reserved after the last task").isZero();
+        assertThat(work.granted).as("slots granted with a limit of 8 and 3 already reserved").isEqualTo(5);
+        assertThat(work.reserved).as("reserved slots: the initial 3, plus the claimed tasks that are not yet running").isEqualTo(7);
+        assertThat(crew.claimer().reserved()).as("reserved slots after the last task").isZero();
     }
 
     @Test
@@ -489,7 +489,7 @@ class CrewTest {
      */
     private static void awaitParked(Thread thread) {
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {
-            assertThat(thread.isAlive()).as("the worker waits and does not leave").isTrue();
+            assertThat(thread.isAlive()).as("the worker must park instead of exiting").isTrue();
             LockSupport.parkNanos(10_000);
         }
     }

@@ -41,7 +41,7 @@ class ForkSourceTest {
         assertThat(claim()).isEqualTo(Claim.TASK);
         source.seal();
 
-        assertThat(claim()).as("a running task can still fork").isEqualTo(Claim.NOT_NOW);
+        assertThat(claim()).as("a claim on the sealed source while a running task can still fork").isEqualTo(Claim.NOT_NOW);
         assertThat(source.size()).isEmpty();
         source.onEnded("a");
         assertThat(source.exhausted()).isTrue();
@@ -121,7 +121,7 @@ class ForkSourceTest {
         }
         mayDrop.countDown();
 
-        assertThat(owner.get()).as("interrupted").isTrue();
+        assertThat(owner.get()).as("the owner's interrupt status after waiting").isTrue();
         closer.join();
     }
 

@@ -39,7 +39,7 @@ class IteratorSourceTest {
         assertThatThrownBy(() -> claim(source)).isInstanceOf(NullPointerException.class).hasMessageStartingWith("task 0 is null");
         assertThat(source.exhausted()).isTrue();
         assertThat(source.claimed()).isZero();
-        assertThat(source.size()).as("a size would hide the exception, because the iterator has not ended").isEmpty();
+        assertThat(source.size()).as("the size must stay unknown, or it would hide the exception").isEmpty();
     }
 
     @Test
@@ -53,7 +53,7 @@ class IteratorSourceTest {
         assertThat(claim(source[0])).isEqualTo(Claim.TASK);
         assertThat(claim(source[0])).isEqualTo(Claim.NONE);
         assertThat(source[0].claimed()).isEqualTo(1);
-        assertThat(source[0].size()).as("the iterator may have more elements").isEmpty();
+        assertThat(source[0].size()).as("the size must stay unknown, because the iterator may have more elements").isEmpty();
     }
 
     @Test
@@ -87,7 +87,7 @@ class IteratorSourceTest {
 
         assertThat(claims[0]).isEqualTo(Claim.NOT_NOW);
         assertThat(available[0]).isZero();
-        assertThat(source[0].available()).as("after the iterator has returned").isEqualTo(Long.MAX_VALUE);
+        assertThat(source[0].available()).as("available tasks after the iterator has returned").isEqualTo(Long.MAX_VALUE);
     }
 
     private static Claim claimByAnother(Source source) {

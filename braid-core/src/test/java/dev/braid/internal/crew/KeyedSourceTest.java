@@ -27,10 +27,10 @@ class KeyedSourceTest {
         assertThat(other.index()).isEqualTo(2);
         assertThat(worker.index()).isEqualTo(2);
         assertThat(claim(source)).isEqualTo(Claim.NOT_NOW);
-        assertThat(source.exhausted()).as("with one set aside").isFalse();
+        assertThat(source.exhausted()).as("exhausted() while a task is deferred").isFalse();
         assertThat(source.available()).isZero();
 
-        assertThat(source.onEnded(first)).as("a task has become ready").isTrue();
+        assertThat(source.onEnded(first)).as("onEnded() must report that the deferred task is ready").isTrue();
 
         assertThat(source.available()).isEqualTo(1);
         KeyedTask last = claimTask(source);
@@ -51,10 +51,10 @@ class KeyedSourceTest {
         source.onEnded(a1);
         KeyedTask a2 = claimTask(source);
         assertThat(a2.task()).isEqualTo("a2");
-        assertThat(claimTask(source).task()).as("the next task from the source below").isEqualTo("c1");
+        assertThat(claimTask(source).task()).as("the next task from the underlying source").isEqualTo("c1");
         source.onEnded(b1);
         source.onEnded(a2);
-        assertThat(claimTask(source).task()).as("the first that became ready").isEqualTo("b2");
+        assertThat(claimTask(source).task()).as("the deferred task that became ready first").isEqualTo("b2");
         KeyedTask a3 = claimTask(source);
         assertThat(a3.task()).isEqualTo("a3");
         source.onEnded(a3);
@@ -71,13 +71,13 @@ class KeyedSourceTest {
         assertThat(pulled).hasSize(1);
         assertThat(claim(source)).isEqualTo(Claim.NOT_NOW);
         assertThat(claim(source)).isEqualTo(Claim.NOT_NOW);
-        assertThat(pulled).as("one runs, three are set aside").hasSize(4);
+        assertThat(pulled).as("tasks read from the iterator: one running and three deferred").hasSize(4);
         assertThat(source.available()).isZero();
 
         source.onEnded(first);
-        assertThat(source.available()).as("the task that is ready").isEqualTo(1);
+        assertThat(source.available()).as("available tasks when one deferred task is ready").isEqualTo(1);
         claimTask(source);
-        assertThat(source.available()).as("with room to set aside one more").isEqualTo(Long.MAX_VALUE);
+        assertThat(source.available()).as("available tasks when there is room to defer one more").isEqualTo(Long.MAX_VALUE);
         assertThat(claim(source)).isEqualTo(Claim.NOT_NOW);
         assertThat(pulled).hasSize(5);
     }
@@ -109,7 +109,7 @@ class KeyedSourceTest {
 
         assertThat(claimTask(source[0]).task()).isEqualTo("a2");
 
-        assertThat(claim(source[0])).as("a2 has the only slot").isEqualTo(Claim.NOT_NOW);
+        assertThat(claim(source[0])).as("a claim while a2 holds the key's only slot").isEqualTo(Claim.NOT_NOW);
     }
 
     @Test
@@ -124,7 +124,7 @@ class KeyedSourceTest {
         assertThat(claim(source)).isEqualTo(Claim.NONE);
         assertThat(source.available()).isZero();
         assertThat(source.exhausted()).isTrue();
-        assertThat(source.claimed()).as("claimed from the source below").isEqualTo(3);
+        assertThat(source.claimed()).as("tasks claimed from the underlying source").isEqualTo(3);
     }
 
     @Test

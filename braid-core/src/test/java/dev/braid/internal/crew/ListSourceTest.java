@@ -40,7 +40,7 @@ class ListSourceTest {
         assertThat(worker.claimed()).isEqualTo(1);
         assertThat(source.available()).isZero();
         assertThat(source.exhausted()).isTrue();
-        assertThat(source.claimed()).as("limited to the size").isEqualTo(size);
+        assertThat(source.claimed()).as("claimed tasks after a claim for more than remained").isEqualTo(size);
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class ListSourceTest {
         assertThat(claim(source, 1)).isEqualTo(Claim.NONE);
         assertThat(source.exhausted()).isTrue();
         assertThat(source.available()).isZero();
-        assertThat(source.claimed()).as("after an unsuccessful claim").isEqualTo(2);
+        assertThat(source.claimed()).as("claimed tasks after an unsuccessful claim").isEqualTo(2);
         assertThat(source.size()).hasValue(size);
     }
 

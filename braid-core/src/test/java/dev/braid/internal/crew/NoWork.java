@@ -60,6 +60,6 @@ class NoWork implements Source, Work {
 
     @Override
     public void onStuck(Worker worker, long epoch, Thread thread, long lateNanos) {
-        throw new AssertionError("nothing was cancelled");
+        throw new AssertionError("a task was reported as stuck although none was cancelled");
     }
 }

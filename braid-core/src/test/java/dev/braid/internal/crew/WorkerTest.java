@@ -41,9 +41,9 @@ class WorkerTest {
         worker.begin();
         long epoch = worker.epoch();
 
-        assertThat(worker.cancel(epoch + 1, false, 1)).as("cancel of a later task").isFalse();
-        assertThat(worker.cancel(epoch, false, 1)).as("cancel of the running task").isTrue();
-        assertThat(worker.cancel(epoch, false, 1)).as("second cancel of the same task").isFalse();
+        assertThat(worker.cancel(epoch + 1, false, 1)).as("cancel() for a later task").isFalse();
+        assertThat(worker.cancel(epoch, false, 1)).as("cancel() for the running task").isTrue();
+        assertThat(worker.cancel(epoch, false, 1)).as("a second cancel() for the same task").isFalse();
     }
 
     @Test
@@ -54,9 +54,9 @@ class WorkerTest {
         worker.shield(true);
 
         assertThat(worker.cancel(worker.epoch(), true, 1)).isTrue();
-        assertThat(Thread.currentThread().isInterrupted()).as("in the shield").isFalse();
+        assertThat(Thread.currentThread().isInterrupted()).as("the interrupt status inside the shield").isFalse();
         worker.unshield(true);
-        assertThat(Thread.interrupted()).as("after the shield").isTrue();
+        assertThat(Thread.interrupted()).as("the interrupt status after the shield exits").isTrue();
     }
 
     @Test
@@ -65,12 +65,12 @@ class WorkerTest {
         worker.begin();
         long epoch = worker.epoch();
 
-        assertThat(worker.isRunningCancelled(epoch)).as("before its cancel").isFalse();
+        assertThat(worker.isRunningCancelled(epoch)).as("isRunningCancelled() before cancellation").isFalse();
         worker.cancel(epoch, false, 1);
         assertThat(worker.isRunningCancelled(epoch)).isTrue();
-        assertThat(worker.isRunningCancelled(epoch + 1)).as("the next task").isFalse();
+        assertThat(worker.isRunningCancelled(epoch + 1)).as("isRunningCancelled() for the next task").isFalse();
         worker.end();
-        assertThat(worker.isRunningCancelled(epoch)).as("after its end").isFalse();
+        assertThat(worker.isRunningCancelled(epoch)).as("isRunningCancelled() after the task finished").isFalse();
     }
 
     @Test
@@ -139,7 +139,7 @@ class WorkerTest {
         assertThat(worker.cancel(first, true, 1)).isFalse();
         worker.interruptAgain(first);
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
-        assertThat(worker.cancel(worker.epoch(), true, 1)).as("cancel of the next attempt").isTrue();
+        assertThat(worker.cancel(worker.epoch(), true, 1)).as("cancel() for the next attempt").isTrue();
         assertThat(Thread.interrupted()).isTrue();
         worker.end();
         assertThat(worker.index()).as("index of the next task").isEqualTo(8);
@@ -232,7 +232,7 @@ class WorkerTest {
         worker.detach();
 
         assertThat(worker.isBusy()).isFalse();
-        assertThat(worker.epoch()).as("the epoch counts one ended task").isEqualTo(epoch + 1);
+        assertThat(worker.epoch()).as("the epoch must advance only once for two calls of detach()").isEqualTo(epoch + 1);
         assertThat(worker.thread()).isNull();
     }
 

@@ -109,7 +109,7 @@ class CollectorWatchdogTest {
 
         crew.fanIn.onSucceeded("task", 0, 0);
 
-        assertThat(crew.stalls).as("in the collector, and after the slot was taken back").isGreaterThanOrEqualTo(2);
+        assertThat(crew.stalls).as("stalls: in the collector, and after the slot was taken back").isGreaterThanOrEqualTo(2);
         assertThat(crew.maxLentSlots).isEqualTo(1);
         assertThat(crew.lentSlots).isZero();
     }
@@ -121,7 +121,8 @@ class CollectorWatchdogTest {
 
         crew.fanIn.onSucceeded("task", 0, 0);
 
-        assertThat(crew.stalls).as("in the collector, while starting threads, and after the slot was taken back").isGreaterThanOrEqualTo(3);
+        assertThat(crew.stalls)
+                .as("stalls: in the collector, while starting threads, and after reclaiming the slot").isGreaterThanOrEqualTo(3);
         assertThat(crew.maxLentSlots).isEqualTo(1);
         assertThat(crew.lentSlots).isZero();
     }

@@ -37,7 +37,7 @@ class WindowTest {
         window.countDelivered();
 
         assertThat(claim(tasks)).isEqualTo(Claim.TASK);
-        assertThat(claim(tasks)).as("one delivery makes room for one task").isEqualTo(Claim.NOT_NOW);
+        assertThat(claim(tasks)).as("the second claim after a single delivery").isEqualTo(Claim.NOT_NOW);
     }
 
     @Test

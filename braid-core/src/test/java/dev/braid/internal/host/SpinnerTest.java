@@ -74,7 +74,7 @@ class SpinnerTest {
         boolean succeeded = new ManualHost().call(() -> spinner.spinUntil(() -> false, 100));
 
         assertThat(succeeded).isFalse();
-        assertThat(spinner.budgetNanos()).as("the next wait skips its spin").isZero();
+        assertThat(spinner.budgetNanos()).as("the spin budget after an unsuccessful spin").isZero();
     }
 
     private List<Integer> exhaust() {

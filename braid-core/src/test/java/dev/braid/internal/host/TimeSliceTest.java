@@ -57,7 +57,7 @@ class TimeSliceTest {
     void a_batch_takes_at_most_a_tenth_of_a_millisecond() {
         assertThat(batchSizeAfter(20, 30_000)).isEqualTo(3);
         assertThat(batchSizeAfter(20, 100_000)).isEqualTo(1);
-        assertThat(batchSizeAfter(20, 10_000_000)).as("a longer task is still claimed").isEqualTo(1);
+        assertThat(batchSizeAfter(20, 10_000_000)).as("the batch size for tasks longer than the time slice").isEqualTo(1);
     }
 
     @Test

@@ -81,7 +81,7 @@ final class LimitChecker {
             try {
                 FanOut.unlimited().forEach(program.users(), this::runUser);
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         });
         host.run(caller, Long.MAX_VALUE); // no limit is needed, because the starvation check stops the batches

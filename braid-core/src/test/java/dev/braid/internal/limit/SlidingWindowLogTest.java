@@ -42,7 +42,7 @@ class SlidingWindowLogTest {
                 assertThat(now - starts.get(i - permits)).isGreaterThanOrEqualTo(PERIOD);
             }
             if (wait > 0) {
-                assertThat(now - starts.get(i - permits + late)).as("the wait was needed").isLessThanOrEqualTo(PERIOD);
+                assertThat(now - starts.get(i - permits + late)).as("a wait must not be longer than necessary").isLessThanOrEqualTo(PERIOD);
             }
         }
     }

@@ -109,13 +109,13 @@ class ObserverWatchdogTest {
 
         List<Boolean> interrupted = policy.map(List.of(1, 2, 3), task -> Thread.currentThread().isInterrupted());
 
-        assertThat(interrupted).as("P5").containsExactly(false, false, false);
-        assertThat(calls).as("not any more").hasValue(1);
+        assertThat(interrupted).as("P5: the interrupt status of each task").containsExactly(false, false, false);
+        assertThat(calls).as("calls to the observer, which must be disabled after it blocks").hasValue(1);
         watchdog.join();
         assertThat(logged.messages()).singleElement().asString().contains("slowpoke", "crawl", "will not be called again");
 
         policy.withName("again").map(List.of(1), task -> task);
-        assertThat(calls).as("not in other runs either").hasValue(1);
+        assertThat(calls).as("calls to the disabled observer after a second run").hasValue(1);
     }
 
     @ParameterizedTest
@@ -157,7 +157,7 @@ class ObserverWatchdogTest {
             scope.forkRun(() -> {});
         });
 
-        assertThat(calls).as("not any more").hasValue(1);
+        assertThat(calls).as("calls to the observer, which must be disabled after it blocks").hasValue(1);
     }
 
     @Test
@@ -264,7 +264,7 @@ class ObserverWatchdogTest {
 
         assertThat(logged.messages()).singleElement().asString().contains("NamelessObserver", "crawl", "will not be called again");
         host.advance(ObserverWatchdog.PERIOD);
-        assertThat(host.pendingTimers()).as("no caller is left to check").isZero();
+        assertThat(host.pendingTimers()).as("pending timers when no caller is left to check").isZero();
     }
 
     private static final class NamelessObserver implements Observer {
@@ -290,7 +290,8 @@ class ObserverWatchdogTest {
         }
 
         for (int checks = 1; checks <= 2; checks++) {
-            assertThatThrownBy(() -> host.advance(ObserverWatchdog.PERIOD)).as("for the host to log").hasMessage("broken check");
+            assertThatThrownBy(() -> host.advance(ObserverWatchdog.PERIOD))
+                    .as("the check's exception must reach the host").hasMessage("broken check");
             assertThat(calls).hasValue(2 * checks);
         }
     }

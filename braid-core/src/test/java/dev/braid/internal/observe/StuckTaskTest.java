@@ -86,7 +86,7 @@ class StuckTaskTest {
             } catch (DeadlineExceededException e) {
                 events.add("over");
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         });
         running.await();

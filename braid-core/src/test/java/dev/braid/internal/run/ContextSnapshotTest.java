@@ -135,7 +135,7 @@ class ContextSnapshotTest {
         RunPlan named = Policy.planOf(ONE.withScopedValues(USER));
 
         assertThat(ContextSnapshot.capture(Policy.planOf(ONE)).wrap(function)).isSameAs(function);
-        assertThat(ContextSnapshot.capture(named).wrap(function)).as("the value is not bound").isSameAs(function);
+        assertThat(ContextSnapshot.capture(named).wrap(function)).as("the function when the scoped value is unbound").isSameAs(function);
         assertThat(ContextSnapshot.capture(named).<String, RuntimeException>call(() -> "called")).isEqualTo("called");
     }
 

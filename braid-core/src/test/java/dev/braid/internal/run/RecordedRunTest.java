@@ -34,7 +34,8 @@ class RecordedRunTest {
             recording.stop();
         }
 
-        assertThat(policy.observation(OptionalLong.empty(), ObserverSnapshot.NONE)).as("after the recording has stopped").isNull();
+        assertThat(policy.observation(OptionalLong.empty(), ObserverSnapshot.NONE))
+                .as("the observation after the recording has stopped").isNull();
         try (Recording others = FlightRecording.start(Map.of("dev.braid.Run#enabled", "false", "dev.braid.Task#enabled", "false"))) {
             assertThat(others.getState()).isEqualTo(RecordingState.RUNNING);
             assertThat(policy.observation(OptionalLong.empty(), ObserverSnapshot.NONE)).isNull();

@@ -97,7 +97,7 @@ class LeakedStreamTest {
         running.await();
 
         run.abandon();
-        assertThat(ends).as("P1: the run has not ended before its task").hasValue(0);
+        assertThat(ends).as("P1: runEnded events while a task is still running").hasValue(0);
         taskMayEnd.countDown();
         ended.await();
     }

@@ -67,7 +67,8 @@ class TracedProgramTest {
             assertThat(Values.of(many.getAttributesList()))
                     .containsEntry("braid.run.tasks.succeeded", 3_000L)
                     .containsEntry("braid.run.tasks.traced", (long) receiver.spans("many task").size());
-            assertThat(single(receiver.spans("on a bare thread")).getParentSpanId()).as("lost").isEqualTo(ByteString.EMPTY);
+            assertThat(single(receiver.spans("on a bare thread")).getParentSpanId())
+                    .as("the parent of a span on a thread without context propagation").isEqualTo(ByteString.EMPTY);
             assertThat(receiver.spans()).hasSize(1 + 1 + 3 + 3 + requests.size() + 1 + receiver.spans("many task").size() + 1);
             assertThat(ids(receiver.spans())).hasSameSizeAs(receiver.spans());
         }

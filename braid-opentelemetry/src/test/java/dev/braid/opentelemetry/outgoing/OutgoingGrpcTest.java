@@ -248,7 +248,7 @@ class OutgoingGrpcTest {
             assertThat(secondsLeft(none.withDeadlineAfter(10, TimeUnit.MINUTES))).isBetween(300L, 600L);
         });
 
-        assertThat(secondsLeft(none)).as("no deadline").isEqualTo(-1);
+        assertThat(secondsLeft(none)).as("seconds left when no deadline is set").isEqualTo(-1);
         assertThat(secondsLeft(none.withDeadlineAfter(2, TimeUnit.HOURS))).isBetween(7000L, 7200L);
     }
 

@@ -140,7 +140,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
             assertThat(timeoutWithin(ofSeconds(1000), statement)).isBetween(1, 1000);
             assertThat(statement.getQueryTimeout()).isZero();
 
-            assertThat(OutgoingJdbc.call(statement, Statement::getQueryTimeout)).as("no deadline").isZero();
+            assertThat(OutgoingJdbc.call(statement, Statement::getQueryTimeout)).as("the query timeout without a deadline").isZero();
         }
     }
 
@@ -302,7 +302,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         }));
         left.set(true);
 
-        assertThat(late.get()).as("the cancel was over when the call was left").isFalse();
+        assertThat(late.get()).as("the call must not return while Statement.cancel() is running").isFalse();
     }
 
     @Test

@@ -169,7 +169,7 @@ class JobShutdownTest {
 
             context.close();
 
-            assertThat(destroyed.get()).as("beans were destroyed").isFalse();
+            assertThat(destroyed.get()).as("the executor bean must not be shut down while the task is running").isFalse();
         });
     }
 

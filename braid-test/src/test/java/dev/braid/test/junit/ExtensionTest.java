@@ -200,7 +200,7 @@ class ExtensionTest {
                 return matcher.group(1);
             }
         }
-        throw new AssertionError("no seed is named", failure);
+        throw new AssertionError("the failure does not report a seed", failure);
     }
 
     @Test

@@ -177,7 +177,7 @@ final class Trial {
                 waitForInterrupt(ofSeconds(20));
                 waitForInterrupt(ofSeconds(20));
             }
-            case FLAKY -> throw new AssertionError("flaky tasks take no notes");
+            case FLAKY -> throw new AssertionError("perform() must not be called for the FLAKY workload");
         }
         return new Result(item.number);
     }

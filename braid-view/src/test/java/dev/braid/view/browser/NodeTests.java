@@ -29,7 +29,7 @@ public final class NodeTests {
                 .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(directory -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
-        assumeThat(found).as("%s is installed", names[0]).isPresent();
+        assumeThat(found).as("%s must be installed", names[0]).isPresent();
         return found.orElseThrow().toString();
     }
 

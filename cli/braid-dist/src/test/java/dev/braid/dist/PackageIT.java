@@ -42,7 +42,7 @@ class PackageIT {
         String tools = "mkdir tools; ln -s $(type -P bash) $(type -P stat) tools; ";
 
         assertThat(run(tools + "env -i PATH=$PWD/tools braid/bin/braid run /bin/echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
-        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin braid run echo ::: a")).as("through a symbolic link")
+        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin braid run echo ::: a")).as("the result when run through a symbolic link")
                 .isEqualTo(new Result(0, "a\n", ""));
         assertThat(run("cd bin && ./braid --version").out()).matches("braid \\d+\\.\\d+\\S* \\((commit [0-9a-f]{8,}(, changed)?, )?JDK \\d+\\S*\\)\n");
     }

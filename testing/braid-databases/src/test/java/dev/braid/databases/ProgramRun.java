@@ -122,7 +122,7 @@ final class ProgramRun {
                 afterCommit();
                 cancelScriptAt(Moment.AFTER);
             }
-            case SPRING -> throw new AssertionError("Spring borrows the connection itself");
+            case SPRING -> throw new AssertionError("SPRING must not use this method, because Spring borrows its own connection");
         }
     }
 

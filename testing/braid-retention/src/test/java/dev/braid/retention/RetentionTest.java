@@ -60,8 +60,8 @@ class RetentionTest {
 
         program.body().accept(feed);
 
-        assertThat(feed.isExhausted()).as("%s has read all its input", program).isTrue();
-        assertThat(feed.isFlat()).as("%s is flat; %s", program, feed).isEqualTo(!program.growsByDesign());
+        assertThat(feed.isExhausted()).as("%s must read all its input", program).isTrue();
+        assertThat(feed.isFlat()).as("whether the memory use of %s stays constant; %s", program, feed).isEqualTo(!program.growsByDesign());
     }
 
     @Test

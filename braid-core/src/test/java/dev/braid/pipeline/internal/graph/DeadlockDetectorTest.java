@@ -39,7 +39,7 @@ class DeadlockDetectorTest {
             assertThat(checks).hasValue(SEGMENTS);
 
             Context.sleep(Duration.ofSeconds(1));
-            assertThat(checks).as("without a new wait there is no check").hasValue(SEGMENTS);
+            assertThat(checks).as("checks after another second without a new wait").hasValue(SEGMENTS);
         });
     }
 }

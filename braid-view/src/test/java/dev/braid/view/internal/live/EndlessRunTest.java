@@ -137,7 +137,7 @@ class EndlessRunTest {
             dashboard.runTasks(10_000);
         }
 
-        assertThat(tasks).as("enough tasks for merging to start").isBetween(110_001L, 999_999L);
+        assertThat(tasks).as("tasks run before the first summary, which must be enough for merging to start").isBetween(110_001L, 999_999L);
         assertRight(LogTotals.of(dashboard.lines()));
     }
 

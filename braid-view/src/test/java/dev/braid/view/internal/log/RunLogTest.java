@@ -196,7 +196,7 @@ class RunLogTest {
             return "";
         });
 
-        assertThat(lines.get(2)).as("the cause is logged before the task")
+        assertThat(lines.get(2)).as("the cause must be logged before the task")
                 .contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
         assertThat(linesOf("ended").getFirst())
                 .contains("[0,0,0,2030000,0,\"a\",{\"attempts\":[[0,10000,1,0,1],[1010000,10000,1,0,1,\"down at 1020\"],[2020000,10000,0,0]]}]");

@@ -22,7 +22,7 @@ class ExceptionSnapshotTest {
             System.gc();
         }
 
-        assertThat(recorded.result.refersTo(null)).as("the result was collected").isTrue();
+        assertThat(recorded.result.refersTo(null)).as("the result must be garbage collected").isTrue();
         assertThat(print(recorded.snapshot)).isEqualTo(recorded.printed);
         assertThat(FailureText.kind(recorded.snapshot)).isEqualTo(RetriesExhaustedException.class.getName());
     }

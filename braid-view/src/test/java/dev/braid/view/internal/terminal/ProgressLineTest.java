@@ -43,7 +43,8 @@ class ProgressLineTest {
         for (int columns = 1; columns < 120; columns++) {
             assertThat(ascii.forTerminal(quarter, columns).length()).isLessThan(columns);
         }
-        assertThat(ascii.forTerminal(quarter, 37)).as("truncated at a comma").isEqualTo("250/1000 done, 750 running, 250/s");
+        assertThat(ascii.forTerminal(quarter, 37))
+                .as("the line must be truncated at a comma").isEqualTo("250/1000 done, 750 running, 250/s");
     }
 
     @Test

@@ -46,7 +46,7 @@ class FailedMemberIT {
             try (HazelcastEngine cluster = HazelcastEngine.connect(member.address())) {
                 cluster.hazelcast().getExecutorService("test").execute(failure);
 
-                assertThat(member.process().waitFor(5, TimeUnit.MINUTES)).as("the process has exited").isTrue();
+                assertThat(member.process().waitFor(5, TimeUnit.MINUTES)).as("the member must exit within 5 minutes").isTrue();
             }
 
             assertThat(member.process().exitValue()).isEqualTo(1);

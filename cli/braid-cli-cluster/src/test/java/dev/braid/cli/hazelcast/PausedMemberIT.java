@@ -38,7 +38,7 @@ class PausedMemberIT {
 
             assertThat(run("braid run --cluster " + awake.address() + " --member-tag paused sh -c 'echo $PPID' ::: a"))
                     .isEqualTo(paused.process().pid() + "\n");
-            assertThat(awake.killAndReadLog() + paused.killAndReadLog()).as("the class filter accepts the merge messages")
+            assertThat(awake.killAndReadLog() + paused.killAndReadLog()).as("the class filter must accept the merge messages")
                     .doesNotContain("rejected");
         } finally {
             awake.kill();

@@ -136,7 +136,8 @@ class CommandIT {
         assertThat(shadowed.out()).isEmpty();
         assertThat(shadowed.err()).hasLineCount(1).contains("true is both a program and an exported function", "'true {}'");
         assertThat(shell.run(functions + "braid run 'true {}' ::: a")).isEqualTo(new Result(0, "not me\n", ""));
-        assertThat(shell.run("hello() { :; }; braid run hello ::: a").status()).as("not exported").isEqualTo(127);
+        assertThat(shell.run("hello() { :; }; braid run hello ::: a").status())
+                .as("the exit status for an unexported function").isEqualTo(127);
     }
 
     @Test
@@ -187,7 +188,7 @@ class CommandIT {
     void the_command_runs_in_600_MB_of_address_space() throws Exception {
         assertThat(shell.run("ulimit -v 600000; seq 200 | braid run -j 8 echo")).isEqualTo(new Result(0, numbers(1, 200), ""));
         assertThat(shell.run("ulimit -v 600000; braid run sh -c 'echo ${MALLOC_ARENA_MAX-none}' ::: a").out())
-                .as("jobs do not inherit the launcher's malloc setting").isEqualTo("none\n");
+                .as("jobs must not inherit the launcher's malloc setting").isEqualTo("none\n");
     }
 
     @Test
@@ -200,7 +201,7 @@ class CommandIT {
         assertThat(shell.run("ulimit -n 20; braid run echo ::: a"))
                 .isEqualTo(new Result(125, "", "braid: the open file limit is too low for the JVM; "
                         + "raise it to at least 64 with ulimit -n\n"));
-        assertThat(directory).as("no crash log is written").isEmptyDirectory();
+        assertThat(directory).as("the JVM must not write a crash log").isEmptyDirectory();
     }
 
     @Test
@@ -303,7 +304,7 @@ class CommandIT {
                 + UNTIL_READY + " kill -QUIT $p; sleep 0.2; touch go; wait $p; echo $?");
 
         assertThat(result).isEqualTo(new Result(0, "done\n0\n", ""));
-        assertThat(shell.run("braid run sh -c 'sh -c \"kill -QUIT \\$\\$\"; echo $?' ::: a").out()).as("SIGQUIT still works in a job")
+        assertThat(shell.run("braid run sh -c 'sh -c \"kill -QUIT \\$\\$\"; echo $?' ::: a").out()).as("SIGQUIT must work in a job")
                 .isEqualTo("131\n");
     }
 

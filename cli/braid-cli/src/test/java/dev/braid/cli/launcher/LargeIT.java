@@ -66,7 +66,8 @@ class LargeIT {
                 + " printf %8000s' _ < <(seq 3000) | wc -c";
         assertThat(shell.run("touch done; " + many)).isEqualTo(new Result(0, "24000000\n", ""));
         String slow = "braid run -j 20 --line-buffer sh -c 'yes $1 | head -c 200000' _ < <(seq 100 299)";
-        assertThat(shell.run(slow + " | { sleep 3; wc -c; }")).as("a slow reader").isEqualTo(new Result(0, "40000000\n", ""));
+        assertThat(shell.run(slow + " | { sleep 3; wc -c; }"))
+                .as("the result with a slow reader").isEqualTo(new Result(0, "40000000\n", ""));
     }
 
     @Test

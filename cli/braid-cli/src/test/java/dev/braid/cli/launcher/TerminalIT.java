@@ -175,7 +175,7 @@ class TerminalIT {
 
     private static void assumeInstalled(String program) throws Exception {
         boolean isThere = new ProcessBuilder("sh", "-c", "command -v " + program).start().waitFor() == 0;
-        assumeThat(isThere).as(program + " is installed").isTrue();
+        assumeThat(isThere).as(program + " must be installed").isTrue();
     }
 
     /** Copies all further output of the terminal to the file {@code log}. */

@@ -45,7 +45,7 @@ class SpoolTest {
             for (int i = 0; i < 400; i++) {
                 spools.add(spool(scratch, bytes));
             }
-            assertThat(filesBelow(directory)).as("about 280 of the 400 spools fit in 16 MB").hasSizeBetween(100, 150);
+            assertThat(filesBelow(directory)).as("spill files (about 280 of the 400 spools fit in 16 MB)").hasSizeBetween(100, 150);
             for (Spool spool : spools) {
                 assertThat(readBack(spool)).isEqualTo(bytes);
                 spool.close();

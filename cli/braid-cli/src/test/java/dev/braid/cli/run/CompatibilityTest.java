@@ -41,7 +41,7 @@ class CompatibilityTest {
         assertThat(Command.reading("a\nb\n").run("-I%", "echo", "%{}%").out()).isEqualTo("a{}a\nb{}b\n");
         assertThat(Command.reading("a\nb\n").run("-I", "{}", "echo", "{}.{.}").out()).isEqualTo("a.{.}\nb.{.}\n");
         assertThat(Command.reading("a\nb\n").run("--replace={}", "echo", "once").out()).isEqualTo("once\nonce\n");
-        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{.}").out()).as("--replace takes a value only after =")
+        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{.}").out()).as("--replace must take a value only after =")
                 .isEqualTo("a.{.}\nb.{.}\n");
     }
 
@@ -107,7 +107,8 @@ class CompatibilityTest {
 
         assertThat(new Command().run("--wd", directory.resolve("in").toString(), "./tool", ":::", "a").out())
                 .isEqualTo("a\n" + directory.resolve("in") + "\n");
-        assertThat(new Command().run("--workdir", directory + "/new/{}", "pwd", ":::", "a b").out()).as("a missing directory is created")
+        assertThat(new Command().run("--workdir", directory + "/new/{}", "pwd", ":::", "a b").out())
+                .as("a missing directory must be created")
                 .isEqualTo(directory + "/new/a b\n");
         assertThat(new Command().run("--wd", directory + "/new/../ä", "printenv", ":::", "PWD").out())
                 .isEqualTo(directory.toRealPath() + "/ä\n");
@@ -130,7 +131,7 @@ class CompatibilityTest {
         for (String comma : new String[] {",", "\\x2c", "\\054"}) {
             assertThat(Command.reading("a,,b\r\n").run("-d", comma, "printf", "[%s]").out()).isEqualTo("[a][][b\r\n]");
         }
-        assertThat(Command.reading("a\r\n\nb").run("-d", "\\n", "printf", "[%s]").out()).as("a newline delimiter behaves like the default")
+        assertThat(Command.reading("a\r\n\nb").run("-d", "\\n", "printf", "[%s]").out()).as("output with a newline delimiter")
                 .isEqualTo("[a][b]");
     }
 
@@ -168,7 +169,8 @@ class CompatibilityTest {
     void each_column_becomes_a_separate_argument() throws UsageException {
         assertThat(Command.reading("a,b c\r\n\r\nd\n").run("--colsep", ",", "-j1", "printf", "[%s]", "{#}", "{2}", "{}").out())
                 .isEqualTo("[1][b c][a][b c][3][d]");
-        assertThat(Command.reading(" a b , c\t\n").run("-C", ",", "printf", "[%s]").out()).as("columns are trimmed").isEqualTo("[a b][c]");
+        assertThat(Command.reading(" a b , c\t\n").run("-C", ",", "printf", "[%s]").out())
+                .as("columns must be trimmed").isEqualTo("[a b][c]");
         for (String blanks : new String[] {"\\s+", "[[:space:]]+", "[^[:alpha:]]+", "[&&\t ]+"}) {
             assertThat(Command.reading("old \t space\n").run("-C", blanks, "echo", "{2}{1}").out()).as(blanks).isEqualTo("spaceold\n");
         }

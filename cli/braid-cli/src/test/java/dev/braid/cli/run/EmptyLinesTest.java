@@ -157,7 +157,7 @@ class EmptyLinesTest {
 
         assertThat(result.out().replace(" \n", "\n")).isEqualTo(text(out));
         assertThat(result.err()).isEmpty();
-        assertThat(run(args, a.replaceAll("(?<![a-z])⇥(?![a-z])", " "), "")).as("with rows of spaces").isEqualTo(result);
+        assertThat(run(args, a.replaceAll("(?<![a-z])⇥(?![a-z])", " "), "")).as("the result with rows of spaces").isEqualTo(result);
     }
 
     @ParameterizedTest

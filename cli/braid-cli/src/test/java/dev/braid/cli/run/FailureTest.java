@@ -87,8 +87,9 @@ class FailureTest {
         assertThat(result.out()).isEqualTo(numbers(1, 3));
         assertThat(result.err()).contains("line 2 (\"2\"): exit status 1").doesNotContain("stopped");
         assertThat(new Command().run("-j2", "--halt", "now,success=1", "sh", "-c", "[ $1 = quick ] || sleep 1000", "_", ":::", "slow", "quick"))
-                .as("the other jobs are cancelled").isEqualTo(new Result(0, "", ""));
-        assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no job succeeds")
+                .as("the first success must cancel the other jobs").isEqualTo(new Result(0, "", ""));
+        assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status())
+                .as("the exit status when no job succeeds")
                 .isEqualTo(1);
         assertThat(Command.reading(numbers(1, 9)).atTerminal().run("-j1", "--halt", "soon,success=2", "sh", "-c", "[ $1 != 1 ]", "_", "{}").err())
                 .contains("no more jobs started after 2 successes, most recently line 3 (\"3\"): 2 done, 1 failed, 6 not started");
@@ -104,7 +105,7 @@ class FailureTest {
     void a_run_can_tolerate_a_percentage_of_failures() throws UsageException {
         Result result = Command.reading(numbers(1, 20)).run("-j1", "--halt", "soon,fail=20%", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
 
-        assertThat(result.out()).as("the run halts once 4 of the 20 jobs have failed").isEqualTo(numbers(1, 7));
+        assertThat(result.out()).as("the run must halt once 4 of the 20 jobs have failed").isEqualTo(numbers(1, 7));
         assertThat(Command.reading(numbers(1, 20)).run("--halt", "now,fail=60%", "sh", "-c", "exit $(($1 % 2))", "_", "{}").err())
                 .contains("10 done, 10 failed in ");
     }

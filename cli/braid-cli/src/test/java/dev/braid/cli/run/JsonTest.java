@@ -58,7 +58,7 @@ class JsonTest {
         assertThat(jobs).extracting(job -> job.get("signal")).containsExactly("null", "SIGTERM", "null", "null", "null");
         assertThat(jobs).extracting(job -> job.get("exit")).containsExactly("0", "null", "3", "null", "null");
         assertThat(jobs).as("the fields of each object").allSatisfy(job -> assertThat(job.keySet()).containsExactly(FIELDS));
-        assertThat(jobs.get(1)).as("the cancelled job keeps its output").containsEntry("stdout", "wait\n");
+        assertThat(jobs.get(1)).as("the cancelled job must keep its output").containsEntry("stdout", "wait\n");
         assertThat(result.err())
                 .containsPattern("line 3 \\(\"fail\"\\): exit status 3 after .*\n  \\| why\n")
                 .contains("1 done, 1 failed, 1 cancelled, 2 not started");

@@ -162,7 +162,7 @@ class RecordsTest {
         String warning = "braid run: skipped 1 job that failed in an earlier run; use --resume-failed to rerun it\n";
 
         assertThat(Command.reading(numbers(1, 5)).run("--joblog", log.toString(), "--resume", "echo")).satisfies(result -> {
-            assertThat(result.status()).as("this run is the first to report that job 4 failed").isEqualTo(1);
+            assertThat(result.status()).as("the exit status must reflect the unreported failure of job 4").isEqualTo(1);
             assertThat(result.out()).isEqualTo("1\nstored 2\n3\nstored 4\n5\n");
             assertThat(result.err()).startsWith("failed 4\n" + warning + "braid run: 4 done, 1 failed");
         });

@@ -257,7 +257,7 @@ class RunTest {
                 + " echo $$ > $0; echo x";
         String pid = directory.resolve("pid").toString();
         assertThat(Command.reading("1\n2\n").out(full).run("-j", "2", "sh", "-c", firstFailsLast, pid, "{}").err())
-                .as("the failure is still reported").contains("line 1 (\"1\"): exit status 3");
+                .as("the job's failure must be reported despite the write error").contains("line 1 (\"1\"): exit status 3");
         assertThat(Command.reading(numbers(1, 3)).out(full).run("-j", "1", "-n", "echo").err())
                 .isEqualTo("braid run: the output could not be written: No space left on device\n");
     }

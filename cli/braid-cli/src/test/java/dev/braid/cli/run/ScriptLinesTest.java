@@ -75,7 +75,8 @@ class ScriptLinesTest {
     @Test
     void a_placeholder_that_looks_like_Git_reflog_syntax_causes_one_warning() throws UsageException {
         assertThat(new Command().run("echo", "root@{1}", ":::", "a", "b").err()).hasLineCount(1).contains("@{1} is left as text");
-        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a")).as("the suggested fix").isEqualTo(new Result(0, "root@a\n", ""));
+        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a"))
+                .as("the result of the fix that the warning suggests").isEqualTo(new Result(0, "root@a\n", ""));
     }
 
     @Test
@@ -89,9 +90,11 @@ class ScriptLinesTest {
     void an_operator_causes_no_warning_if_the_program_expects_it_as_an_argument() throws UsageException {
         assertThat(new Command().run("expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
         assertThat(new Command().run("env", "A=1", "/usr/bin/expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
-        assertThat(new Command().run("cut", "-d", ";", "-f1", ":::", "/dev/null")).as("a separator").isEqualTo(new Result(0, "", ""));
+        assertThat(new Command().run("cut", "-d", ";", "-f1", ":::", "/dev/null"))
+                .as("the result with ; as the delimiter for cut").isEqualTo(new Result(0, "", ""));
         assertThat(new Command().run("sort", "--field-separator", "|", ":::", "/dev/null")).isEqualTo(new Result(0, "", ""));
-        assertThat(new Command().run("echo", "select 1;", "x", ":::", "a").err()).as("an SQL statement").isEmpty();
+        assertThat(new Command().run("echo", "select 1;", "x", ":::", "a").err())
+                .as("warnings for a semicolon in an SQL statement").isEmpty();
         assertThat(new Command().run("[", "{}", ">", "0", "]", ":::", "1").err()).doesNotContain("is passed");
         assertThat(new Command().run("find", directory.toString(), "-exec", "echo", "{}", ";", ":::", "-prune").err())
                 .doesNotContain("is passed");

@@ -282,7 +282,7 @@ class ViewsTest {
             assertThat(jobs(0)).as(saved).isEqualTo(2);
         }
         report(store("\ufeff" + lines, StandardCharsets.UTF_16LE), page);
-        assertThat(jobs(0)).as("UTF-16").isEqualTo(2);
+        assertThat(jobs(0)).as("jobs read from a UTF-16 file").isEqualTo(2);
     }
 
     @Test

@@ -129,7 +129,8 @@ class TemplateTest {
         Template template = Template.withPlaceholder(Bytes.of("%"), bytes("mv", "%", "{}/%.%", "{.}{#}"));
 
         assertThat(template.fill(job("a.b"), 1)).extracting(Bytes::latin1).containsExactly("mv", "a.b", "{}/a.b.a.b", "{.}{#}");
-        assertThat(Template.withPlaceholder(Bytes.of("{#}"), bytes("date", "x")).fill(job("a"), 1)).as("as with xargs -I").hasSize(2);
+        assertThat(Template.withPlaceholder(Bytes.of("{#}"), bytes("date", "x")).fill(job("a"), 1))
+                .as("the input must not be appended, as with xargs -I").hasSize(2);
     }
 
     private static List<String> fill(String line, String... command) {

@@ -97,15 +97,16 @@ class StoredRunsTest {
     void lines_that_are_not_valid_job_records_are_skipped() throws Exception {
         String cut = line(3).substring(0, 99);
 
-        assertThat(read(lines(1, 2) + cut + lines(1, 2, 3)).leftOut()).as("a killed run followed by another run").isEqualTo(1);
+        assertThat(read(lines(1, 2) + cut + lines(1, 2, 3)).leftOut())
+                .as("lines skipped when another run follows a killed run").isEqualTo(1);
         assertThat(counts()).containsExactly("2 0 0 0", "2 0 0 0");
 
         assertThat(read(cut.substring(50) + "\n" + line(1) + "braid run: exit status 3\n" + line(2)).leftOut())
-                .as("the tail of a file, mixed with error messages").isEqualTo(2);
+                .as("lines skipped in the tail of a file mixed with error messages").isEqualTo(2);
         assertThat(counts()).containsExactly("2 0 0 0");
 
         assertThat(read(line(1) + line(2).replace("2026-12", "2026-13") + line(3).replace("2026", "+999999999")).leftOut())
-                .as("invalid timestamps").isEqualTo(2);
+                .as("lines skipped for invalid timestamps").isEqualTo(2);
         assertThat(counts()).containsExactly("1 0 0 0");
     }
 

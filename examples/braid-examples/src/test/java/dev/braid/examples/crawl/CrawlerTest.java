@@ -311,7 +311,7 @@ class CrawlerTest {
         assertThat(failureOf(of(report, page))).isInstanceOf(ConnectException.class);
         assertThat(Crawler.line(page, of(report, page))).startsWith("---  " + page + "  failed: ").endsWith(", attempts: 4");
         assertThat(Duration.ofNanos(clock.nanoTime()))
-                .as("200 + 400 + 800 ms of backoff, with jitter")
+                .as("elapsed time (200 + 400 + 800 ms of backoff, with jitter)")
                 .isBetween(ofMillis(700), ofMillis(2_100));
     }
 

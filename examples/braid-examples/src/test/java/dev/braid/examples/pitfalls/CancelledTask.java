@@ -25,7 +25,7 @@ final class CancelledTask {
         } catch (CancelledException _) {
             // The tests examine what happened to the task, not to its caller.
         }
-        assertThat(request.isCancelled()).as("the task reached its cancellation; it threw %s", thrown).isTrue();
+        assertThat(request.isCancelled()).as("the task must reach the point where it is cancelled; it threw %s", thrown).isTrue();
         return Optional.ofNullable(thrown.get());
     }
 }

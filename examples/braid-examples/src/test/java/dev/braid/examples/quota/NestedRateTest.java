@@ -71,7 +71,7 @@ class NestedRateTest {
     void a_batch_with_both_limits_on_one_policy_falls_behind_its_rate() throws Exception {
         runWithLongQueries(() -> pooled.withRate(rate).forEach(ids(200), this::send));
 
-        assertThat(batchTime).as("the rate alone takes 20 seconds").isGreaterThan(ofSeconds(35));
+        assertThat(batchTime).as("the batch's duration (20 seconds with the rate limit alone)").isGreaterThan(ofSeconds(35));
     }
 
     @Test

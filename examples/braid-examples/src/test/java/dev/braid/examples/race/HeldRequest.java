@@ -106,7 +106,7 @@ final class HeldRequest {
     /** Waits until the client disconnects without having received a response. */
     void awaitAbandoned() throws InterruptedException {
         boolean inTime = abandoned.await(RaceServer.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        assertThat(inTime).as("the client abandoned the request for %s (state: %s)", target, state).isTrue();
+        assertThat(inTime).as("the client must abandon the request for %s (state: %s)", target, state).isTrue();
     }
 
     /** Called when the connection is closed. */

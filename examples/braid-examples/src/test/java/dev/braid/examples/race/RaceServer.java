@@ -107,7 +107,7 @@ final class RaceServer implements AutoCloseable {
     public void close() throws IOException {
         listener.close();
         for (Thread connection : connections) {
-            assertThat(ended(connection)).as("the client closed its connection").isTrue();
+            assertThat(ended(connection)).as("the client must close its connection").isTrue();
         }
     }
 

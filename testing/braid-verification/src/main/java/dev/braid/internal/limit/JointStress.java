@@ -118,7 +118,7 @@ public final class JointStress {
             try {
                 return PermitRequest.of(pool).acquire(new ContextNode(host), "task", () -> "policy");
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         }
 

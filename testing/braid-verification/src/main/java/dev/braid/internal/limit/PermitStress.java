@@ -146,7 +146,7 @@ public final class PermitStress {
             } catch (CancelledException e) {
                 return false;
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         }
     }

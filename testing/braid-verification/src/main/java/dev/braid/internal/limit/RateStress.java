@@ -122,7 +122,7 @@ public final class RateStress {
             } catch (CancelledException e) {
                 return false;
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts", e);
+                throw new AssertionError("unexpected interrupt", e);
             }
         }
 

@@ -47,7 +47,7 @@ public final class StreamStress {
                     r.r1++;
                 }
             } catch (InterruptedException e) {
-                throw new AssertionError("nobody interrupts the reader", e);
+                throw new AssertionError("the reader was unexpectedly interrupted", e);
             }
         }
     }

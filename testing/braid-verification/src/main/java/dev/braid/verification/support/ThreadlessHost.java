@@ -74,6 +74,6 @@ public final class ThreadlessHost implements Host {
 
     @Override
     public void execute(Runnable action) {
-        throw new AssertionError("no timer fires here");
+        throw new AssertionError("unexpected background action: this host's timers never fire");
     }
 }

@@ -64,7 +64,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         try {
             return actual.result();
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts the caller", e);
+            throw new AssertionError("the caller was unexpectedly interrupted", e);
         }
     }
 
