@@ -46,7 +46,7 @@ class ContextInTasksTest {
 
     @Test
     void P9_a_task_sees_the_earlier_of_its_timeout_and_the_deadline() throws InterruptedException {
-        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(10)).withTaskTimeout(ofSeconds(4));
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(10)).withTaskTimeout(ofSeconds(5));
 
         List<Duration> remaining = host.call(() -> policy.map(List.of(1, 2, 3), task -> {
             Duration remainingTime = Context.current().remaining().orElseThrow();
@@ -54,7 +54,7 @@ class ContextInTasksTest {
             return remainingTime;
         }));
 
-        assertThat(remaining).containsExactly(ofSeconds(4), ofSeconds(4), ofSeconds(4));
+        assertThat(remaining).containsExactly(ofSeconds(5), ofSeconds(5), ofSeconds(4));
     }
 
     @Test
@@ -129,7 +129,7 @@ class ContextInTasksTest {
         try {
             return block.call();
         } catch (InterruptedException e) {
-            throw new AssertionError("was interrupted", e);
+            throw new AssertionError("unexpected interrupt", e);
         }
     }
 
@@ -165,7 +165,7 @@ class ContextInTasksTest {
             });
 
             assertThat(called).hasValue(1);
-            assertThat(cancelled).as("the first cause wins").hasValue(1);
+            assertThat(cancelled).as("calls of cancel() that returned true").hasValue(1);
         }
     }
 

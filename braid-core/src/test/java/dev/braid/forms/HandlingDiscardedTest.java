@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Fork;
@@ -13,14 +14,15 @@ import dev.braid.Propagator;
 import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.TaskCallable;
+import dev.braid.TaskConsumer;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.LogRecorder;
 import dev.braid.support.ManualHost;
+import dev.braid.support.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -224,15 +226,17 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void closing_a_stream_does_not_discard_a_result_that_was_already_read() {
-        Item read;
-        try (Stream<Item> results = oneByOne.withWindow(3).stream(List.of(1, 2, 3), Item::new)) {
-            Iterator<Item> iterator = results.iterator();
-            read = iterator.next();
-        }
+    void closing_a_stream_discards_exactly_the_unread_results() {
+        Simulation.inManySchedules(_ -> {
+            discarded.clear();
 
-        assertThat(discarded).doesNotContain(read);
-        assertThat(discardedTasks()).doesNotHaveDuplicates().doesNotContain(1);
+            try (Stream<Item> results = oneByOne.withWindow(3).stream(List.of(1, 2, 3), Item::new)) {
+                assertThat(results.iterator().next().task).isEqualTo(1);
+                Simulation.sleep(1); // lets the other tasks finish
+            }
+
+            assertThat(discardedTasks()).containsExactly(2, 3);
+        });
     }
 
     @Test
@@ -376,7 +380,7 @@ class HandlingDiscardedTest {
         List<Item> got = Pipeline.range(1, 7)
                 .parallel(oneByOne, task -> new Item(task.intValue()))
                 .drop(2)
-                .peek(_ -> assertThat(discardedTasks()).as("while it runs").startsWith(1, 2))
+                .peek(_ -> assertThat(discardedTasks()).as("results discarded during the run").startsWith(1, 2))
                 .distinct(item -> item.task % 3)
                 .filter(item -> item.task != 4)
                 .toList();
@@ -440,7 +444,7 @@ class HandlingDiscardedTest {
         List<Item> got = Pipeline.of(1, 2, 3)
                 .parallel(oneByOne, Item::new)
                 .broadcast(2, branches -> branches.get(0).drop(3).concat(branches.get(1).drop(1)))
-                .peek(_ -> assertThat(discardedTasks()).as("while it runs").containsExactly(1))
+                .peek(_ -> assertThat(discardedTasks()).as("results discarded during the run").containsExactly(1))
                 .toList();
 
         assertThat(got).extracting(item -> item.task).containsExactly(2, 3);
@@ -504,5 +508,28 @@ class HandlingDiscardedTest {
         }))));
 
         assertThat(interrupted).containsExactly(false, false);
+    }
+
+    @Test
+    void discard_and_unstarted_actions_can_block_and_fan_out_after_the_caller_is_cancelled() {
+        Simulation.inManySchedules(_ -> {
+            List<Object> undone = new ArrayList<>();
+            TaskConsumer<Object, InterruptedException> undo = value -> {
+                Simulation.sleep(1);
+                FanOut.limit(1).run(() -> undone.add(value));
+            };
+            FanOut bookings = FanOut.limit(1).handlingDiscarded(String.class, undo).handlingUnstarted(Integer.class, undo);
+            CancellableContext request = Context.current().withCancel();
+
+            assertThatThrownBy(() -> request.run(() -> bookings.map(List.of(1, 2, 3), task -> {
+                        if (task == 2) {
+                            request.cancel();
+                        }
+                        return "booking " + task;
+                    })))
+                    .isInstanceOf(CancelledException.class);
+
+            assertThat(undone).containsExactlyInAnyOrder("booking 1", "booking 2", 3);
+        });
     }
 }

@@ -31,7 +31,7 @@ class SingleCallTest {
     /** Blocks until interrupted. */
     private static String untilCancelled() throws InterruptedException {
         new CountDownLatch(1).await();
-        throw new AssertionError("not cancelled");
+        throw new AssertionError("await() returned on a latch that is never released");
     }
 
     @Test
@@ -79,12 +79,17 @@ class SingleCallTest {
     }
 
     @Test
-    void P8_a_rate_limited_block_holds_a_permit_while_it_runs() throws Exception {
-        Permits permits = Permits.of(2);
-        FanOut policy = CALLS.withPermits(permits).withRate(Rate.of(1, ofSeconds(1)));
+    void P8_a_block_waits_for_the_rate_limit_and_holds_a_permit_while_it_runs() {
+        Simulation.inManySchedules(simulation -> {
+            Permits permits = Permits.of(2);
+            FanOut policy = CALLS.withPermits(permits).withRate(Rate.of(1, ofSeconds(1)));
 
-        assertThat(policy.call(permits::available)).isEqualTo(1);
-        assertThat(permits.available()).isEqualTo(2);
+            for (int second = 0; second < 3; second++) {
+                assertThat(policy.call(permits::available)).isEqualTo(1);
+                assertThat(simulation.seconds()).isEqualTo(second);
+            }
+            assertThat(permits.available()).isEqualTo(2);
+        });
     }
 
     /** If the failure were tolerated, there would be no result to return. */

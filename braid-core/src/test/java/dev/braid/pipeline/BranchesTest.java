@@ -185,7 +185,7 @@ class BranchesTest {
         Simulation.inManySchedules(_ -> assertThat(Pipeline.of("a1", "b1", "a2", "c1", "a3", "b2")
                         .groupBy(s -> s.charAt(0), 2, (_, group) -> group.collecting(Collectors.toList()))
                         .toList())
-                .as("c closes b; then b closes c, for a has had one since")
+                .as("c1 must evict group b, and b2 group c, because group a was used more recently")
                 .containsExactlyInAnyOrder(List.of("a1", "a2", "a3"), List.of("b1"), List.of("c1"), List.of("b2")));
     }
 
@@ -195,14 +195,12 @@ class BranchesTest {
             var open = new AtomicInteger();
             var max = new AtomicInteger();
 
-            upTo(60).groupBy(i -> i % 20, 3, (_, group) -> Pipeline.using(
-                            () -> max.accumulateAndGet(open.incrementAndGet(), Math::max),
-                            _ -> Pipeline.<Integer>empty(),
-                            _ -> open.decrementAndGet())
-                    .concat(group))
+            upTo(60).peek(_ -> Simulation.sleep(1)) // lets each group start before the next element arrives
+                    .groupBy(i -> i % 20, 3, (_, group) -> Pipeline.using(
+                            () -> max.accumulateAndGet(open.incrementAndGet(), Math::max), _ -> group, _ -> open.decrementAndGet()))
                     .count();
 
-            assertThat(max.get()).isBetween(1, 3);
+            assertThat(max).hasValue(3);
             assertThat(open).hasValue(0);
         });
     }

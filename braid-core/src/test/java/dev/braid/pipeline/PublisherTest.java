@@ -74,7 +74,7 @@ class PublisherTest {
         assertThat(made).hasValue(0);
         subscriber.subscription().request(3);
 
-        assertThat(subscriber.end.join()).as("signaled without a request for it").isEqualTo("complete");
+        assertThat(subscriber.end.join()).as("onComplete must arrive without further demand").isEqualTo("complete");
         assertThat(subscriber.elements()).containsExactly(0L, 1L, 2L);
     }
 
@@ -297,6 +297,22 @@ class PublisherTest {
 
         assertThat(subscriber.get().failure()).isInstanceOf(CancelledException.class);
         closed.await();
+    }
+
+    @Test
+    void P5_onError_can_block_after_the_deadline_has_cancelled_the_pipeline() {
+        Simulation.inManySchedules(simulation -> {
+            Pipeline.of(1).under(FanOut.unlimited().withTimeout(Duration.ofSeconds(1))).publisher().subscribe(new RecordingSubscriber<>(0) {
+                @Override
+                public void onError(Throwable thrown) {
+                    Context.runUnchecked(() -> Simulation.sleep(5));
+                    simulation.note(thrown.getClass().getSimpleName());
+                }
+            });
+            Simulation.awaitOthers();
+
+            assertThat(simulation.notes()).containsExactly("DeadlineExceededException at 6");
+        });
     }
 
     @Test

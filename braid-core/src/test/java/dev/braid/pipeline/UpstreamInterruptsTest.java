@@ -51,7 +51,7 @@ class UpstreamInterruptsTest {
             assertThatThrownBy(rows::toList).hasMessage("bad row");
 
             assertThat(simulation.notes()).isEmpty();
-            assertThat(simulation.seconds()).as("the context still ends Braid's own wait").isEqualTo(1);
+            assertThat(simulation.seconds()).as("cancellation must still abort Braid's own wait").isEqualTo(1);
         });
     }
 

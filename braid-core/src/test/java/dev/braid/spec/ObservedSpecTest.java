@@ -111,7 +111,9 @@ class ObservedSpecTest {
 
         @Override
         public void runEnded(Run run, Summary newSummary) {
-            assertThat(summary.getAndSet(newSummary)).as("the summary from an earlier call of runEnded").isNull();
+            if (summary.getAndSet(newSummary) != null) {
+                late.incrementAndGet(); // an assertion would have no effect here, because Braid only logs an observer's exceptions
+            }
         }
 
         void check(boolean sized) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -103,22 +104,22 @@ class OrderSpecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 4, 64})
-    void P7_the_window_is_twice_the_limit_by_default(int limit) throws InterruptedException {
-        var started = new AtomicInteger();
-        var ahead = new CountDownLatch(2 * limit);
+    @ValueSource(ints = {2, 4, 64})
+    void P7_the_window_is_twice_the_limit_by_default(int limit) {
+        Simulation.inFewSchedules(_ -> {
+            var started = new AtomicInteger();
 
-        FanOut.limit(limit).collect(IntStream.range(0, 1_000).iterator(), task -> {
-            int now = started.incrementAndGet();
-            ahead.countDown();
-            if (task == 0 && limit > 1) {
-                ahead.await();
-                assertThat(now).isLessThanOrEqualTo(2 * limit);
-            }
-            return task;
-        }, Collectors.counting());
+            FanOut.limit(limit).collect(IntStream.range(0, 300).iterator(), task -> {
+                started.incrementAndGet();
+                if (task == 0) {
+                    Simulation.sleep(1); // returns only when no other task can run
+                    assertThat(started).as("tasks started before the first one finished").hasValue(2 * limit);
+                }
+                return task;
+            }, Collectors.counting());
 
-        assertThat(started).hasValue(1_000);
+            assertThat(started).hasValue(300);
+        });
     }
 
     @Test

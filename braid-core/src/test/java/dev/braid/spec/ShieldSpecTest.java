@@ -67,6 +67,7 @@ class ShieldSpecTest {
 
     static Stream<Arguments> waits() {
         return Stream.of(
+                Wait.of("Thread.sleep", () -> Thread.sleep(1)),
                 Wait.of("Context.sleep", () -> Context.sleep(ofMillis(1))),
                 Wait.of("a call", () -> FanOut.unlimited().run(() -> {})),
                 Wait.of("a scope", () -> FanOut.unlimited().scopeRun(scope -> {
@@ -113,7 +114,7 @@ class ShieldSpecTest {
 
     @ParameterizedTest
     @MethodSource("waits")
-    void P5_blocking_Braid_calls_in_a_shield_complete_despite_a_pending_interrupt(Wait wait) throws Exception {
+    void P5_blocking_calls_in_a_shield_complete_despite_a_pending_interrupt(Wait wait) throws Exception {
         Thread.currentThread().interrupt();
 
         Context.shielded().run(wait.block);

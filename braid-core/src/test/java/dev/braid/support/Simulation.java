@@ -77,10 +77,10 @@ public final class Simulation {
         if (failure != null) {
             throw failure;
         }
-        assertThat(idle && ended[0]).as("the test has ended; notes so far: %s", notes).isTrue();
+        assertThat(host.uncaught()).as("exceptions on other threads").isEmpty();
+        assertThat(idle && ended[0]).as("the simulation must finish; notes so far: %s", notes).isTrue();
         assertThat(host.liveThreads()).as("remaining threads").isEmpty();
         assertThat(host.pendingTimers()).as("remaining timers").isZero();
-        assertThat(host.uncaught()).isEmpty();
     }
 
     // Methods for test bodies
@@ -139,13 +139,13 @@ public final class Simulation {
         Context.sleep(Duration.ofDays(7));
     }
 
-    /** Runs {@code block} on another thread of the simulation. */
+    /** Runs {@code block} on another thread of the simulation. If the block throws, the test fails. */
     public void runConcurrently(TaskRunnable<?> block) {
         host.threads("beside").newThread(() -> {
             try {
                 block.run();
-            } catch (Exception e) {
-                throw new AssertionError(e);
+            } catch (Throwable t) {
+                host.uncaught().add(t);
             }
         }).start();
     }

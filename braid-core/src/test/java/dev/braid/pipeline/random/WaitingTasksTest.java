@@ -26,6 +26,10 @@ class WaitingTasksTest {
 
     private static final int PIPELINES = 300;
     private static final int ELEMENTS = 300;
+    private static final int MAX_WINDOW = 8;
+
+    /** The seed of a pipeline that combines the longest wait for a later task with the source's shortest distance to the sink. */
+    private static final int TIGHTEST_SEED = 69_773;
 
     @Test
     void P4_tasks_that_wait_for_one_another_and_for_the_sink_do_not_hang() {
@@ -39,7 +43,7 @@ class WaitingTasksTest {
     }
 
     private static void runPipelines(UnaryOperator<FanOut> kind) {
-        for (int seed = 1; seed <= PIPELINES; seed++) {
+        for (int seed : IntStream.concat(IntStream.of(TIGHTEST_SEED), IntStream.rangeClosed(1, PIPELINES)).toArray()) {
             Random random = new Random(seed);
             Simulation.withSchedule(seed, _ -> {
                 List<CountDownLatch> received = latches();
@@ -107,7 +111,7 @@ class WaitingTasksTest {
     private static Pipeline<Integer> addWaitingSource(
             Pipeline<Integer> in, Random random, List<CountDownLatch> received, List<String> stages) {
         // To avoid a deadlock, this distance must exceed the longest distance from a waiting task to the later task that it awaits.
-        int behind = 8 + random.nextInt(20);
+        int behind = MAX_WINDOW + 1 + random.nextInt(20);
         stages.add("source waits for " + behind + " behind");
         return in.map(element -> {
             if (element >= behind && element % 7 == 0) {
@@ -120,7 +124,7 @@ class WaitingTasksTest {
     private static Pipeline<Integer> addWaitingStage(
             Pipeline<Integer> in, Random random, UnaryOperator<FanOut> kind, List<CountDownLatch> received, List<String> stages) {
         int limit = random.nextInt(5); // 0 means unlimited
-        int window = 1 + random.nextInt(8);
+        int window = 1 + random.nextInt(MAX_WINDOW);
         int order = random.nextInt(3);
         // A task may wait only for later tasks that can start before it finishes. With per-key ordering, a task never waits for a later
         // task, because the later task might have the same key and so be unable to start.

@@ -1,7 +1,9 @@
 package dev.braid.test.cluster;
 
 import dev.braid.Context;
+import dev.braid.internal.host.Host;
 import dev.braid.test.VirtualTime;
+import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
 
 /** Starts threads that run in virtual time, concurrently with the test. */
@@ -14,13 +16,14 @@ final class BackgroundThread {
         void run() throws Exception;
     }
 
-    /** Starts a thread that runs {@code action}. Any exception is rethrown on that thread as an {@link AssertionError}. */
+    /** Starts a thread that runs {@code action}. If the action throws, the test fails. */
     static Thread start(Action action) {
+        var host = (VirtualTimeHost) Host.ofCaller();
         Thread thread = VirtualTime.threads().newThread(() -> {
             try {
                 action.run();
-            } catch (Exception e) {
-                throw new AssertionError(e);
+            } catch (Throwable t) {
+                host.uncaught().add(t); // the kit would only print an exception that escapes this thread
             }
         });
         thread.start();

@@ -111,7 +111,7 @@ class BrokenEngineTest {
         }
 
         assertThat(times.getFirst()).isGreaterThanOrEqualTo(ofMillis(40));
-        assertThat(times.getLast()).as("with the slots of both members").isLessThan(ofMillis(40));
+        assertThat(times.getLast()).as("the duration of the last call, which must use both members").isLessThan(ofMillis(40));
     }
 
     /** An engine with one normal member and one member that uses a different protocol version. */
@@ -159,7 +159,7 @@ class BrokenEngineTest {
                 .hasMessage("calls/0 was not run: no member can run it: a does not have Braid; b does not have Braid");
         assertThat(VirtualTime.elapsed()).isZero();
         Context.sleep(ofSeconds(1));
-        assertThat(CALLS.on(engine).map(numbers(1), number -> number)).as("after the repair").containsExactly(0);
+        assertThat(CALLS.on(engine).map(numbers(1), number -> number)).as("results after the member becomes usable").containsExactly(0);
     }
 
     /**

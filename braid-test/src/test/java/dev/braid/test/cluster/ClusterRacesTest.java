@@ -38,8 +38,7 @@ class ClusterRacesTest {
             schedule.run(() -> {
                 TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
                 var observer = new RecordingObserver();
-                Thread disturber = VirtualTime.threads().newThread(() -> disturbance.accept(new Disturbance(cluster, new Random(schedule.seed()))));
-                disturber.start();
+                Thread disturber = BackgroundThread.start(() -> disturbance.accept(new Disturbance(cluster, new Random(schedule.seed()))));
 
                 List<Outcome<Integer>> outcomes = CALLS.withObserver(observer).on(cluster).outcomes(numbers(40), ClusterRacesTest::work);
 
@@ -113,11 +112,10 @@ class ClusterRacesTest {
                 TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
                 var random = new Random(schedule.seed());
                 var context = Context.current().withCancel();
-                Thread canceller = VirtualTime.threads().newThread(() -> {
+                Thread canceller = BackgroundThread.start(() -> {
                     Disturbance.sleep(ofMillis(random.nextInt(100)));
                     context.cancel(new IOException("not needed"));
                 });
-                canceller.start();
 
                 try {
                     context.run(() -> CALLS.on(cluster).map(numbers(40), ClusterRacesTest::work));
