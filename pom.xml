@@ -66,10 +66,10 @@
     <commons-cli.version>1.11.0</commons-cli.version>
     <context-propagation.version>1.2.1</context-propagation.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <grpc.version>1.85.1</grpc.version>
-    <h2.version>2.5.252</h2.version>
+    <grpc.version>1.86.0</grpc.version>
+    <h2.version>2.6.260</h2.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jcstress.version>0.16</jcstress.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -78,19 +78,19 @@
     <kotlinx-coroutines.version>1.11.0</kotlinx-coroutines.version>
     <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <opentelemetry-agent.version>2.30.0</opentelemetry-agent.version>
-    <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
-    <opentelemetry-prometheus.version>1.66.0-alpha</opentelemetry-prometheus.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-prometheus.version>1.68.0-alpha</opentelemetry-prometheus.version>
     <pitest.version>1.30.1</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
     <reactor.version>3.8.8</reactor.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <spring-cloud-context.version>5.1.0</spring-cloud-context.version>
     <uplot.version>1.6.30</uplot.version>
 
@@ -335,6 +335,28 @@
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <execution>
+              <!-- The launchers load every jar in these directories, so a version left by an earlier build would clash with the new one. -->
+              <id>stale-jars</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.directory}</directory>
+                    <includes>
+                      <include>app/*.jar</include>
+                      <include>lib/*.jar</include>
+                    </includes>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>

@@ -67,6 +67,9 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+      </plugin>
       <!-- Copies the dependencies next to this module's jar. Together they form the class path for tracing. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -79,6 +79,9 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+      </plugin>
       <!-- Copies the dependencies next to this module's jar. Together they form the launcher's module path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -128,6 +128,7 @@
                 <argument>-rf</argument>
                 <argument>${project.build.directory}/runtime</argument>
                 <argument>${project.build.directory}/jars</argument>
+                <argument>${project.build.directory}/licenses</argument>
               </arguments>
             </configuration>
           </execution>
