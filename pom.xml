@@ -810,7 +810,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                 </goals>
               </execution>
               <execution>
-                <!-- Enforces American spelling in the whole checkout. The ID makes mvn spotless:apply use these rules too. -->
+                <!-- Checks whitespace in the whole checkout. The ID makes mvn spotless:apply use these rules too. -->
                 <id>default-cli</id>
                 <inherited>false</inherited>
                 <phase>validate</phase>
@@ -820,7 +820,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                 <configuration combine.self="override">
                   <upToDateChecking>
                     <enabled>true</enabled>
-                    <indexFile>${project.build.directory}/spelling-index</indexFile>
+                    <indexFile>${project.build.directory}/whitespace-index</indexFile>
                   </upToDateChecking>
                   <formats>
                     <format>
@@ -833,55 +833,8 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                       <excludes>
                         <exclude>**/target/**,**/node_modules/**,**/compatibility/**,**/stored/**</exclude>
                       </excludes>
-                      <toggleOffOn/>
                       <trimTrailingWhitespace/>
                       <endWithNewline/>
-                      <!-- Each pattern starts with a literal and then looks behind, which is faster than starting with the word list. -->
-                      <replaceRegex>
-                        <name>timeout, backoff, cleanup and similar compounds, except in flags, properties and file names</name>
-                        <searchRegex>-(out|off|up|time)(?&lt;=(?&lt;![-\w])(?i:time.out|back.off|run.time|(?:clean|set|start|warm|wake|look)-up))(?=s?(?![-\w]|\.[\w*]))</searchRegex>
-                        <replacement>$1</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>the same compounds after an article in a test name</name>
-                        <searchRegex>_(out|off|up)(?&lt;=[ _](?:a|the|its)_(?:time.out|back.off|clean.up))(?=s?[_(])</searchRegex>
-                        <replacement>$1</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>forever</name>
-                        <searchRegex>or[ _]ever(?![a-z])(?&lt;=[Ff]or.ever)</searchRegex>
-                        <replacement>orever</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>at runtime</name>
-                        <searchRegex>at run[ ]time\b</searchRegex>
-                        <replacement>at runtime</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>serialize and similar verbs</name>
-                        <searchRegex>is(?=e|ing|ation|able)(?&lt;=(?i:serial|initial|normal|synchron|recogn|organ|optim|minim|maxim|summar|custom|util)is)</searchRegex>
-                        <replacement>iz</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>analyze</name>
-                        <searchRegex>nalys(?=e(?!s)|ing)</searchRegex>
-                        <replacement>nalyz</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>color, behavior and similar nouns</name>
-                        <searchRegex>our(?&lt;=(?i:col|behavi|neighb|fav|hon|flav)our)</searchRegex>
-                        <replacement>or</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>signaled and similar verbs</name>
-                        <searchRegex>ll(?=ed(?!by)|ing)(?&lt;=(?i:signa|labe|mode|trave)ll)</searchRegex>
-                        <replacement>l</replacement>
-                      </replaceRegex>
-                      <replaceRegex>
-                        <name>license</name>
-                        <searchRegex>icenc(?=e)</searchRegex>
-                        <replacement>icens</replacement>
-                      </replaceRegex>
                     </format>
                   </formats>
                 </configuration>
