@@ -39,7 +39,7 @@ public final class SideBySide {
     private static final RowProcess.Plan QUICK = new RowProcess.Plan(Size.QUICK, 1, 0, 1);
 
     private static final Options OPTIONS = new Options()
-            .addOption(null, "quick", false, "little work and one round, as a test; checks no targets, writes no files")
+            .addOption(null, "quick", false, "little work and one round, as a test; writes no files")
             .addOption(number("processes", "how many processes measure each row, one after the other"))
             .addOption(number("rounds", "measured rounds in each process"))
             .addOption(number(WARMUPS_OPTION, "rounds in each process before the measured ones"))
@@ -214,8 +214,7 @@ public final class SideBySide {
                     .map(row -> new Result(row, samples.getOrDefault(row.id(), List.of())))
                     .toList();
             for (Result result : results) {
-                System.out.print(TextTable.of(result));
-                System.out.println(plan.size() == Size.FULL ? TextTable.targetsOf(result) : "");
+                System.out.println(TextTable.of(result));
             }
             parts.add(new ResultsPage.Part(section, results));
         }

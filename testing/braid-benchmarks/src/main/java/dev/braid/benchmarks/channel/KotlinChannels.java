@@ -3,12 +3,9 @@ package dev.braid.benchmarks.channel;
 /** Transfers elements between coroutines through Kotlin's channels. */
 public final class KotlinChannels implements Transport {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "Kotlin Channel";
-
     @Override
     public String name() {
-        return NAME;
+        return "Kotlin Channel";
     }
 
     @Override

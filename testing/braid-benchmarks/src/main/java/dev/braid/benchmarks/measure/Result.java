@@ -49,11 +49,6 @@ public record Result(Row row, List<Sample> samples) {
         return quantile(ratios.stream().sorted().toList(), 0.5);
     }
 
-    /** Returns a verdict for each of the row's targets, omitting targets whose candidates were not measured. */
-    public List<Verdict> verdicts() {
-        return row.targets().stream().map(target -> Verdict.of(this, target)).filter(Verdict::isKnown).toList();
-    }
-
     private List<Double> valuesOf(String candidate) {
         return samples.stream()
                 .filter(sample -> sample.candidate().equals(candidate))

@@ -11,7 +11,11 @@ import java.util.function.Supplier;
  * @param unit the unit of the values; lower values are better, unless the section says otherwise
  * @param turns how many times each candidate runs per round
  * @param candidates creates the candidates, in the process that measures them
- * @param targets the performance targets for Braid
+ * @param baselines the comparisons to show in addition to Braid's ratio to each candidate
  */
-public record Row(
-        String id, String title, String unit, Turns turns, Supplier<List<Candidate>> candidates, List<Target> targets) {}
+public record Row(String id, String title, String unit, Turns turns, Supplier<List<Candidate>> candidates, List<Baseline> baselines) {
+
+    public Row(String id, String title, String unit, Turns turns, Supplier<List<Candidate>> candidates) {
+        this(id, title, unit, turns, candidates, List.of());
+    }
+}

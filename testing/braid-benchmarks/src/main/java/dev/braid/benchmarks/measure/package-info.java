@@ -1,4 +1,4 @@
-/** The measurement harness, which runs the candidates of each row in turn and compares the results with performance targets. */
+/** The measurement harness, which runs the candidates of each row in turn and compares the results. */
 @NullMarked
 package dev.braid.benchmarks.measure;
 

@@ -7,7 +7,7 @@ import java.util.List;
 /** Uses a pipeline with an order-preserving parallel stage. */
 public record BraidPipeline(String name, FanOut policy) implements Peer {
 
-    /** Creates the main Braid candidate, to which the performance targets apply. */
+    /** Creates the main Braid candidate. */
     public BraidPipeline(FanOut policy) {
         this(Braid.NAME, policy);
     }

@@ -8,12 +8,9 @@ import java.util.List;
  */
 public record KotlinFlow(Work work, Limit limit) implements Peer {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "Kotlin Flow, buffered async";
-
     @Override
     public String name() {
-        return NAME;
+        return "Kotlin Flow, buffered async";
     }
 
     @Override

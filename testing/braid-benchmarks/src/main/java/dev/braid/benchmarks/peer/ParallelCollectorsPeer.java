@@ -7,12 +7,9 @@ import java.util.stream.Collectors;
 /** Uses the parallel-collectors library, which starts its own virtual threads. */
 public record ParallelCollectorsPeer(Limit limit) implements Peer {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "parallel-collectors";
-
     @Override
     public String name() {
-        return NAME;
+        return "parallel-collectors";
     }
 
     @Override

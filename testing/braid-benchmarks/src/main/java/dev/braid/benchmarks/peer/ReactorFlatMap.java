@@ -8,12 +8,9 @@ import reactor.core.publisher.Mono;
 /** Uses Reactor's {@code flatMap}, which does not preserve order and therefore does less work than the ordered peers. */
 public record ReactorFlatMap(Work work, Limit limit) implements Peer {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "Reactor flatMap";
-
     @Override
     public String name() {
-        return NAME;
+        return "Reactor flatMap";
     }
 
     @Override

@@ -8,12 +8,9 @@ import reactor.core.publisher.Mono;
 /** Uses Reactor's {@code flatMapSequential}, which preserves order. */
 public record ReactorFlatMapSequential(Work work, Limit limit) implements Peer {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "Reactor flatMapSequential";
-
     @Override
     public String name() {
-        return NAME;
+        return "Reactor flatMapSequential";
     }
 
     @Override

@@ -6,12 +6,9 @@ import java.util.List;
 /** Uses RxJava's {@code concatMapEager}, which preserves order. */
 public record RxJavaConcatMapEager(Work work, Limit limit) implements Peer {
 
-    /** The name shown in result tables. */
-    public static final String NAME = "RxJava concatMapEager";
-
     @Override
     public String name() {
-        return NAME;
+        return "RxJava concatMapEager";
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.braid.benchmarks.report;
 
-import dev.braid.benchmarks.measure.Target;
-import dev.braid.benchmarks.measure.Verdict;
 import java.util.Locale;
 
 /** Formats numbers. */
@@ -18,14 +16,5 @@ final class Numbers {
 
     static String ratio(double ratio) {
         return !Double.isFinite(ratio) ? "–" : String.format(Locale.ROOT, ratio < 0.1 ? "%.4f" : "%.3f", ratio);
-    }
-
-    /**
-     * Formats a target and whether it was met. For a {@link Target.VariantRatio}, the text also includes the measured ratio, because the
-     * result table has no column for that ratio.
-     */
-    static String verdict(Verdict verdict) {
-        String ratio = verdict.target() instanceof Target.VariantRatio ? ratio(verdict.measured()) + ", " : "";
-        return verdict.target() + ": " + ratio + (verdict.isMet() ? "met" : "**missed**");
     }
 }

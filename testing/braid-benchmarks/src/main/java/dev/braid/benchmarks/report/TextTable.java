@@ -1,7 +1,7 @@
 package dev.braid.benchmarks.report;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Result;
-import dev.braid.benchmarks.measure.Verdict;
 import dev.braid.benchmarks.peer.Braid;
 
 /** Formats a row's result for a terminal. */
@@ -23,14 +23,10 @@ public final class TextTable {
                             Numbers.value(result.quartile(candidate, 3)),
                             Numbers.ratio(result.ratio(Braid.NAME, candidate))));
         }
-        return text.toString();
-    }
-
-    /** Formats each target together with whether it was met. */
-    public static String targetsOf(Result result) {
-        var text = new StringBuilder();
-        for (Verdict verdict : result.verdicts()) {
-            text.append("  %-30s %s%n".formatted(verdict.target().candidate(), Numbers.verdict(verdict)));
+        for (Baseline baseline : result.row().baselines()) {
+            for (String variant : baseline.variants()) {
+                text.append("  %s / %s: %s%n".formatted(variant, baseline.name(), Numbers.ratio(result.ratio(variant, baseline.name()))));
+            }
         }
         return text.toString();
     }

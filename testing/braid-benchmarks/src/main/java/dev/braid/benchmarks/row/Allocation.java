@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.InvokeAll;
@@ -23,19 +22,18 @@ final class Allocation {
                 "The bytes that all threads allocate during a call with 10 tasks that each block for 1 ms. No task fails or times out."
                         + " `invokeAll` has no timeouts or retries in either table.",
                 List.of(
-                        row("allocation", "10 blocking tasks", FanOut::unlimited, calls, 1.2),
+                        row("allocation", "10 blocking tasks", FanOut::unlimited, calls),
                         row("allocation-options", "10 blocking tasks with a deadline, a task timeout and retries",
-                                FirstCallProcess::policyWithOptions, calls, 1.5)));
+                                FirstCallProcess::policyWithOptions, calls)));
     }
 
-    private static Row row(String id, String title, Supplier<FanOut> policy, int calls, double maxRatio) {
+    private static Row row(String id, String title, Supplier<FanOut> policy, int calls) {
         return new Row(
                 id,
                 title,
                 "bytes per call",
                 Turns.WITH_GARBAGE,
-                () -> List.of(candidate(new Braid(policy.get()), calls), candidate(new InvokeAll(), calls)),
-                List.of(new Target.Ratio(InvokeAll.NAME, maxRatio)));
+                () -> List.of(candidate(new Braid(policy.get()), calls), candidate(new InvokeAll(), calls)));
     }
 
     private static Candidate candidate(Peer peer, int calls) {

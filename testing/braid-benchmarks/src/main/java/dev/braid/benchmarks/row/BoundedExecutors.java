@@ -2,7 +2,6 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Body;
 import dev.braid.benchmarks.peer.BraidExecutor;
@@ -48,7 +47,6 @@ final class BoundedExecutors {
                 title,
                 unit,
                 Turns.WITH_GARBAGE,
-                () -> Stream.of(new BraidExecutor(LIMIT), new SemaphoreExecutor(LIMIT)).map(measurement).toList(),
-                List.of(new Target.Ratio(SemaphoreExecutor.NAME, 1.0)));
+                () -> Stream.of(new BraidExecutor(LIMIT), new SemaphoreExecutor(LIMIT)).map(measurement).toList());
     }
 }

@@ -12,7 +12,6 @@ import dev.braid.benchmarks.channel.TransferPipes;
 import dev.braid.benchmarks.channel.Transport;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
 final class Channels {
 
     private static final int STAGES = 1_000;
-
-    private static final List<Target> AHEAD_OF_CHANNELS = List.of(
-            Target.ahead(JoxPipes.NAME), Target.ahead(KotlinChannels.NAME), Target.ahead(TransferMeasurement.GO));
 
     private Channels() {}
 
@@ -72,8 +68,7 @@ final class Channels {
                 title(topology) + ", on platform threads",
                 "ns per element",
                 Turns.ONE,
-                () -> pipesFor(topology).map(ThreadTransport::platform).map(new TransferMeasurement(topology)::nanosPerElement).toList(),
-                List.of(Target.ahead(JoxPipes.NAME)));
+                () -> pipesFor(topology).map(ThreadTransport::platform).map(new TransferMeasurement(topology)::nanosPerElement).toList());
     }
 
     /** Returns the kinds of pipe that support {@code topology}. */
@@ -125,24 +120,7 @@ final class Channels {
                 title,
                 topology instanceof Topology.Chain ? "ns per element and stage" : "ns per element",
                 Turns.ONE,
-                () -> candidates(topology, kinds),
-                targets(topology));
-    }
-
-    /**
-     * Returns the performance targets. With one sender, one receiver and a small capacity, Braid must also compete with the JDK's queues.
-     */
-    private static List<Target> targets(Topology topology) {
-        boolean isSmallPair = topology instanceof Topology.ManyToMany(int capacity, int senders, int receivers, int _)
-                && capacity <= 16
-                && senders * receivers == 1;
-        if (!isSmallPair) {
-            return AHEAD_OF_CHANNELS;
-        }
-        Target queue = topology.capacity() == 0
-                ? new Target.Ratio(QueuePipes.SYNCHRONOUS.name(), 1)
-                : new Target.Ratio(QueuePipes.ARRAY.name(), 0.9);
-        return Stream.concat(AHEAD_OF_CHANNELS.stream(), Stream.of(queue)).toList();
+                () -> candidates(topology, kinds));
     }
 
     private static List<Candidate> candidates(Topology topology, List<PipeFactory<?>> pipes) {

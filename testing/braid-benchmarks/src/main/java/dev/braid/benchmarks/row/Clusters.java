@@ -7,7 +7,6 @@ import com.hazelcast.core.IExecutorService;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.engine.Engine;
@@ -54,7 +53,7 @@ final class Clusters {
                             return List.of(
                                     new Candidate(Braid.NAME, () -> microsPerTask(trivial, () -> trivial(cluster, trivial))),
                                     new Candidate(RAW, () -> microsPerTask(rawTrivial, () -> raw(client, rawTrivial))));
-                        }, List.of(Target.faster(30, RAW))),
+                        }),
                         new Row("cluster-sleep", "tasks that sleep 1 ms", "µs per task", Turns.ONE, () -> {
                             Engine cluster = HazelcastEngine.of(start(MEMBERS));
                             warmUp(cluster, 8 * sleeping);
@@ -62,7 +61,7 @@ final class Clusters {
                                     new Candidate(Braid.NAME, () -> microsPerTask(sleeping, () -> sleep(cluster, sleeping))),
                                     new Candidate(LOCAL, () -> microsPerTask(sleeping, () -> FanOut.limit(MEMBERS * SLOTS)
                                             .forEach(numbers(sleeping), Clusters::sleep))));
-                        }, List.of(new Target.Ratio(LOCAL, 1 / 0.9))),
+                        }),
                         new Row("cluster-few", "a call with 8 trivial tasks, one member", "µs per call", Turns.ONE, () -> {
                             HazelcastInstance client = start(1);
                             Engine cluster = HazelcastEngine.of(client);
@@ -83,13 +82,13 @@ final class Clusters {
                                             FanOut.limit(8).map(numbers(8), Clusters::next);
                                         }
                                     })));
-                        }, List.of()),
+                        }),
                         new Row("cluster-failure", "from a failure until all tasks have stopped", "ms", Turns.ONE, () -> {
                             Engine cluster = HazelcastEngine.of(start(MEMBERS));
                             return List.of(new Candidate(Braid.NAME, () -> millisToStop(cluster)));
-                        }, List.of(new Target.Value(100))),
+                        }),
                         new Row("cluster-killed", "from kill -9 of a member until its tasks run elsewhere", "ms", Turns.ONE, () ->
-                                List.of(new Candidate(Braid.NAME, Clusters::millisToRunAgain)), List.of(new Target.Value(2_000)))));
+                                List.of(new Candidate(Braid.NAME, Clusters::millisToRunAgain)))));
     }
 
     /** Starts the members and returns a client connected to them. The members exit when this process does. */

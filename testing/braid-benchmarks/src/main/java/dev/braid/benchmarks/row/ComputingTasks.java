@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -40,8 +39,7 @@ final class ComputingTasks {
                 "%,d tasks that compute for %s each".formatted(tasks, duration),
                 "ms",
                 Turns.WITH_GARBAGE,
-                () -> candidates(tasks, micros),
-                List.of(new Target.Ratio(ParallelStream.NAME, 1.05)));
+                () -> candidates(tasks, micros));
     }
 
     private static List<Candidate> candidates(int tasks, double micros) {

@@ -50,7 +50,7 @@ final class ConcurrentCallers {
 
     private Row row() {
         String title = "%d callers on %d %s".formatted(CALLERS_PER_CORE * cores, cores, cores == 1 ? "core" : "cores");
-        return new Row("callers-" + cores, title, "ns per call on each core", Turns.WITH_GARBAGE, this::candidates, List.of());
+        return new Row("callers-" + cores, title, "ns per call on each core", Turns.WITH_GARBAGE, this::candidates);
     }
 
     private List<Candidate> candidates() {

@@ -1,8 +1,8 @@
 package dev.braid.benchmarks.row;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.pipeline.CsvItem;
 import java.io.IOException;
@@ -28,10 +28,7 @@ final class CsvLines {
                         "ns per line",
                         Turns.WITH_GARBAGE,
                         () -> candidates(lines),
-                        List.of(
-                                new Target.Ratio(CsvItem.MAP, 1),
-                                new Target.VariantRatio(CsvItem.LIMITED, CsvItem.MAP, 2.5),
-                                new Target.VariantRatio(CsvItem.WIDE, CsvItem.MAP, 1.5)))));
+                        List.of(new Baseline(CsvItem.MAP, List.of(CsvItem.LIMITED, CsvItem.WIDE))))));
     }
 
     private static List<Candidate> candidates(int lines) {

@@ -4,7 +4,6 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import java.time.Duration;
@@ -65,8 +64,7 @@ final class Deadlines {
                         Turns.ONE,
                         () -> List.of(
                                 new Candidate(Braid.NAME, () -> measure(parts(), 5 * calls).elapsedMillis()),
-                                new Candidate(fewer, () -> measure(parts(), calls).elapsedMillis())),
-                        List.of(new Target.Ratio(fewer, 5)))));
+                                new Candidate(fewer, () -> measure(parts(), calls).elapsedMillis())))));
     }
 
     private Row againstFutureGet(String id, String unit, ToDoubleFunction<Cost> figure) {
@@ -77,8 +75,7 @@ final class Deadlines {
                 Turns.WITH_GARBAGE,
                 () -> List.of(
                         new Candidate(Braid.NAME, () -> figure.applyAsDouble(measure(singleTask(), calls))),
-                        new Candidate(FUTURE_GET, () -> figure.applyAsDouble(measure(this::futureGet, calls)))),
-                List.of(new Target.Ratio(FUTURE_GET, 1.0)));
+                        new Candidate(FUTURE_GET, () -> figure.applyAsDouble(measure(this::futureGet, calls)))));
     }
 
     private TimedCall singleTask() {

@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.InvokeAll;
@@ -25,13 +24,13 @@ final class FirstCall {
                 "The time to create a policy or an executor and run 10 trivial tasks, including class loading but not JVM startup. Each"
                         + " sample uses a new JVM with default flags. `invokeAll` is the same plain call in all tables.",
                 List.of(
-                        row("first-call", "the first call", FirstCallProcess.PLAIN, turns, 2.5),
+                        row("first-call", "the first call", FirstCallProcess.PLAIN, turns),
                         row("first-call-options", "the first call with a deadline, a task timeout and retries",
-                                FirstCallProcess.OPTIONS, turns, 3),
-                        row("first-call-pipeline", "the first pipeline with a parallel stage", FirstCallProcess.PIPELINE, turns, 4)));
+                                FirstCallProcess.OPTIONS, turns),
+                        row("first-call-pipeline", "the first pipeline with a parallel stage", FirstCallProcess.PIPELINE, turns)));
     }
 
-    private static Row row(String id, String title, String call, Turns turns, double maxRatio) {
+    private static Row row(String id, String title, String call, Turns turns) {
         return new Row(
                 id,
                 title,
@@ -39,8 +38,7 @@ final class FirstCall {
                 turns,
                 () -> List.of(
                         new Candidate(Braid.NAME, () -> millis(call)),
-                        new Candidate(InvokeAll.NAME, () -> millis(FirstCallProcess.INVOKE_ALL))),
-                List.of(new Target.Ratio(InvokeAll.NAME, maxRatio)));
+                        new Candidate(InvokeAll.NAME, () -> millis(FirstCallProcess.INVOKE_ALL))));
     }
 
     private static double millis(String call) throws Exception {

@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.Peer;
@@ -33,8 +32,7 @@ final class FirstFailure {
                         "first failure with %,d blocked siblings".formatted(siblings),
                         "ms from failure to return",
                         new Turns(1, 3),
-                        () -> candidates(siblings),
-                        List.of(new Target.Ratio(Preview.TASK_SCOPE, 1.0)))));
+                        () -> candidates(siblings))));
     }
 
     private static List<Candidate> candidates(int siblings) {

@@ -2,7 +2,6 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.BraidScope;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -45,8 +44,7 @@ final class Forks {
                 () -> {
                     var measurement = new MapMeasurement(forks, MapMeasurement::trivial);
                     return peers().map(measurement::nanosPerTask).toList();
-                },
-                List.of(Target.ahead(Preview.TASK_SCOPE), Target.ahead(RawThreads.NAME)));
+                });
     }
 
     private static Row fewForks(int forks, int scopes) {
@@ -58,7 +56,6 @@ final class Forks {
                 () -> {
                     var measurement = new MapMeasurement(forks, MapMeasurement::trivial, scopes);
                     return peers().map(peer -> measurement.microsPerCall(peer, 0)).toList();
-                },
-                List.of(new Target.Ratio(Preview.TASK_SCOPE, 1.05), new Target.Ratio(RawThreads.NAME, 1.05)));
+                });
     }
 }

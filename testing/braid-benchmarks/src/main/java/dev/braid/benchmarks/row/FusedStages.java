@@ -24,8 +24,7 @@ final class FusedStages {
                         () -> {
                             var measurement = new SumMeasurement(elements, FiveStages.expected(elements));
                             return pipelines().stream().map(measurement::nanosPerElement).toList();
-                        },
-                        List.of())));
+                        })));
     }
 
     static List<NumberPipeline> pipelines() {

@@ -8,7 +8,6 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import io.github.resilience4j.bulkhead.Bulkhead;
@@ -81,8 +80,7 @@ final class Goodput {
                         new Candidate("Semaphore, waits until the deadline", () -> measure(load, semaphore())),
                         new Candidate("bulkhead, waits until the deadline", () -> measure(load, bulkhead(TIMEOUT))),
                         new Candidate("bulkhead, waits half the deadline", () -> measure(load, bulkhead(TIMEOUT.dividedBy(2)))),
-                        new Candidate("bulkhead, does not wait", () -> measure(load, bulkhead(Duration.ZERO)))),
-                load > 100 ? List.of(new Target.Minimum(90)) : List.of());
+                        new Candidate("bulkhead, does not wait", () -> measure(load, bulkhead(Duration.ZERO)))));
     }
 
     /** Sends requests on schedule, regardless of how many are outstanding, and returns the goodput. */

@@ -1,8 +1,8 @@
 package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.pipeline.JoxSquares;
@@ -41,32 +41,26 @@ final class HandOver {
                         .formatted(WINDOW),
                 Stream.of(2, 64)
                         .flatMap(limit -> Stream.of(
-                                row("collect", numbers, limit, collected(numbers, limit), List.of(new Target.Ratio(QueueByHand.NAME, 0.5))),
-                                row("parallel", numbers, limit, read(numbers, limit, HandOver::parallel), targets(limit)),
+                                row("collect", numbers, limit, collected(numbers, limit), List.of()),
+                                row("parallel", numbers, limit, read(numbers, limit, HandOver::parallel), baselines(limit)),
                                 row(
                                         "stream",
                                         numbers,
                                         limit,
                                         read(numbers, limit, (policy, name) -> stream(policy, name, numbers)),
-                                        targets(limit))))
+                                        baselines(limit))))
                         .toList());
     }
 
     /**
-     * Returns the performance targets. At a concurrency limit of 2, the default window has no target, because it holds only four results
-     * and the reader blocks as often as it would on a four-element queue.
+     * Compares the variants with the handwritten queue. At a concurrency limit of 2, the default window is omitted, because it holds only
+     * four results and the reader blocks as often as it would on a four-element queue.
      */
-    private static List<Target> targets(int limit) {
-        Stream<Target> usual = limit == 2
-                ? Stream.empty()
-                : Stream.of(
-                        new Target.VariantRatio(USUAL, QueueByHand.NAME, 1), new Target.VariantRatio(USUAL_TIMED, QueueByHand.NAME, 2));
-        return Stream.concat(
-                        Stream.of(new Target.Ratio(QueueByHand.NAME, 1), new Target.VariantRatio(TIMED, QueueByHand.NAME, 2)), usual)
-                .toList();
+    private static List<Baseline> baselines(int limit) {
+        return List.of(new Baseline(QueueByHand.NAME, limit == 2 ? List.of(TIMED) : List.of(TIMED, USUAL, USUAL_TIMED)));
     }
 
-    private static Row row(String form, List<Long> numbers, int limit, Stream<NumberPipeline> braid, List<Target> targets) {
+    private static Row row(String form, List<Long> numbers, int limit, Stream<NumberPipeline> braid, List<Baseline> baselines) {
         var measurement = new SumMeasurement(numbers.size(), Squares.expected(numbers.size()));
         return new Row(
                 "hand-over-" + form + "-" + limit,
@@ -77,7 +71,7 @@ final class HandOver {
                         Stream.concat(braid, Stream.of(QueueByHand.pipeline(numbers), JoxSquares.pipeline(CAPACITY), Squares.reactor()))
                                 .map(measurement::nanosPerElement),
                         GoProcess.candidate("squares", numbers.size(), CAPACITY, 1, nanos -> nanos / numbers.size())),
-                targets);
+                baselines);
     }
 
     private static Stream<NumberPipeline> collected(List<Long> numbers, int limit) {

@@ -63,9 +63,9 @@ final class JdbcCalls {
         String unit = "ns per " + queries.unit();
         return List.of(
                 new Row(id, title + ", outside tasks", unit, Turns.WITH_GARBAGE,
-                        () -> candidates(url.get(), queries).stream().map(Candidate::onVirtualThread).toList(), List.of()),
+                        () -> candidates(url.get(), queries).stream().map(Candidate::onVirtualThread).toList()),
                 new Row(id + "-task", title + ", inside a task", unit, Turns.WITH_GARBAGE,
-                        () -> candidates(url.get(), queries).stream().map(JdbcCalls::inTask).toList(), List.of()));
+                        () -> candidates(url.get(), queries).stream().map(JdbcCalls::inTask).toList()));
     }
 
     /** Starts PostgreSQL and returns its URL. The server stops when this process exits. */

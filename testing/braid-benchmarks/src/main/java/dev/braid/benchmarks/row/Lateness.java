@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.InvokeAll;
@@ -36,8 +35,7 @@ final class Lateness {
                         "a virtual thread's timer while %,d tasks compute".formatted(tasks),
                         "ms late, median",
                         Turns.ONE,
-                        () -> candidates(tasks),
-                        List.of(new Target.Value(10)))));
+                        () -> candidates(tasks))));
     }
 
     private static List<Candidate> candidates(int tasks) {

@@ -1,8 +1,8 @@
 package dev.braid.benchmarks.row;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.MemberProfile;
@@ -52,12 +52,12 @@ final class ManyMembers {
                 List.of(
                         new Row("members-task", "a trivial task, in a call of 40,000", "µs", Turns.ONE,
                                 () -> candidates(setups, PLAIN, cluster -> cpuMicros(cluster, 1, tasks) / tasks),
-                                List.of(new Target.VariantRatio(LARGE.name, SMALL.name, 3))),
+                                List.of(new Baseline(SMALL.name, List.of(LARGE.name)))),
                         new Row("members-call", "a call of three trivial tasks", "µs", Turns.ONE,
                                 () -> candidates(setups, PLAIN, cluster -> cpuMicros(cluster, calls, 3) / calls),
-                                List.of(new Target.VariantRatio(LARGE.name, SMALL.name, 2))),
+                                List.of(new Baseline(SMALL.name, List.of(LARGE.name)))),
                         new Row("members-polling", "polling one busy member for a second", "µs", Turns.ONE,
-                                () -> candidates(setups, PLAIN, this::pollingMicros), List.of())),
+                                () -> candidates(setups, PLAIN, this::pollingMicros))),
                 new Section.Bars("members-cpu"));
     }
 
@@ -69,9 +69,9 @@ final class ManyMembers {
                         + UNRELATED_CALLS + " calls in a single round.",
                 List.of(
                         new Row("members-cancel", "cancelling all slots", "ms", Turns.ONE,
-                                () -> candidates(SIZES, PLAIN, ManyMembers::cancelMillis), List.of(new Target.Value(LARGE.name, 2_000))),
+                                () -> candidates(SIZES, PLAIN, ManyMembers::cancelMillis)),
                         new Row("members-unrelated", "an unrelated call while tasks wait for resources", "ms", Turns.SINGLE_ROUND,
-                                () -> candidates(SIZES, WITH_GPU, this::unrelatedCallMillis), List.of())));
+                                () -> candidates(SIZES, WITH_GPU, this::unrelatedCallMillis))));
     }
 
     Section resources() {
@@ -80,7 +80,7 @@ final class ManyMembers {
                 "In the same model, each member has 64 slots and one GPU. A call has 100,000 tasks that each hold a GPU for one second"
                         + " (`withResource`), and is observed for " + GPU_ROUNDS + " seconds in a single round. Higher is better.",
                 List.of(new Row("members-resource", "tasks started, of those possible", "%", Turns.SINGLE_ROUND,
-                        () -> candidates(SIZES, WITH_GPU, this::percentStarted), List.of(new Target.Minimum(LARGE.name, 90)))));
+                        () -> candidates(SIZES, WITH_GPU, this::percentStarted))));
     }
 
     /** Each measurement gets a new cluster, so that the cost of one candidate's timers is not charged to the next candidate. */

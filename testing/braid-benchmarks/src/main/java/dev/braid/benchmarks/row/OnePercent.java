@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -34,9 +33,6 @@ final class OnePercent {
 
     static Section section(Size size) {
         int tasks = size.of(1_000_000);
-        List<Target> targets = Stream.concat(Stream.of(Preview.TASK_SCOPE, GoProcess.NAME), otherPeers().map(Peer::name))
-                .map(Target::ahead)
-                .toList();
         return new Section(
                 "One task in a hundred blocks",
                 "Every hundredth task blocks for 1 ms and the others do almost nothing, like a cache in front of a slow service."
@@ -46,8 +42,7 @@ final class OnePercent {
                         "%,d tasks of which 1 %% block 1 ms, unlimited".formatted(tasks),
                         "ms",
                         Turns.ONE,
-                        () -> candidates(tasks),
-                        targets)));
+                        () -> candidates(tasks))));
     }
 
     private static List<Candidate> candidates(int tasks) {
@@ -58,11 +53,9 @@ final class OnePercent {
     }
 
     private static Stream<Peer> peers() {
-        return Stream.concat(Stream.of(new Braid(FanOut.unlimited()), Preview.taskScope()), otherPeers());
-    }
-
-    private static Stream<Peer> otherPeers() {
         return Stream.of(
+                new Braid(FanOut.unlimited()),
+                Preview.taskScope(),
                 new RawThreads(),
                 new InvokeAll(),
                 new CompletableFutures(Work.BLOCKING),

@@ -1,9 +1,7 @@
 package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
-import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.BraidMap;
 import dev.braid.benchmarks.peer.BraidPipeline;
@@ -19,7 +17,6 @@ import dev.braid.benchmarks.peer.Sequential;
 import dev.braid.benchmarks.peer.Work;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Measures order-preserving parallel stages. */
@@ -27,16 +24,6 @@ final class OrderedMaps {
 
     private static final int LIMIT = 64;
     private static final FanOut POLICY = FanOut.limit(LIMIT);
-
-    private static final List<Target> AHEAD_OF_ALL = Stream.of(
-                    GoProcess.NAME,
-                    new MapConcurrent(LIMIT).name(),
-                    ParallelCollectorsPeer.NAME,
-                    ReactorFlatMapSequential.NAME,
-                    RxJavaConcatMapEager.NAME,
-                    KotlinFlow.NAME)
-            .map(Target::ahead)
-            .toList();
 
     private OrderedMaps() {}
 
@@ -47,7 +34,7 @@ final class OrderedMaps {
                 ("A parallel stage maps a list in order, with a concurrency limit of %d. In Go, one goroutine per element writes its"
                         + " result into a slice.")
                         .formatted(LIMIT),
-                List.of(row(
+                List.of(new Row(
                         "ordered-trivial",
                         "%,d elements in order, trivial work, limit %d".formatted(tasks, LIMIT),
                         "ns per element",
@@ -65,7 +52,7 @@ final class OrderedMaps {
         return new Section(
                 "Ordered parallel stage: CPU-bound work",
                 "The same with work that computes for 1 µs.",
-                List.of(row(
+                List.of(new Row(
                         "ordered-1us",
                         "%,d elements in order, 1 µs of computing, limit %d".formatted(tasks, LIMIT),
                         "ns per element",
@@ -84,7 +71,7 @@ final class OrderedMaps {
         return new Section(
                 "Ordered parallel stage: blocking work",
                 "The same with work that blocks for 1 ms.",
-                List.of(row(
+                List.of(new Row(
                         "ordered-1ms",
                         "%,d elements in order, 1 ms of blocking, limit %d".formatted(tasks, LIMIT),
                         "ms",
@@ -107,7 +94,7 @@ final class OrderedMaps {
                         + " full. Candidates that buffer all results keep working: Go, parallel-collectors, `FanOut.map`, and the"
                         + " variant whose window holds the whole list.")
                         .formatted(millis),
-                List.of(row(
+                List.of(new Row(
                         "ordered-slow-head",
                         "%,d elements in order, the first %d ms, limit %d".formatted(tasks, millis, LIMIT),
                         "ms",
@@ -123,10 +110,6 @@ final class OrderedMaps {
                                     GoProcess.candidate(
                                             "ordered:head:%dms:0s".formatted(millis), tasks, LIMIT, 1, nanos -> nanos / 1e6));
                         })));
-    }
-
-    private static Row row(String id, String title, String unit, Turns turns, Supplier<List<Candidate>> candidates) {
-        return new Row(id, title, unit, turns, candidates, AHEAD_OF_ALL);
     }
 
     private static Stream<Peer> peers(Work work) {

@@ -5,7 +5,6 @@ import dev.braid.Outcomes;
 import dev.braid.Retry;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import java.io.IOException;
@@ -38,8 +37,7 @@ final class Outage {
                 "%,d tasks fail and back off, with a task timeout".formatted(tasks),
                 "µs of CPU time per task",
                 Turns.WITH_GARBAGE,
-                () -> candidates(tasks, backoff),
-                List.of(new Target.Ratio(NO_TIMEOUT, 1.3)));
+                () -> candidates(tasks, backoff));
     }
 
     private static List<Candidate> candidates(int count, Duration backoff) {

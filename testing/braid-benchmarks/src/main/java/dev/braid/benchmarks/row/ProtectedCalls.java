@@ -2,11 +2,9 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Body;
 import dev.braid.benchmarks.peer.Peer;
-import dev.braid.benchmarks.peer.Preview;
 import dev.braid.benchmarks.peer.Protections;
 import dev.braid.benchmarks.peer.ReactorHedge;
 import dev.braid.benchmarks.row.ServiceLoad.CallCost;
@@ -29,7 +27,7 @@ final class ProtectedCalls {
 
     private static final Protections PEERS = new Protections(CALL_TIMEOUT);
 
-    private record Comparison(String id, String title, Supplier<List<Peer>> peers, Target cpuTarget) {}
+    private record Comparison(String id, String title, Supplier<List<Peer>> peers) {}
 
     private final ServiceLoad load;
     private final List<Comparison> comparisons;
@@ -37,15 +35,15 @@ final class ProtectedCalls {
     ProtectedCalls(Size size) {
         load = new ServiceLoad(size.of(500), size.of(100));
         comparisons = List.of(
-                new Comparison("timeout", "a timeout", PEERS::timeout, new Target.Ratio(Preview.TASK_SCOPE, 1)),
+                new Comparison("timeout", "a timeout", PEERS::timeout),
                 new Comparison("permits", "retries and free permits",
-                        () -> PEERS.retriesAndPermits(FREE_PERMITS), new Target.Ratio(Protections.RESILIENCE4J, 1)),
+                        () -> PEERS.retriesAndPermits(FREE_PERMITS)),
                 new Comparison("scarce", "retries and scarce permits",
-                        () -> PEERS.retriesAndPermits(size.of(1_000)), new Target.Ratio(Protections.RESILIENCE4J, 1)),
+                        () -> PEERS.retriesAndPermits(size.of(1_000))),
                 new Comparison("task-timeout", "retries, free permits and a task timeout",
-                        () -> PEERS.retriesPermitsAndTaskTimeout(FREE_PERMITS, TASK_TIMEOUT), new Target.Ratio(Protections.FAILSAFE, 0.53)),
-                new Comparison("hedge", "a hedge that never fires", ProtectedCalls::hedges, new Target.Ratio(Protections.NESTED_SCOPES, 1)),
-                new Comparison("parts", "two required and three optional parts", PEERS::parts, new Target.Ratio(Preview.TASK_SCOPE, 1.1)));
+                        () -> PEERS.retriesPermitsAndTaskTimeout(FREE_PERMITS, TASK_TIMEOUT)),
+                new Comparison("hedge", "a hedge that never fires", ProtectedCalls::hedges),
+                new Comparison("parts", "two required and three optional parts", PEERS::parts));
     }
 
     Section cpu() {
@@ -56,7 +54,7 @@ final class ProtectedCalls {
                         + " `StructuredTaskScope`, but nothing fails or times out. With scarce permits, 2,500 tasks share 1,000 permits."
                         + " Reactor waits on a timer, as a non-blocking client would, so it needs no thread per task. CPU time covers"
                         + " the whole process, including garbage collection.",
-                comparisons.stream().map(each -> row(each, "cpu", "µs per call", CallCost::cpuMicros, each.cpuTarget())).toList());
+                comparisons.stream().map(each -> row(each, "cpu", "µs per call", CallCost::cpuMicros)).toList());
     }
 
     Section allocation() {
@@ -74,9 +72,9 @@ final class ProtectedCalls {
                 comparisons.stream().map(each -> row(each, "p99", "ms, 99th percentile", CallCost::p99Millis)).toList());
     }
 
-    private Row row(Comparison comparison, String suffix, String unit, ToDoubleFunction<CallCost> metric, Target... targets) {
+    private Row row(Comparison comparison, String suffix, String unit, ToDoubleFunction<CallCost> metric) {
         Supplier<List<Candidate>> candidates = () -> comparison.peers().get().stream().map(peer -> candidate(peer, metric)).toList();
-        return new Row("protected-" + comparison.id() + "-" + suffix, comparison.title(), unit, Turns.ONE, candidates, List.of(targets));
+        return new Row("protected-" + comparison.id() + "-" + suffix, comparison.title(), unit, Turns.ONE, candidates);
     }
 
     private Candidate candidate(Peer peer, ToDoubleFunction<CallCost> metric) {

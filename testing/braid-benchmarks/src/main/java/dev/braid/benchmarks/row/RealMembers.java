@@ -59,10 +59,10 @@ final class RealMembers {
                         + " members, which takes as many requests as polling " + MANY_CALLERS * MEMBERS + " members.",
                 List.of(
                         new Row("hazelcast-task", "per trivial task", "µs", Turns.ONE,
-                                () -> candidates(startWarm(), this::microsPerTask), List.of()),
+                                () -> candidates(startWarm(), this::microsPerTask)),
                         new Row("hazelcast-request", "per request", "µs", Turns.ONE,
-                                () -> candidates(startWarm(), this::microsPerRequest), List.of()),
-                        new Row("hazelcast-polling", "per busy member and second", "µs", Turns.ONE, this::pollingCandidates, List.of())));
+                                () -> candidates(startWarm(), this::microsPerRequest)),
+                        new Row("hazelcast-polling", "per busy member and second", "µs", Turns.ONE, this::pollingCandidates)));
     }
 
     Section threads() {
@@ -76,7 +76,7 @@ final class RealMembers {
                         Subject subject = subject(client, size.of(callers), 1, CPU::micros);
                         return new Candidate(count(callers, "caller"), () -> whileBusy(subject, () -> meanThreads(client)));
                     }).toList();
-                }, List.of())));
+                })));
     }
 
     private static HazelcastInstance connect(int members) {

@@ -1,8 +1,8 @@
 package dev.braid.benchmarks.row;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class ShopPages {
             new Version(Braid.NAME, "/products/7", "shop/ProductPageController"),
             new Version(FUTURES, "/futures/products/7", "comparison/FuturePageController"),
             new Version(PLAIN, "/plain/products/7", "comparison/PlainPageController"));
-    private static final List<Target> LEVEL = List.of(new Target.Ratio(FUTURES, 1.05), new Target.VariantRatio(PLAIN, FUTURES, 1.05));
+    private static final List<Baseline> BASELINES = List.of(new Baseline(FUTURES, List.of(PLAIN)));
     private static final int MILLIS = 2;
 
     private ShopPages() {}
@@ -45,15 +45,15 @@ final class ShopPages {
                         + " and metrics for each section, propagates the MDC and feeds the live dashboard. The variant without telemetry"
                         + " does the same work as the version with futures. The line counts cover the controllers.").formatted(MILLIS),
                 List.of(
-                        row("page-latency", "ms per page", LEVEL, uncounted, millisPerPage(pages, _ -> System.nanoTime())),
-                        row("page-cpu", "ms of CPU time per page", LEVEL, uncounted, millisPerPage(pages, ShopProcess::cpuNanos)),
+                        row("page-latency", "ms per page", BASELINES, uncounted, millisPerPage(pages, _ -> System.nanoTime())),
+                        row("page-cpu", "ms of CPU time per page", BASELINES, uncounted, millisPerPage(pages, ShopProcess::cpuNanos)),
                         row("page-spans", "spans per page", List.of(), 1, (shop, page) -> {
                             long first = shop.spans();
                             long second = shop.spans();
                             shop.get(page);
                             return shop.spans() - second - (second - first); // subtract the spans created by querying the count
                         }),
-                        new Row("page-lines", "a page of 12 calls", "lines", Turns.ONE, ShopPages::lines, List.of(Target.ahead(FUTURES)))));
+                        new Row("page-lines", "a page of 12 calls", "lines", Turns.ONE, ShopPages::lines)));
     }
 
     /** Returns a measurement of the mean time per page request, according to the given nanosecond clock. */
@@ -72,7 +72,7 @@ final class ShopPages {
      *
      * @param uncounted the number of warmup requests per version; the JIT compiler needs thousands
      */
-    private static Row row(String id, String unit, List<Target> targets, int uncounted, Measurement measurement) {
+    private static Row row(String id, String unit, List<Baseline> baselines, int uncounted, Measurement measurement) {
         return new Row(
                 id,
                 "a page of 12 calls",
@@ -85,7 +85,7 @@ final class ShopPages {
                             .map(version -> new Candidate(version.name, () -> measurement.of(shop, version.path)))
                             .toList();
                 },
-                targets);
+                baselines);
     }
 
     private static void warmUp(ShopProcess shop, int pages) {

@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -41,8 +40,7 @@ final class ShortBlocks {
                 "a call with %d tasks that each block 1 ms".formatted(tasks),
                 "µs per call above 1 ms",
                 turns,
-                () -> candidates(tasks),
-                List.of(new Target.Ratio(RawThreads.NAME, 1.05)));
+                () -> candidates(tasks));
     }
 
     private static List<Candidate> candidates(int tasks) {

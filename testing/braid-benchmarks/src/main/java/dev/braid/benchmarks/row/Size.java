@@ -1,6 +1,6 @@
 package dev.braid.benchmarks.row;
 
-/** The workload size. Performance targets apply to {@link #FULL}, whereas {@link #QUICK} is only a smoke test. */
+/** The workload size. The result pages use {@link #FULL}, whereas {@link #QUICK} is only a smoke test. */
 public enum Size {
     FULL(1),
     QUICK(50);

@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -43,8 +42,7 @@ final class Sleepers {
                         "%,d tasks that each sleep 1 s, unlimited".formatted(tasks),
                         "ms",
                         size == Size.FULL ? TURNS : Turns.ONE,
-                        () -> candidates(tasks),
-                        List.of(new Target.Ratio(RawThreads.NAME, 1.05)))));
+                        () -> candidates(tasks))));
     }
 
     private static List<Candidate> candidates(int tasks) {
@@ -73,7 +71,6 @@ final class Sleepers {
                         "%,d tasks asleep".formatted(tasks),
                         "bytes of heap per task",
                         Turns.ONE,
-                        () -> peers().map(peer -> new WaitingHeap(peer, tasks).candidate()).toList(),
-                        List.of(new Target.Ratio(RawThreads.NAME, 1.3)))));
+                        () -> peers().map(peer -> new WaitingHeap(peer, tasks).candidate()).toList())));
     }
 }

@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.Limit;
@@ -37,8 +36,7 @@ final class SlowHead {
                         "1 × 1000 ms, then %d × 100 ms, limit %d, as a list".formatted(OTHERS, LIMIT),
                         "ms",
                         Turns.ONE,
-                        SlowHead::candidates,
-                        List.of(new Target.Ratio(IDEAL, 1.05)))));
+                        SlowHead::candidates)));
     }
 
     private static List<Candidate> candidates() {

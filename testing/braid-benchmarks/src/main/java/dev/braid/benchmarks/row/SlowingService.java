@@ -4,7 +4,6 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import java.util.Arrays;
@@ -47,15 +46,14 @@ final class SlowingService {
                                 (before / CAPACITY_BEFORE + after / CAPACITY_AFTER) * CALL_MILLIS,
                                 CALLERS),
                 List.of(
-                        row("time", "all calls", "ms", before, after, Calls::millis, new Target.Ratio(RIGHT_BEFORE, 1.25)),
+                        row("time", "all calls", "ms", before, after, Calls::millis),
                         row("p50", "latency after the service has slowed down", "ms, median", before, after,
-                                calls -> calls.percentile(50), Target.ahead(RIGHT_BEFORE)),
+                                calls -> calls.percentile(50)),
                         row("p99", "latency after the service has slowed down", "ms, 99th percentile", before, after,
-                                calls -> calls.percentile(99), new Target.Ratio(RIGHT_BEFORE, 1.5))));
+                                calls -> calls.percentile(99))));
     }
 
-    private static Row row(
-            String id, String title, String unit, int before, int after, ToDoubleFunction<Calls> value, Target target) {
+    private static Row row(String id, String title, String unit, int before, int after, ToDoubleFunction<Calls> value) {
         return new Row(
                 "slowing-service-" + id,
                 title,
@@ -64,8 +62,7 @@ final class SlowingService {
                 () -> List.of(
                         candidate(Braid.NAME, () -> Permits.adaptive(1, CALLERS), before, after, value),
                         candidate(RIGHT_BEFORE, () -> Permits.of(CAPACITY_BEFORE), before, after, value),
-                        candidate(RIGHT_AFTER, () -> Permits.of(CAPACITY_AFTER), before, after, value)),
-                List.of(target));
+                        candidate(RIGHT_AFTER, () -> Permits.of(CAPACITY_AFTER), before, after, value)));
     }
 
     private static Candidate candidate(

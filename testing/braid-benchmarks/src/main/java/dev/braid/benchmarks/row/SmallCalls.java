@@ -3,7 +3,6 @@ package dev.braid.benchmarks.row;
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -49,8 +48,7 @@ final class SmallCalls {
                 "a call with %d tasks that do nothing, from a %s thread".formatted(tasks, fromVirtualThread ? "virtual" : "platform"),
                 "µs per call",
                 Turns.WITH_GARBAGE,
-                () -> candidates(tasks, calls, fromVirtualThread),
-                List.of(Target.ahead(Preview.TASK_SCOPE), Target.ahead(InvokeAll.NAME)));
+                () -> candidates(tasks, calls, fromVirtualThread));
     }
 
     private static List<Candidate> candidates(int tasks, int calls, boolean fromVirtualThread) {

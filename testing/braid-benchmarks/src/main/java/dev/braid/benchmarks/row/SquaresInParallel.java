@@ -1,9 +1,9 @@
 package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.pipeline.JoxSquares;
@@ -39,7 +39,7 @@ final class SquaresInParallel {
                         "ns per element",
                         Turns.WITH_GARBAGE,
                         () -> candidates(elements),
-                        List.of(new Target.VariantRatio(Braid.NAME + ", " + EQUAL_BUFFERS, GoProcess.NAME, 1)))));
+                        List.of(new Baseline(GoProcess.NAME, List.of(Braid.NAME + ", " + EQUAL_BUFFERS))))));
     }
 
     /** Returns all pipelines except the Go program's. */

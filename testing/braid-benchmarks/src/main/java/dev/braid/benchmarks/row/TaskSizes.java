@@ -1,9 +1,9 @@
 package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.pipeline.NumberPipeline;
@@ -25,14 +25,13 @@ import reactor.core.scheduler.Schedulers;
  * Measures the streaming forms under one policy, with CPU-bound tasks from 1 µs to 10 ms.
  *
  * @param window the policy's default window, or 0 if the window grows dynamically
- * @param target the highest acceptable ratio to a parallel stream on two cores, for tasks of 4 µs or more
  */
-record TaskSizes(String id, String name, FanOut policy, int window, double target) {
+record TaskSizes(String id, String name, FanOut policy, int window) {
 
     static final List<TaskSizes> ALL = List.of(
-            new TaskSizes("sizes-per-core", "perCore()", FanOut.perCore(), 0, 1.2),
-            new TaskSizes("sizes-8", "limit(8)", FanOut.limit(8), 16, 1.5),
-            new TaskSizes("sizes-2", "limit(2)", FanOut.limit(2), 4, 2));
+            new TaskSizes("sizes-per-core", "perCore()", FanOut.perCore(), 0),
+            new TaskSizes("sizes-8", "limit(8)", FanOut.limit(8), 16),
+            new TaskSizes("sizes-2", "limit(2)", FanOut.limit(2), 4));
 
     private static final List<Integer> MICROS = List.of(1, 4, 16, 80, 400, 2_000, 10_000);
     private static final int TOTAL_MICROS = 160_000;
@@ -53,9 +52,6 @@ record TaskSizes(String id, String name, FanOut policy, int window, double targe
 
     private Row row(Size size, int micros) {
         int tasks = size.of(TOTAL_MICROS / micros);
-        List<Target> targets = Stream.of(STREAM, STREAM + VIRTUAL, STAGE, STAGE + VIRTUAL)
-                .<Target>map(form -> new Target.VariantRatio(form, BASELINE, target))
-                .toList();
         return new Row(
                 id + "-" + micros,
                 "%s, %,d tasks of %,d µs".formatted(name, tasks, micros),
@@ -65,7 +61,7 @@ record TaskSizes(String id, String name, FanOut policy, int window, double targe
                     warmUp(size);
                     return candidates(tasks, micros);
                 },
-                micros < 4 ? List.of() : targets);
+                micros < 4 ? List.of() : List.of(new Baseline(BASELINE, List.of(STREAM, STREAM + VIRTUAL, STAGE, STAGE + VIRTUAL))));
     }
 
     /**

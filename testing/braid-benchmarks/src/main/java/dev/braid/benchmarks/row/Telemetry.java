@@ -4,7 +4,6 @@ import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.RawThreads;
@@ -36,7 +35,6 @@ final class Telemetry {
     static final String UNTRACED = RawThreads.NAME + ", untraced";
 
     private static final int LIMIT = 64;
-    private static final List<Target> TARGETS = List.of(new Target.Value(2_000), Target.ahead(TracedThreads.NAME));
 
     private Telemetry() {}
 
@@ -49,20 +47,19 @@ final class Telemetry {
                         + " is like for like. By [default](../../../docs/observability/tracing.md#span-sampling), Braid"
                         + " samples about 1,000. Only Braid emits task events for the Flight Recorder.",
                 List.of(
-                        row("observed", "with different observers", tasks, Telemetry::observers, List.of()),
-                        row("recorded", "with the Flight Recorder", tasks, Telemetry::recorded, List.of()),
-                        row("traced", "only Braid samples spans", tasks, map -> traced(map, UnaryOperator.identity()), TARGETS),
-                        row("traced-each", "a span per task", tasks, map -> traced(map, all -> all.withTaskSpans(tasks)), TARGETS)));
+                        row("observed", "with different observers", tasks, Telemetry::observers),
+                        row("recorded", "with the Flight Recorder", tasks, Telemetry::recorded),
+                        row("traced", "only Braid samples spans", tasks, map -> traced(map, UnaryOperator.identity())),
+                        row("traced-each", "a span per task", tasks, map -> traced(map, all -> all.withTaskSpans(tasks)))));
     }
 
-    private static Row row(String id, String what, int tasks, Function<MapMeasurement, List<Candidate>> candidates, List<Target> targets) {
+    private static Row row(String id, String what, int tasks, Function<MapMeasurement, List<Candidate>> candidates) {
         return new Row(
                 id,
                 "%,d trivial tasks, limit %d, %s".formatted(tasks, LIMIT, what),
                 "ns per task",
                 Turns.WITH_GARBAGE,
-                () -> candidates.apply(new MapMeasurement(tasks, MapMeasurement::trivial)),
-                targets);
+                () -> candidates.apply(new MapMeasurement(tasks, MapMeasurement::trivial)));
     }
 
     private static List<Candidate> observers(MapMeasurement measurement) {

@@ -10,7 +10,6 @@ import dev.braid.Rate;
 import dev.braid.TaskConsumer;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.test.VirtualTime;
@@ -77,8 +76,8 @@ final class TokenQuota {
                                 candidate(Braid.NAME, this::braid),
                                 candidate(BUCKET4J, provider -> bucket4j(provider, WORKERS)),
                                 candidate(BUCKET4J + ", one waiter at a time", provider -> bucket4j(provider, 1)),
-                                candidate(Braid.NAME + " without settle", provider -> policy(tokenRate()).forEach(prompts, provider::ask))),
-                        List.of(new Target.Value(1.05 * idealSeconds), new Target.Ratio(BUCKET4J, 1.05)))));
+                                candidate(Braid.NAME + " without settle",
+                                        provider -> policy(tokenRate()).forEach(prompts, provider::ask))))));
     }
 
     private static Candidate candidate(String name, TaskConsumer<Provider, RuntimeException> batch) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 record TransferMeasurement(Topology topology) {
 
     /** The name shown for the Go program in the channel result tables. */
-    static final String GO = "Go channel";
+    private static final String GO = "Go channel";
 
     /** Measures the average time per element. For a chain, measures the time per element per stage. */
     Candidate nanosPerElement(Transport transport) {

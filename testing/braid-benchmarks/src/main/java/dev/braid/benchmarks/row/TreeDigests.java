@@ -2,7 +2,6 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.pipeline.Digester;
 import dev.braid.benchmarks.pipeline.Digesters;
@@ -35,8 +34,7 @@ final class TreeDigests {
                         "MD5 of %,d files of %,d bytes".formatted(files, BYTES_PER_FILE),
                         "ms",
                         Turns.ONE,
-                        () -> candidates(files),
-                        List.of(new Target.Ratio(GoProcess.NAME, 1), new Target.Ratio(Digesters.XARGS, 1)))));
+                        () -> candidates(files))));
     }
 
     /** Returns all digesters except the Go program's. */

@@ -2,7 +2,6 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.CompletableFutures;
@@ -55,11 +54,7 @@ final class TrivialTasks {
                 new ParallelCollectorsPeer(Limit.NONE),
                 new Mug(Limit.NONE),
                 new KotlinAsync(Work.COMPUTING));
-        return row("trivial", tasks, 0, peers, List.of(
-                Target.faster(40, GoProcess.NAME),
-                Target.faster(30, Preview.TASK_SCOPE),
-                Target.faster(30, InvokeAll.NAME),
-                new Target.Ratio(Sequential.NAME, 2.5)));
+        return row("trivial", tasks, 0, peers);
     }
 
     private static Row limited(int tasks) {
@@ -73,13 +68,10 @@ final class TrivialTasks {
                 new ReactorFlatMap(Work.COMPUTING, limit),
                 new ReactorParallel(),
                 new RxJavaFlatMap(Work.COMPUTING, limit));
-        return row("trivial-64", tasks, LIMIT, peers, List.of(
-                Target.faster(30, new MapConcurrent(LIMIT).name()),
-                Target.faster(30, ParallelCollectorsPeer.NAME),
-                Target.faster(30, ReactorFlatMap.NAME)));
+        return row("trivial-64", tasks, LIMIT, peers);
     }
 
-    private static Row row(String id, int tasks, int limit, Supplier<Stream<Peer>> peers, List<Target> targets) {
+    private static Row row(String id, int tasks, int limit, Supplier<Stream<Peer>> peers) {
         return new Row(
                 id,
                 "%,d trivial tasks, %s".formatted(tasks, limit == 0 ? "unlimited" : "limit " + limit),
@@ -90,7 +82,6 @@ final class TrivialTasks {
                     return GoProcess.combine(
                             peers.get().map(measurement::nanosPerTask),
                             GoProcess.candidate("trivial", tasks, limit, 1, nanos -> nanos / tasks));
-                },
-                targets);
+                });
     }
 }

@@ -2,9 +2,9 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
 import dev.braid.Observer;
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.RenamedPeer;
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 final class WatchedRuns {
 
     private static final int LIMIT = 64;
-    private static final double AT_MOST = 1.05;
     private static final String REPORT = "with a report";
     private static final String TRACE = "with a trace file";
     private static final String PAGE = "with the live dashboard";
@@ -41,7 +40,7 @@ final class WatchedRuns {
                         "ms",
                         Turns.WITH_GARBAGE,
                         () -> candidates(new MapMeasurement(tasks, task -> Sleepers.sleep(task, 1))),
-                        Stream.of(REPORT, TRACE, PAGE).<Target>map(view -> new Target.VariantRatio(view, Braid.NAME, AT_MOST)).toList())));
+                        List.of(new Baseline(Braid.NAME, List.of(REPORT, TRACE, PAGE))))));
     }
 
     private static List<Candidate> candidates(MapMeasurement measurement) {

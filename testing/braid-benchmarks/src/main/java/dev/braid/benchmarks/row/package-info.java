@@ -1,4 +1,4 @@
-/** The benchmark definitions. Each row specifies a workload, the candidates that run it, and Braid's performance targets. */
+/** The benchmark definitions. Each row specifies a workload and the candidates that run it. */
 @NullMarked
 package dev.braid.benchmarks.row;
 

@@ -9,12 +9,12 @@ public final class Rows {
 
     private Rows() {}
 
-    public static Row row(List<Candidate> candidates, Turns turns, Target... targets) {
-        return new Row("row", "some work", "ns", turns, () -> candidates, List.of(targets));
+    public static Row row(List<Candidate> candidates, Turns turns, Baseline... baselines) {
+        return new Row("row", "some work", "ns", turns, () -> candidates, List.of(baselines));
     }
 
-    public static Row row(Target... targets) {
-        return row(List.of(), Turns.ONE, targets);
+    public static Row row(Baseline... baselines) {
+        return row(List.of(), Turns.ONE, baselines);
     }
 
     /** Returns a candidate's samples with the given values in rounds 0, 1, and so on. */

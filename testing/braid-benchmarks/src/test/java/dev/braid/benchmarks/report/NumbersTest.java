@@ -2,8 +2,6 @@ package dev.braid.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.benchmarks.measure.Target;
-import dev.braid.benchmarks.measure.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,21 +24,5 @@ class NumbersTest {
         assertThat(Numbers.ratio(1.0456)).isEqualTo("1.046");
         assertThat(Numbers.ratio(0.02345)).isEqualTo("0.0235");
         assertThat(Numbers.ratio(Double.NaN)).isEqualTo("–");
-    }
-
-    @Test
-    void a_verdict_shows_the_target_and_whether_it_was_met() {
-        assertThat(verdict(Target.faster(40, "peer"), 0.02)).isEqualTo("at least 40 × faster: met");
-        assertThat(verdict(Target.ahead("peer"), 1.2)).isEqualTo("ahead: **missed**");
-        assertThat(verdict(new Target.Value(2_000), 1_900)).isEqualTo("at most 2,000: met");
-    }
-
-    @Test
-    void the_verdict_for_a_variant_includes_its_ratio_to_the_peer() {
-        assertThat(verdict(new Target.VariantRatio("variant", "peer", 2), 1.25)).isEqualTo("at most 2.00 × peer: 1.250, met");
-    }
-
-    private static String verdict(Target target, double measured) {
-        return Numbers.verdict(new Verdict(target, measured));
     }
 }

@@ -5,8 +5,8 @@ import static dev.braid.benchmarks.measure.Rows.row;
 import static dev.braid.benchmarks.measure.Rows.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Result;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.row.Section;
 import java.io.IOException;
@@ -37,15 +37,22 @@ class ResultsPageTest {
                 .startsWith("# Results: some\n")
                 .contains("2026-11-25. a processor, 2 cores, 8 GB. a system. JDK 25, no Go. Medians of 15 rounds.")
                 .contains("![A section](section.svg)")
-                .containsSubsequence("| **Braid** | 10.0 | 10.0 … 10.0 | 1.000 |  |", "| peer | 100 | 100 … 100 | 0.100 | ahead: met |")
-                .doesNotContain("missed");
+                .containsSubsequence("| **Braid** | 10.0 | 10.0 … 10.0 | 1.000 |\n", "| peer | 100 | 100 … 100 | 0.100 |\n");
     }
 
     @Test
-    void missed_targets_are_listed_before_the_sections() throws IOException {
-        write(100, 10);
+    void a_baseline_adds_a_column_with_the_ratios_of_its_variants() throws IOException {
+        var baseline = new Baseline("peer", List.of("variant"));
 
-        assertThat(page.file()).content().containsSubsequence("| A section | peer |", "## A section", "| ahead: **missed** |");
+        write(result(row(baseline), samples(Braid.NAME, 10), samples("peer", 20), samples("variant", 50)));
+
+        assertThat(page.file()).content().endsWith("""
+                | some work | ns | quartiles | Braid / this | this / peer |
+                |---|---|---|---|---|
+                | **Braid** | 10.0 | 10.0 … 10.0 | 1.000 |  |
+                | peer | 20.0 | 20.0 … 20.0 | 0.500 |  |
+                | variant | 50.0 | 50.0 … 50.0 | 0.200 | 2.500 |
+                """);
     }
 
     @Test
@@ -58,7 +65,10 @@ class ResultsPageTest {
     }
 
     private Result write(double braid, double peer) throws IOException {
-        Result result = result(row(Target.ahead("peer")), samples("peer", peer), samples(Braid.NAME, braid));
+        return write(result(row(), samples("peer", peer), samples(Braid.NAME, braid)));
+    }
+
+    private Result write(Result result) throws IOException {
         Section section = new Section("A section", "What it is.", List.of(result.row()), new Section.Bars("section"));
         page.write("some", MACHINE, 15, List.of(new ResultsPage.Part(section, List.of(result))));
         return result;

@@ -22,14 +22,10 @@ class ChannelsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void every_target_refers_to_a_candidate_in_its_row(Row row) {
+    void candidate_names_are_unique_within_a_row(Row row) {
         List<String> names = row.candidates().get().stream().map(Candidate::name).toList();
 
         assertThat(names).doesNotHaveDuplicates();
-        assertThat(row.targets())
-                .isNotEmpty()
-                .allSatisfy(target -> assertThat(target.candidate())
-                        .matches(peer -> names.contains(peer) || peer.equals(TransferMeasurement.GO)));
     }
 
     @ParameterizedTest

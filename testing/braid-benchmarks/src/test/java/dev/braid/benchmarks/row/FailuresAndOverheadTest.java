@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import dev.braid.benchmarks.peer.Braid;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +21,10 @@ class FailuresAndOverheadTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void every_target_and_claim_refers_to_a_candidate_in_its_row(Row row) {
+    void every_claim_refers_to_a_candidate_in_its_row(Row row) {
         assertThat(row.candidates().get())
                 .extracting(Candidate::name)
                 .contains(Braid.NAME)
-                .containsAll(row.targets().stream().map(Target::candidate).toList())
                 .containsAll(Claim.of(row).stream().map(Claim::usualPeer).toList());
     }
 

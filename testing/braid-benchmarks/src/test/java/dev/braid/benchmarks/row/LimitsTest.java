@@ -6,8 +6,7 @@ import dev.braid.benchmarks.measure.Result;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.RowRunner;
 import dev.braid.benchmarks.measure.Sample;
-import dev.braid.benchmarks.measure.Target;
-import dev.braid.benchmarks.measure.Verdict;
+import dev.braid.benchmarks.peer.Braid;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,10 +14,11 @@ import org.junit.jupiter.api.Test;
 class LimitsTest {
 
     @Test
-    void the_token_batch_stays_within_the_quota_and_meets_its_targets() throws Exception {
+    void the_token_batch_stays_within_the_quota_and_takes_at_most_5_percent_longer_than_necessary() throws Exception {
         Result result = measure(Sections.row(Size.FULL, "token-quota"));
 
-        assertThat(result.verdicts()).hasSize(2).allMatch(Verdict::isMet);
+        assertThat(result.median(Braid.NAME)).isLessThanOrEqualTo(1.05 * 1_355); // the seconds that the quota alone requires
+        assertThat(result.ratio(Braid.NAME, "Bucket4j")).isLessThanOrEqualTo(1.05);
     }
 
     @Test
@@ -26,12 +26,6 @@ class LimitsTest {
         Result result = measure(Sections.row(Size.QUICK, "goodput-500"));
 
         assertThat(result.samples()).hasSize(5).allMatch(sample -> sample.value() >= 0);
-    }
-
-    @Test
-    void goodput_below_the_minimum_misses_the_target() {
-        assertThat(new Verdict(new Target.Minimum(90), 89).isMet()).isFalse();
-        assertThat(new Verdict(new Target.Minimum(90), 90).isMet()).isTrue();
     }
 
     private static Result measure(Row row) throws Exception {

@@ -2,7 +2,6 @@ package dev.braid.benchmarks.row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.benchmarks.measure.Result;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.RowRunner;
 import dev.braid.benchmarks.measure.Sample;
@@ -15,7 +14,7 @@ class ManyMembersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"members-task", "members-call", "members-polling", "members-cancel", "members-unrelated", "members-resource"})
-    void every_cluster_size_is_measured_and_every_target_gets_a_verdict(String id) throws Exception {
+    void every_cluster_size_is_measured(String id) throws Exception {
         Row row = Sections.row(Size.QUICK, id);
         List<Sample> samples = new ArrayList<>();
 
@@ -23,6 +22,5 @@ class ManyMembersTest {
 
         assertThat(samples).extracting(Sample::candidate).contains("10 members", "100 members", "1,000 members");
         assertThat(samples).allMatch(sample -> Double.isFinite(sample.value()));
-        assertThat(new Result(row, samples).verdicts()).hasSameSizeAs(row.targets());
     }
 }

@@ -3,13 +3,13 @@ package dev.braid.benchmarks.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.peer.Body;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.benchmarks.peer.Peer;
 import dev.braid.benchmarks.pipeline.Digester;
-import dev.braid.benchmarks.pipeline.Digesters;
 import dev.braid.benchmarks.pipeline.Digests;
 import dev.braid.benchmarks.pipeline.FileTree;
 import dev.braid.benchmarks.pipeline.FiveStages;
@@ -39,13 +39,11 @@ class PipelinesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void every_row_includes_braid_and_the_candidates_that_its_targets_refer_to(Row row) {
+    void every_row_includes_braid_and_the_variants_that_its_baselines_refer_to(Row row) {
         List<String> names = row.candidates().get().stream().map(Candidate::name).toList();
 
         assertThat(names).doesNotHaveDuplicates().contains(Braid.NAME);
-        assertThat(row.targets())
-                .allSatisfy(target -> assertThat(target.candidate())
-                        .matches(name -> names.contains(name) || name.equals(GoProcess.NAME) || name.equals(Digesters.XARGS)));
+        assertThat(row.baselines()).flatExtracting(Baseline::variants).isSubsetOf(names);
     }
 
     /** A measurement throws if the result is wrong, so any reported time implies a correct result. */

@@ -2,9 +2,9 @@ package dev.braid.benchmarks.row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
-import dev.braid.benchmarks.measure.Target;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class SweepsTest {
         List<Candidate> candidates = row.candidates().get();
 
         assertThat(candidates).allSatisfy(candidate -> assertThat(candidate.measurement().call()).isPositive());
-        assertThat(row.targets()).extracting(Target::candidate).isSubsetOf(candidates.stream().map(Candidate::name).toList());
+        assertThat(row.baselines()).flatExtracting(Baseline::variants).isSubsetOf(candidates.stream().map(Candidate::name).toList());
     }
 
     @Test
