@@ -31,9 +31,7 @@ import org.apache.commons.cli.help.HelpFormatter;
 /** The command that runs Braid and its peers side by side, prints medians and ratios, and writes the results to files. */
 public final class SideBySide {
 
-    // spotless:off, because existing command lines use this spelling
     private static final String WARMUPS_OPTION = "warm-ups";
-    // spotless:on
 
     private static final RowProcess.Plan FULL = new RowProcess.Plan(Size.FULL, 1, 1, 3);
     private static final RowProcess.Plan QUICK = new RowProcess.Plan(Size.QUICK, 1, 0, 1);

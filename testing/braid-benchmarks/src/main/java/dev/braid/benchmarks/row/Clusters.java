@@ -191,7 +191,7 @@ final class Clusters {
     private static double millisToStop(Engine cluster) throws InterruptedException {
         try {
             FanOut.unlimited().on(cluster).forEach(numbers(MEMBERS * SLOTS), Clusters::failOrWait);
-            throw new AssertionError("no failure");
+            throw new AssertionError("the call returned although a task should have failed");
         } catch (IllegalStateException failed) {
             return System.currentTimeMillis() - Long.parseLong(String.valueOf(failed.getMessage()));
         }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 public enum Page {
     PROTECTED_CALLS("protected-calls", Sections::protectedCalls),
     FAN_OUT("fan-out", Sections::fanOut),
+    LATENCY("latency", Sections::latency),
     FAILURES("failures", Sections::failures),
     OVERHEAD("overhead", Sections::overhead),
     CHANNELS("channels", Sections::channels),

@@ -22,7 +22,6 @@ public final class Sections {
     static List<Section> fanOut(Size size) {
         return List.of(
                 TrivialTasks.section(size),
-                SmallCalls.section(size),
                 Forks.section(size),
                 ShortBlocks.section(size),
                 Sleepers.time(size),
@@ -30,8 +29,11 @@ public final class Sections {
                 OnePercent.section(size),
                 ComputingTasks.section(size),
                 SlowHead.section(),
-                FirstFailure.section(size),
                 Lateness.section(size));
+    }
+
+    static List<Section> latency(Size size) {
+        return List.of(SmallCalls.section(size), FirstFailure.section(size));
     }
 
     static List<Section> failures(Size size) {

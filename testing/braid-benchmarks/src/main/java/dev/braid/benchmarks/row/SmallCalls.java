@@ -31,7 +31,7 @@ final class SmallCalls {
     private SmallCalls() {}
 
     static Section section(Size size) {
-        int calls = size.of(10_000);
+        int calls = size.of(2_000); // the cost of waking a thread changes within seconds, so the candidates take short turns
         List<Row> rows = Stream.of(false, true)
                 .flatMap(virtual -> Arrays.stream(TASKS).mapToObj(tasks -> row(tasks, calls, virtual)))
                 .toList();

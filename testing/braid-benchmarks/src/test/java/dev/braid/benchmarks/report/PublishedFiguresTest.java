@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PublishedFiguresTest {
 
     @ParameterizedTest
-    @EnumSource
-    void every_page_was_measured_on_the_CPU_that_the_readme_names(Page page) throws IOException {
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LATENCY") // README quotes no figure from that page
+    void the_pages_were_measured_on_the_CPU_that_the_readme_names(Page page) throws IOException {
         String cpu = find("../../README.md", "figures come from two (.+) cores");
 
         assertThat(find("results/" + page.file(), "\n\\d{4}-\\d\\d-\\d\\d\\. (.+), 2 cores")).contains(cpu);
@@ -52,7 +52,7 @@ class PublishedFiguresTest {
 
     private static String find(String file, String regex) throws IOException {
         Matcher matcher = Pattern.compile(regex).matcher(Files.readString(Path.of(file)));
-        assertThat(matcher.find()).as("%s contains %s", file, regex).isTrue();
+        assertThat(matcher.find()).as("%s must contain a match for %s", file, regex).isTrue();
         return matcher.group(1);
     }
 }

@@ -25,7 +25,7 @@ class SummaryTest {
 
     @Test
     void the_overview_matches_the_result_pages() throws IOException {
-        assertThat(OVERVIEW).content().as("bench/side-by-side --summary regenerates it").isEqualTo(new Summary(OVERVIEW, RESULTS).text());
+        assertThat(OVERVIEW).content().as("update it with bench/side-by-side --summary").isEqualTo(new Summary(OVERVIEW, RESULTS).text());
     }
 
     @Test
