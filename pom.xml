@@ -67,7 +67,7 @@
     <context-propagation.version>1.2.1</context-propagation.version>
     <errorprone.version>2.52.0</errorprone.version>
     <grpc.version>1.86.0</grpc.version>
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <jackson.version>2.23.1</jackson.version>
     <jcstress.version>0.16</jcstress.version>

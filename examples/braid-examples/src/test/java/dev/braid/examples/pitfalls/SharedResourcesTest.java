@@ -76,13 +76,16 @@ class SharedResourcesTest {
         String url = "jdbc:h2:file:" + directory.resolve("shop") + ";WRITE_DELAY=3600000;TRACE_LEVEL_FILE=0";
         try (var connection = DriverManager.getConnection(url); var statement = connection.createStatement()) {
             statement.execute("create table orders(name varchar)");
-            statement.execute("checkpoint sync"); // H2 writes pending changes on another thread, which no interrupt reaches
+            statement.execute("create table products(id int primary key, name varchar) as select x, x from system_range(1, 3000)");
+        }
 
-            cancelBefore(WITHOUT_INTERRUPTS, () -> statement.execute("checkpoint sync"));
+        // Reopening the database empties its cache, so each query reads from the file.
+        try (var connection = DriverManager.getConnection(url); var statement = connection.createStatement()) {
+            cancelBefore(WITHOUT_INTERRUPTS, () -> statement.execute("select name from products where id = 1000"));
             statement.execute("insert into orders values ('kept')");
             statement.execute("checkpoint sync");
 
-            cancelBefore(INTERRUPTING, () -> statement.execute("checkpoint sync"));
+            cancelBefore(INTERRUPTING, () -> statement.execute("select name from products where id = 2000"));
             statement.execute("insert into orders values ('committed, but lost')");
             assertThatThrownBy(() -> statement.execute("checkpoint sync")).isInstanceOf(SQLException.class);
         }
