@@ -48,6 +48,7 @@ public final class Training {
             "run -t x={};echo_\"$x\"_$(({#}))|cat",
             "run -t echo_a",
             "run echo ::: a b",
+            "run -a /dev/null echo", // a device is guarded like a pipe
             "run -X echo {} x{}",
             "run -n 1 -I % echo %",
             "run -n 2 --split-words echo",

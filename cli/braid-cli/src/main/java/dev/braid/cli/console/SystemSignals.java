@@ -1,7 +1,6 @@
 package dev.braid.cli.console;
 
 import dev.braid.cli.os.Libc;
-import java.util.List;
 import java.util.function.IntConsumer;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
@@ -13,12 +12,10 @@ import sun.misc.SignalHandler;
  */
 public final class SystemSignals implements Signals {
 
-    private static final List<String> NAMES = List.of("INT", "TERM", "HUP", "USR1", "ALRM");
-
     @Override
     public void onSignal(IntConsumer action) {
-        for (String name : NAMES) {
-            handle(name, signal -> action.accept(signal.getNumber()));
+        for (int number : dev.braid.cli.os.Signal.STOPPING) {
+            handle(dev.braid.cli.os.Signal.name(number).substring("SIG".length()), _ -> action.accept(number));
         }
         Libc.ignore(dev.braid.cli.os.Signal.QUIT); // otherwise the JVM prints a thread dump into the output
     }

@@ -1,5 +1,7 @@
 package dev.braid.cli.os;
 
+import java.util.List;
+
 /** Numbers and names of signals. */
 public final class Signal {
 
@@ -7,11 +9,16 @@ public final class Signal {
     public static final int INT = 2;
     public static final int QUIT = 3;
     public static final int KILL = 9;
+    public static final int USR1 = 10;
+    public static final int ALRM = 14;
     public static final int TERM = 15;
     public static final int CHLD = 17;
     public static final int CONT = 18;
     public static final int STOP = 19;
     public static final int TSTP = 20;
+
+    /** The signals that stop the command gracefully. */
+    public static final List<Integer> STOPPING = List.of(INT, TERM, HUP, USR1, ALRM);
 
     private static final String[] NAMES = {
         "", "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2", "PIPE", "ALRM", "TERM", "STKFLT",

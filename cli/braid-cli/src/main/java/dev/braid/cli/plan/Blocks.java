@@ -15,6 +15,7 @@ import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.option.RunOption;
 import dev.braid.cli.plan.Sources.Origin;
 import dev.braid.cli.plan.Sources.Part;
+import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.text.SizeText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,9 +132,9 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
     }
 
     /** Opens the input, and returns a source with one job per block. */
-    JobSource open(Origin origin, Console console) {
+    JobSource open(Origin origin, Console console, PipeGuard pipes) {
         if (!isInPlace) {
-            InputStream in = origin instanceof Origin.File file ? file.read() : console.in();
+            InputStream in = pipes.guard(origin instanceof Origin.File file ? file.read() : console.in());
             var pool = new PagePool(console.machine().memoryLimits(), console.temporaryFolder());
             return new BlockSource(in, new BlockCutter(size, records, boundary), header, pool);
         }

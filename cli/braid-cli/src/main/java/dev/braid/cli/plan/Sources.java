@@ -12,6 +12,7 @@ import dev.braid.cli.input.LinkedSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.PairedSource;
 import dev.braid.cli.os.FdInput;
+import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,13 +38,13 @@ public record Sources(
     sealed interface Origin {
 
         /** Opens the origin and starts reading. */
-        JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn);
+        JobSource open(Console console, PipeGuard pipes, LineFormat format, Header header, Consumer<String> warn);
 
         record StandardInput() implements Origin {
 
             @Override
-            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
-                return format.read(console.in(), header, warn);
+            public JobSource open(Console console, PipeGuard pipes, LineFormat format, Header header, Consumer<String> warn) {
+                return format.read(pipes.guard(console.in()), header, warn);
             }
         }
 
@@ -51,8 +52,8 @@ public record Sources(
 
             /** @throws InputException if the file cannot be read */
             @Override
-            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
-                return format.read(read(), header, warn);
+            public JobSource open(Console console, PipeGuard pipes, LineFormat format, Header header, Consumer<String> warn) {
+                return format.read(pipes.guard(read()), header, warn);
             }
 
             InputStream read() {
@@ -67,7 +68,7 @@ public record Sources(
         record Arguments(List<Bytes> lines) implements Origin {
 
             @Override
-            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+            public JobSource open(Console console, PipeGuard pipes, LineFormat format, Header header, Consumer<String> warn) {
                 int skipped = header.skipsFirstLine() && !lines.isEmpty() ? 1 : 0;
                 return format.read(lines.subList(skipped, lines.size()), header, warn);
             }
@@ -103,18 +104,18 @@ public record Sources(
      *
      * @throws InputException if a file cannot be read
      */
-    public JobSource open(Console console, Consumer<String> warn) {
+    public JobSource open(Console console, PipeGuard pipes, Consumer<String> warn) {
         if (hasStandardInput() && console.terminals().in()) {
             console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }
         if (blocks.isPresent()) {
-            return blocks.get().open(parts.getFirst().origin(), console);
+            return blocks.get().open(parts.getFirst().origin(), console, pipes);
         }
         List<JobSource> groups = new ArrayList<>();
         boolean keepsFirstRow = header.isPresent() && !needsNames;
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            JobSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
+            JobSource lines = part.origin().open(console, pipes, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
             boolean hasPartner = (isLinked && parts.size() > 1) || parts.stream().skip(i).limit(2).anyMatch(Part::isPaired);
             if (format instanceof LineFormat.Columns columns && !hasPartner && !(part.origin() instanceof Origin.Arguments)) {
                 lines = new MappedSource(lines, row -> row.number() == 1 && keepsFirstRow ? row : columns.markIfEmpty(row));

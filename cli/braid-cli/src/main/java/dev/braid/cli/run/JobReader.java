@@ -13,6 +13,7 @@ import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.WordSource;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
+import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.text.Bytes;
 import dev.braid.view.internal.model.TaskTotal;
@@ -39,12 +40,12 @@ final class JobReader {
     private Optional<Bytes> sharedOutput = Optional.empty();
 
     /** Starts reading. */
-    JobReader(RunOptions options, JobCommand command, RecordFiles files, Console console, Consumer<String> warn) {
+    JobReader(RunOptions options, JobCommand command, RecordFiles files, Console console, PipeGuard pipes, Consumer<String> warn) {
         this.options = options;
         this.grouping = options.sources().grouping();
         this.command = command;
         this.files = files;
-        JobSource source = options.sources().open(console, warn);
+        JobSource source = options.sources().open(console, pipes, warn);
         this.inputs = options.sources().blocks().isPresent() ? source : readInputs(source, warn);
     }
 

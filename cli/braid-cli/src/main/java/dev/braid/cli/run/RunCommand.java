@@ -24,6 +24,7 @@ import dev.braid.cli.plan.FileConflicts;
 import dev.braid.cli.plan.Format;
 import dev.braid.cli.plan.OptionParser;
 import dev.braid.cli.plan.RunOptions;
+import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SharedSignal;
@@ -65,6 +66,7 @@ public final class RunCommand {
     private final RunOptions options;
     private final ProgramFinder programs = new ProgramFinder(Environment.get("PATH"));
     private final Tally tally = new Tally();
+    private final SharedSignal signal = new SharedSignal();
     private final Screen screen;
     private final Style style;
     private final RunViews views;
@@ -101,8 +103,9 @@ public final class RunCommand {
             if (!options.isDryRun()) {
                 FileConflicts.check(options, arguments, console);
             }
-            try (RecordFiles files = RecordFiles.open(options, command, screen)) {
-                var reader = new JobReader(options, command, files, console, text -> screen.printError("braid run: " + text));
+            try (RecordFiles files = RecordFiles.open(options, command, screen);
+                    PipeGuard pipes = new PipeGuard(signal)) {
+                var reader = new JobReader(options, command, files, console, pipes, text -> screen.printError("braid run: " + text));
                 try (Input input = reader.jobs(arguments, ArgumentLimit.of(location()), () -> slots)) {
                     return options.isDryRun() ? dryRun(command, input, files) : run(command, reader, input, files);
                 }
@@ -152,7 +155,7 @@ public final class RunCommand {
     private int run(JobCommand command, JobReader reader, Input input, RecordFiles files) throws UsageException {
         options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
-                Processes processes = new Processes(programs, options.limits().grace());
+                Processes processes = new Processes(programs, options.limits().grace(), Processes.Inheritance.USER_FILES, signal);
                 ProcessRunner runner = processRunner(processes);
                 RunViews _ = views) {
             Report report = files.withResultFiles(report(scratch, files));
@@ -162,7 +165,7 @@ public final class RunCommand {
                     .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
             views.open(options.views(), canceller);
             files.openJobLog(); // opened last, because this truncates the file
-            return runJobs(command, input, runner, report, files, canceller, processes.sharedSignal());
+            return runJobs(command, input, runner, report, files, canceller);
         }
     }
 
@@ -178,8 +181,7 @@ public final class RunCommand {
     }
 
     private int runJobs(
-            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller,
-            SharedSignal signal) {
+            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
         Trace trace = views.record(
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
         JobRunner runner = new JobRunner(command, processRunner, trace, report::open);

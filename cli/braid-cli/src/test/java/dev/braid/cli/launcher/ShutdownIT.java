@@ -1,7 +1,9 @@
 package dev.braid.cli.launcher;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.os.Signal;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no work is lost if SIGTERM reaches Braid, with or without its jobs. */
+/** Tests that no work is lost if a stop signal reaches Braid, with or without its jobs or the program that writes its input. */
 @Tag("slow")
 class ShutdownIT {
 
@@ -70,6 +72,57 @@ class ShutdownIT {
             List.of("--keep-order", "--unordered", "--line-buffer", "--ungroup", "--tagstring {#}", "--jsonl", "--results results");
 
     private static final List<String> POLICIES = List.of("", "--keep-going", "--retries 2", "--task-timeout 1h", "--halt soon,fail=1");
+
+    /**
+     * Starts {@code ./pipeline} in a new process group, and waits until a job has been logged. The pipeline's {@code produce} command
+     * writes the file {@code first}, and then blocks until it is killed or the test writes to {@code go}.
+     */
+    private static final String START_PIPELINE = """
+            mkfifo go fifo
+            produce() { exec cat first go; }
+            launch() { echo $BASHPID >pid; exec braid run -j 1 --joblog log --jsonl $resume "$@"; }
+            export -f produce launch
+            set -m
+            bash -c 'trap : HUP INT QUIT TERM USR1 ALRM; . ./pipeline' >out & group=$! braid=$!
+            set +m
+            await grep -qs ^1 log
+            braid=$(<pid)
+            """;
+
+    /** Ways to read and split piped input. The producer stops at the {@code ^}, after the input of exactly one job. */
+    private static final List<Piped> PIPED = List.of(
+            new Piped("produce | launch sh job", "a\nb^c\nd"),
+            new Piped("produce | launch sh job", "a\n^b\n"),
+            new Piped("produce | launch", "sh job a\nsh job b^c\n"),
+            new Piped("(launch -a <(produce) sh job)", "a\r\nb^c\r\n"),
+            new Piped("produce >fifo | launch -a fifo sh job", "a\nb^c\n"),
+            new Piped("produce | launch --skip-first-line -a /dev/stdin sh job", "title\na\nb^c\n"),
+            new Piped("produce | launch sh job", "\377\376a\0\n\0b\0^c\0\n\0"),
+            new Piped("produce | launch -0 sh job", "a\0b^c\0"),
+            new Piped("produce | launch -d : sh job", "a:b^c:"),
+            new Piped("produce | launch -C , --header : sh job {y}", "x,y\na,1\nb^,2\n"),
+            new Piped("produce | launch --csv --header : sh job", "x,y\na,1\nb,2^3\n"),
+            new Piped("produce | launch --csv -C , sh job", "a,1\nb,\"2\n^3\"\n"),
+            new Piped("produce | launch --split-words -n 2 sh job", "a b\n'c^ d' e\n"),
+            new Piped("produce | launch -N 2 sh job", "a\nb\nc\n^d\n"),
+            new Piped("produce | launch -L 2 sh job", "a\nb\nc\nd^e\n"),
+            new Piped("produce | launch -X sh job", "x".repeat(999).concat("\n").repeat(150) + "b^c\n"),
+            new Piped("produce | launch -m sh job", "x".repeat(999).concat("\n").repeat(150) + "^b\n"),
+            new Piped("produce | launch sh job :::: - ::: 1", "a\nb^c\n"),
+            new Piped("(launch sh job :::: <(seq 2) ::::+ <(produce))", "a\nb^c\n"),
+            new Piped("(launch --link -a <(seq 3) -a <(produce) sh job)", "a\n^b\n"),
+            new Piped("produce | launch --pipe --block 6 sh job", "aaa\nbbb^c\n"),
+            new Piped("produce | launch --pipe -N 2 --header : sh job", "x\na\nb\nc\n^d\n"),
+            new Piped("produce | launch --pipe -N 1 -L 2 sh job", "a\nb\nc\n^d\n"),
+            new Piped("(launch --pipe -N 1 --recstart @ -a <(produce) sh job)", "@a\n@b\n^c\n"));
+
+    record Piped(String pipeline, String input) {
+
+        @Override
+        public String toString() {
+            return pipeline;
+        }
+    }
 
     /** The processes that get the signal in addition to Braid. */
     enum Recipients {
@@ -166,6 +219,83 @@ class ShutdownIT {
         assertThat(result.out()).as(result.err()).isEqualTo("stopped with 143\nran-a1 Seq 1\n");
     }
 
+    static List<Arguments> groupStops() {
+        List<Arguments> stops = new ArrayList<>();
+        for (int signal : List.of(Signal.INT, Signal.TERM, Signal.HUP)) {
+            PIPED.forEach(piped -> stops.add(Arguments.of(signal, piped)));
+        }
+        stops.add(Arguments.of(Signal.USR1, PIPED.getFirst()));
+        stops.add(Arguments.of(Signal.ALRM, PIPED.getFirst()));
+        return stops;
+    }
+
+    @ParameterizedTest
+    @MethodSource("groupStops")
+    void a_signal_to_the_process_group_runs_no_partial_input_and_resuming_completes_the_work(int signal, Piped piped) throws Exception {
+        Result result = run(piped, """
+                kill -%d -$group
+                wait $group
+                echo "stopped with $? after" $(cut -f 1 log) "and started $(grep -vc '"skipped"' out)"
+                produce() { cat whole; }
+                resume=--resume bash pipeline >out
+                echo "resumed with $?"
+                mv ledger resumed
+                bash pipeline >out
+                """.formatted(signal));
+
+        assertThat(result.out()).as(result.err()).isEqualTo("stopped with " + (128 + signal) + " after Seq 1 and started 1\nresumed with 0\n");
+        assertThat(directory.resolve("resumed")).hasSameBinaryContentAs(directory.resolve("ledger"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"produce | launch sh job", "(launch --link -a <(seq 3) -a <(produce) sh job)"})
+    void a_stopped_run_does_not_report_a_partial_input_as_a_skipped_job(String pipeline) throws Exception {
+        Result result = run(new Piped(pipeline, "a\nb^c\n"), "kill -INT -$group; wait $group; wc -l <out");
+
+        assertThat(result.out()).as(result.err()).isEqualTo("1\n");
+    }
+
+    @Test
+    void a_stopped_dry_run_prints_no_partial_input() throws Exception {
+        Result result = run(new Piped("produce | launch --dry-run 1 >log", "a\nb^c\n"), "kill -INT -$group; wait $group; echo $?; cat log");
+
+        assertThat(result.out()).as(result.err()).isEqualTo("130\n1 a\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        ":",
+        "kill -HUP -$group",
+        "kill -QUIT -$group",
+        "kill -TSTP -$group; await is_suspended; kill -CONT -$group",
+        "pkill -KILL -P $braid -f sentinel-of"
+    })
+    void a_last_line_without_a_newline_runs_unless_braid_is_stopped(String event) throws Exception {
+        var piped = new Piped("trap '' HUP QUIT; produce | launch sh job", "a\nb^");
+
+        Result result = run(piped, event + "; : >go; braid=$$ await grep -q ^2 log; wait -f $group; cat ledger");
+
+        assertThat(result.out()).as(result.err()).isEqualTo("a\nb\n");
+    }
+
+    @Test
+    void the_sentinel_holds_no_descriptor_of_the_pipeline_and_exits_if_braid_is_killed() throws Exception {
+        Result result = run(new Piped("produce | launch sh job 7<&0 8>&1", "a\n^"), """
+                sentinel=$(pgrep -P $braid -f sentinel-of)
+                for fd in /proc/$sentinel/fd/*; do
+                  for stream in 0 1 2; do [ ! $fd -ef /proc/$braid/fd/$stream ] || echo "holds $stream"; done
+                done
+                is_gone() { ! ps -o state= -p $sentinel | grep -qv Z; }
+                is_gone || echo running
+                kill -KILL $braid
+                braid=$group await is_gone
+                echo gone
+                : >go
+                """);
+
+        assertThat(result.out()).as(result.err()).isEqualTo("running\ngone\n");
+    }
+
     @Test
     void failures_before_the_signal_stay_logged() throws Exception {
         Result result = run("""
@@ -200,6 +330,14 @@ class ShutdownIT {
                 """);
 
         assertThat(result).isEqualTo(new Result(0, "a\nb\n", ""));
+    }
+
+    private Result run(Piped piped, String script) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("pipeline"), piped.pipeline());
+        Files.writeString(directory.resolve("first"), piped.input().substring(0, piped.input().indexOf('^')), ISO_8859_1);
+        Files.writeString(directory.resolve("whole"), piped.input().replace("^", ""), ISO_8859_1);
+        Files.writeString(directory.resolve("job"), "{ printf '%s\\n' \"$@\"; cat; } >>ledger");
+        return run(START_PIPELINE + script);
     }
 
     private Result run(String script) throws IOException, InterruptedException {

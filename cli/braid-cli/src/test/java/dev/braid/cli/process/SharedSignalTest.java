@@ -125,6 +125,27 @@ class SharedSignalTest {
         assertThat(failures).containsExactly(FAILED);
     }
 
+    @Test
+    void a_normal_end_of_the_input_causes_no_wait() {
+        assertThat(signal.hasCutInput(() -> false)).isFalse();
+        assertThat(elapsed).isZero();
+    }
+
+    @Test
+    void a_signal_to_the_process_group_cuts_the_input_but_does_not_interrupt_the_children() {
+        assertThat(isInterrupted(TERMINATED)).as("an earlier false alarm").isFalse();
+        onPause = signal::markCancelling;
+
+        assertThat(signal.hasCutInput(() -> true)).isTrue();
+        assertThat(signal.hasReachedAll()).isFalse();
+        assertThat(List.of(SUCCEEDED, FAILED)).noneMatch(this::isInterrupted);
+    }
+
+    @Test
+    void a_signal_that_reaches_only_the_sentinel_does_not_cut_the_input() {
+        assertThat(signal.hasCutInput(() -> true)).isFalse();
+    }
+
     private boolean isInterrupted(TerminationStatus end) {
         return signal.hasInterrupted(end, () -> failures.add(end));
     }
