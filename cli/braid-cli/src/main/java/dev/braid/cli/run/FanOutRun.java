@@ -2,6 +2,7 @@ package dev.braid.cli.run;
 
 import dev.braid.CancellableContext;
 import dev.braid.FanOut;
+import dev.braid.Rate;
 import dev.braid.Retry;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
@@ -128,8 +129,19 @@ final class FanOutRun {
         if (options.cluster().isEmpty()) {
             policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
         }
-        policy = pace.retries().isNone() && pace.room().memory() == 0 ? policy : policy.withRetry(retry());
-        return pace.rate().map(JobRate::limit).map(policy::withRate).orElse(policy);
+        Optional<Rate> rate = pace.rate().map(JobRate::limit);
+        if (!pace.retries().isNone() || pace.room().memory() > 0) {
+            policy = policy.withRetry(retry());
+            rate = rate.or(FanOutRun::unlimitedRate);
+        }
+        // Pause the rate limit instead of blocking the attempts, which would use up their timeouts and then start in a burst.
+        rate.ifPresent(starts -> signal.onWait(starts::pause));
+        return rate.map(policy::withRate).orElse(policy);
+    }
+
+    /** Returns a rate limit that delays attempts only while it is paused. */
+    private static Optional<Rate> unlimitedRate() {
+        return Optional.of(Rate.of(1, Duration.ofNanos(1)).burst(Integer.MAX_VALUE));
     }
 
     /**
@@ -206,11 +218,11 @@ final class FanOutRun {
                     return false; // the run was cancelled
                 }
                 boolean hasNext = input.hasNext();
-                if (isStoppedBySignal()) {
+                if ((hasNext && !gate.awaitRoom()) || isStoppedBySignal()) {
                     return false;
                 }
                 if (hasNext) {
-                    return gate.awaitRoom();
+                    return true;
                 }
                 limit.recheck(); // the total number of jobs is known now
                 return false;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,45 @@ class SharedSignalTest {
     }
 
     @Test
+    void a_child_that_succeeds_during_the_wait_is_not_held_back() {
+        var other = new FutureTask<>(() -> isInterrupted(SUCCEEDED));
+        onPause = () -> {
+            runUntilBlocked(other);
+            assertThat(other.resultNow()).isFalse();
+            signal.markCancelling();
+        };
+
+        assertThat(isInterrupted(TERMINATED)).isTrue();
+    }
+
+    @Test
+    void a_job_that_arrives_during_the_wait_is_blocked_until_the_verdict() throws Exception {
+        var arrival = new FutureTask<>(signal::awaitVerdict);
+        onPause = () -> {
+            runUntilBlocked(arrival);
+            assertThat(arrival).isNotDone();
+            onPause = () -> {};
+        };
+
+        assertThat(isInterrupted(TERMINATED)).isFalse();
+        assertThat(arrival.get()).isTrue();
+        assertThat(signal.awaitVerdict()).isFalse();
+    }
+
+    @Test
+    void starts_are_held_back_for_the_whole_wait_even_if_a_busy_machine_prolongs_it() {
+        var heldUntil = new AtomicReference<>(ZERO);
+        signal.onWait(time -> heldUntil.set(elapsed.plus(time)));
+        onPause = () -> {
+            elapsed = elapsed.plusMillis(50);
+            assertThat(heldUntil.get()).isGreaterThan(elapsed);
+        };
+
+        assertThat(isInterrupted(TERMINATED)).isFalse();
+        assertThat(heldUntil).hasValue(elapsed.plusMillis(100));
+    }
+
+    @Test
     void a_normal_end_of_the_input_causes_no_wait() {
         assertThat(signal.hasCutInput(() -> false)).isFalse();
         assertThat(elapsed).isZero();
@@ -144,6 +184,13 @@ class SharedSignalTest {
     @Test
     void a_signal_that_reaches_only_the_sentinel_does_not_cut_the_input() {
         assertThat(signal.hasCutInput(() -> true)).isFalse();
+    }
+
+    private static void runUntilBlocked(FutureTask<?> task) {
+        Thread thread = Thread.ofPlatform().start(task);
+        while (!task.isDone() && thread.getState() != Thread.State.BLOCKED) {
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     private boolean isInterrupted(TerminationStatus end) {
