@@ -49,6 +49,7 @@ public final class Training {
             "run -t echo_a",
             "run echo ::: a b",
             "run -a /dev/null echo", // a device is guarded like a pipe
+            "run --link echo ::: a b ::: c",
             "run -X echo {} x{}",
             "run -n 1 -I % echo %",
             "run -n 2 --split-words echo",

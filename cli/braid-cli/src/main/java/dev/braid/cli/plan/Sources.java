@@ -11,6 +11,7 @@ import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.LinkedSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.PairedSource;
+import dev.braid.cli.input.SpillStore;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.process.PipeGuard;
 import dev.braid.cli.text.Bytes;
@@ -123,6 +124,8 @@ public record Sources(
             JobSource source = header.isPresent() ? new HeaderSource(lines) : lines;
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);
         }
-        return isLinked && groups.size() > 1 ? new LinkedSource(groups) : groups.stream().reduce(CrossProductSource::new).orElseThrow();
+        return isLinked && groups.size() > 1
+                ? new LinkedSource(groups, new SpillStore(console.machine().memoryLimits(), console.temporaryFolder()))
+                : groups.stream().reduce(CrossProductSource::new).orElseThrow();
     }
 }

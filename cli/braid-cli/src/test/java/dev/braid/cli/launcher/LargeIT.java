@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that memory use does not grow with the size of the input or output (P8). The launcher limits the heap to 128 MB. */
 @Tag("slow")
@@ -56,6 +57,15 @@ class LargeIT {
         } else {
             assertThat(bash.exitValue()).isEqualTo(124);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".", "missing"})
+    void P8_linked_lists_of_equal_length_can_be_larger_than_the_heap_with_or_without_disk_space(String temporary) throws Exception {
+        Result result = new Shell(directory).run("seq -f %050000g 2000 >list; TMPDIR=" + temporary
+                + " braid run --dry-run --link -a list -a <(cat list) echo {#} | tail -1");
+
+        assertThat(result).isEqualTo(new Result(0, "echo 2000\n", ""));
     }
 
     @Test
