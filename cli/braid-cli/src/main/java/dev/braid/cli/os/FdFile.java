@@ -116,11 +116,18 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Empties the file. */
-    public void truncate() throws IOException {
+    /** Seeks to the end of the file and returns its size, or a negative value for a pipe. */
+    public long seekToEnd() {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).seekFromEnd(fd, 0);
+        }
+    }
+
+    /** Shortens the file to {@code size} bytes. */
+    public void truncate(long size) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
-            int result = libc.truncate(fd, 0);
+            int result = libc.truncate(fd, size);
             if (result < 0) {
                 throw new IOException(libc.describe(result));
             }

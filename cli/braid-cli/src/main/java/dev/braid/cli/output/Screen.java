@@ -173,6 +173,7 @@ public final class Screen {
         private final OutputStream target;
         private final boolean isVisible;
         private boolean isAtLineStart = true;
+        private boolean isTorn;
 
         ScreenStream(OutputStream target, boolean isVisible) {
             this.target = target;
@@ -205,7 +206,7 @@ public final class Screen {
             try {
                 // Set the flag first, because the reader may close the stream as soon as it has read the text.
                 hasWritten = true;
-                target.write(bytes, from, length);
+                writeTarget(bytes, from, length);
             } catch (IOException e) {
                 throw OutputException.unwritable(e);
             }
@@ -214,7 +215,7 @@ public final class Screen {
         /** Writes to standard error, ignoring failures. */
         private void writeError(byte[] bytes, int from, int length) {
             try {
-                target.write(bytes, from, length);
+                writeTarget(bytes, from, length);
             } catch (IOException e) {
                 // there is nowhere else to report the failure
             }
@@ -222,6 +223,20 @@ public final class Screen {
 
         private void writeError(byte[] bytes) {
             writeError(bytes, 0, bytes.length);
+        }
+
+        /** Starts a new line after a failed write, so that a briefly full disk cannot merge two JSON lines or job log entries. */
+        private void writeTarget(byte[] bytes, int from, int length) throws IOException {
+            try {
+                if (isTorn) {
+                    target.write('\n');
+                    isTorn = false;
+                }
+                target.write(bytes, from, length);
+            } catch (IOException e) {
+                isTorn = true;
+                throw e;
+            }
         }
     }
 }

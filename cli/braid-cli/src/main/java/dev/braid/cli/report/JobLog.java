@@ -1,5 +1,6 @@
 package dev.braid.cli.report;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.TerminationStatus;
@@ -32,6 +33,10 @@ public final class JobLog implements AutoCloseable {
     /** Guarded by this. */
     private boolean isComplete = true;
 
+    /** Whether the log may end with part of a line, which must not merge with the next entry. */
+    @GuardedBy("this")
+    private boolean isTorn;
+
     /** @param target receives each line in a single write */
     public JobLog(OutputStream target, Screen screen) {
         this.screen = screen;
@@ -55,7 +60,7 @@ public final class JobLog implements AutoCloseable {
 
     /** Writes the names of the columns. */
     public void writeHeader() throws IOException {
-        target.write((HEADER + "\n").getBytes(StandardCharsets.US_ASCII));
+        writeLine(HEADER + "\n");
     }
 
     /** Appends an entry for a finished job. Cancelled jobs are omitted, so that a resumed run repeats them. */
@@ -67,12 +72,33 @@ public final class JobLog implements AutoCloseable {
 
     private synchronized void write(String entry) {
         try {
-            target.write(entry.getBytes(StandardCharsets.ISO_8859_1));
+            writeLine(entry);
         } catch (IOException e) {
             if (isComplete) {
                 isComplete = false;
                 screen.printError("braid run: the job log is incomplete: " + e.getMessage());
             }
+        }
+    }
+
+    /** Writes a line, or removes the written part if that fails. An entry that has lost its range of inputs would prevent resuming. */
+    private synchronized void writeLine(String line) throws IOException {
+        long size = target instanceof FdFile file ? file.seekToEnd() : 0;
+        try {
+            target.write((isTorn ? "\n" + line : line).getBytes(StandardCharsets.ISO_8859_1));
+            isTorn = false;
+        } catch (IOException e) {
+            isTorn |= !(target instanceof FdFile file && tryTruncate(file, size));
+            throw e;
+        }
+    }
+
+    private static boolean tryTruncate(FdFile file, long size) {
+        try {
+            file.truncate(size);
+            return true;
+        } catch (IOException e) {
+            return false; // for example, the file is append-only
         }
     }
 

@@ -220,7 +220,7 @@ final class RecordFiles implements AutoCloseable {
         }
         FdFile file = lock.get().use();
         if (named.mode() == LogTarget.Mode.REPLACE && !isResumed()) {
-            file.truncate();
+            file.truncate(0);
         }
         int last = file.lastByte();
         if (last >= 0 && last != '\n') {

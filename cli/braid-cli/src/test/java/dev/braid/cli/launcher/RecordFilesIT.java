@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests job logs and reports in cases that need shell redirections or a separate process. */
 @Tag("slow")
@@ -77,6 +78,27 @@ class RecordFilesIT {
 
         assertThat(result.err()).contains("cannot create a pipe");
         assertThat(result.out()).isEqualTo("1\nSeq\n");
+    }
+
+    /** A file size limit stands in for the full disk. It cuts the first entry in its job number, or in its command. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void a_briefly_full_disk_leaves_no_partial_entry_in_the_job_log(int freeBytes) throws Exception {
+        Result result = new Shell(directory).run("""
+                mkfifo in err
+                braid run -j1 -N2 --joblog log true < in 2> err & p=$!
+                exec 3> in 4< err
+                until [ -s log ]; do kill -0 $p || exit; sleep 0.01; done
+                prlimit --pid $p --fsize=$(($(wc -c < log) + %d)):
+                seq 2 >&3
+                read -r warning <&4
+                prlimit --pid $p --fsize=unlimited:
+                seq 3 4 >&3; exec 3>&-
+                wait $p; echo $? "${warning%%:*}"; cut -f1 log
+                seq 6 | braid run -N2 --joblog log --resume echo
+                """.formatted(freeBytes));
+
+        assertThat(result).isEqualTo(new Result(0, "1 braid run: the job log is incomplete\nSeq\n2\n1 2\n5 6\n", ""));
     }
 
     @Test
