@@ -102,6 +102,18 @@ class RecordFilesIT {
     }
 
     @Test
+    void a_finished_job_closes_its_results_files_while_its_output_waits_behind_a_slow_job() throws Exception {
+        // Job 3 starts once job 2 has finished, and lists Braid's open files while job 1 is still running.
+        Result result = new Shell(directory).run("""
+                mkfifo ready go
+                braid run -j2 --results r ::: ': > ready; : < go' ': < ready; echo b' 'ls -l /proc/$PPID/fd > open 2>&1; : > go'
+                grep -o '/r/./std.*' open | sort
+                """);
+
+        assertThat(result).isEqualTo(new Result(0, "b\n/r/1/stderr\n/r/1/stdout\n/r/3/stderr\n/r/3/stdout\n", ""));
+    }
+
+    @Test
     void a_huge_job_number_in_a_damaged_log_does_not_exhaust_the_heap() throws Exception {
         Files.writeString(directory.resolve("log"), "999999999\t:\t0.0\t0.0\t0\t0\t1\t0\tx\n");
 

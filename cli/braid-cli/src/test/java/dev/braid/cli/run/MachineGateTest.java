@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --memfree} and {@code --load}, which hold jobs back while memory is low or the load is high. */
 class MachineGateTest {
@@ -67,6 +68,31 @@ class MachineGateTest {
         var gate = new MachineGate(new MachineRoom(memory, maxLoad), new Machine(() -> free, () -> load), _ -> {});
 
         assertThat(gate.hasRoom()).isEqualTo(hasRoom);
+    }
+
+    /** The first pause lets the previous job show up in the load. An interrupt reveals a pause, because only a pause responds to it. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void the_gate_pauses_before_each_reading_of_the_load(int readingsBeforeInterrupt) {
+        var readings = new AtomicInteger();
+        Runnable interruptIfDue = () -> {
+            if (readings.get() == readingsBeforeInterrupt) {
+                Thread.currentThread().interrupt();
+            }
+        };
+        LongSupplier highOnce = () -> {
+            int load = readings.incrementAndGet() == 1 ? 9 : 0;
+            interruptIfDue.run();
+            return load;
+        };
+        var gate = new MachineGate(new MachineRoom(0, 4), new Machine(() -> 100, highOnce), _ -> {});
+
+        interruptIfDue.run();
+        boolean hasRoom = gate.awaitRoom();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(hasRoom).isFalse();
+        assertThat(readings).hasValue(readingsBeforeInterrupt);
     }
 
     @Test
