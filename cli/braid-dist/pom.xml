@@ -104,7 +104,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>dev.braid</excludeGroupIds>
-              <includes>META-INF/*LICENSE*,META-INF/*NOTICE*</includes>
+              <includes>META-INF/*LICENSE*,META-INF/*NOTICE*,*LICENSE*,*NOTICE*,THIRD-PARTY*</includes>
               <outputDirectory>${project.build.directory}/licenses</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>

@@ -13,10 +13,13 @@ import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,6 +152,23 @@ class PackageIT {
     void the_tarball_includes_the_man_page_and_shell_completions_and_licenses() throws Exception {
         assertThat(run("cd braid/share && cat man/man1/braid.1 man/man1/braid-run.1 bash-completion/completions/braid zsh/site-functions/_braid | grep -c jobs"
                 + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n3\n");
+    }
+
+    @Test
+    void the_tarball_includes_every_license_file_of_every_third_party_jar() throws Exception {
+        Pattern license = Pattern.compile("(?i).*(licen[sc]e|notice|copying|copyright|third.?party).*(?<!\\.class|/)");
+        List<String> checked = new ArrayList<>();
+        for (String jar : run("find '" + MODULE + "/target/jars' -name '*.jar' ! -name 'braid-*'").out().lines().toList()) {
+            Path copies = directory.resolve("braid/share/doc/braid/" + Path.of(jar).getFileName().toString().replace(".jar", "-jar"));
+            try (var zip = new ZipFile(jar)) {
+                for (ZipEntry file : zip.stream().filter(entry -> license.matcher(entry.getName()).matches()).toList()) {
+                    assertThat(copies.resolve(file.getName().replace("META-INF/", "")))
+                            .hasBinaryContent(zip.getInputStream(file).readAllBytes());
+                    checked.add(file.getName());
+                }
+            }
+        }
+        assertThat(checked).contains("LICENSE-ClassGraph.txt", "META-INF/NOTICE");
     }
 
     @Test
