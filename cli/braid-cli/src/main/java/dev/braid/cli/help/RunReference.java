@@ -155,7 +155,8 @@ final class RunReference {
             new Paragraph("""
                     If SIGTERM reaches braid and all its child processes, as it does under systemd, the running jobs count as cancelled
                     whatever their exit status. When a job dies of SIGTERM, SIGINT or SIGHUP, the run pauses for half a second to see
-                    whether braid was signaled too. If not, the job fails, and there is no such pause for the next minute."""),
+                    whether braid was signaled too. If not, the job fails, and there is no such pause for the next minute.
+                    On a cluster, only that job's member pauses."""),
             new Paragraph("""
                     A run locks its job log, so a second run with the same log exits with status 2 before it reads input or changes a
                     file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only reads the log. If
@@ -221,6 +222,10 @@ final class RunReference {
                     TMPDIR beyond that. If TMPDIR is full, unwritable or a tmpfs, fewer jobs run concurrently, and a block that fits
                     nowhere stops the run."""),
             new Paragraph("""
+                    --link keeps a copy of each list that may have to wrap around, and moves long copies to TMPDIR. If TMPDIR is full,
+                    unwritable or a tmpfs, it uses up to 128 MB of memory instead. A list that does not fit is an error only when it
+                    has to wrap around. ::::+ needs no copy, because it stops at the end of the shorter list."""),
+            new Paragraph("""
                     A job fails if storing its output on a tmpfs would leave the container less than 16 MB. Braid does not limit the
                     jobs' own memory. --memfree and --load monitor the whole machine and ignore container limits."""),
             new Heading("Installation and startup"),
@@ -234,7 +239,11 @@ final class RunReference {
                     copy is read-only, every --cluster run starts a second slower."""),
             new Paragraph("""
                     ulimit -v must be at least 600000. Terminating the jobs after braid is killed requires /bin/sh and memfd_create.
-                    If the JVM crashes, it writes a log to $TMPDIR or /tmp and prints the path."""),
+                    Detecting input that a signal has cut short requires /bin/sh too. If the JVM crashes, it writes a log to $TMPDIR
+                    or /tmp and prints the path."""),
+            new Paragraph("""
+                    braid --version prints the Braid and JDK versions. A build from a Git checkout also shows its commit, followed by
+                    "changed" if there were uncommitted changes."""),
             new Heading("Job environment"),
             Definitions.of(
                     new Definition("BRAID_SEQ, PARALLEL_SEQ", "the job number"),

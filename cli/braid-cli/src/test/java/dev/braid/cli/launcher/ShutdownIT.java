@@ -73,14 +73,17 @@ class ShutdownIT {
 
     private static final List<String> POLICIES = List.of("", "--keep-going", "--retries 2", "--task-timeout 1h", "--halt soon,fail=1");
 
+    private static final String LAUNCH = """
+            launch() { echo $BASHPID >pid; exec braid run -j 1 --joblog log --jsonl $resume "$@"; }
+            """;
+
     /**
      * Starts {@code ./pipeline} in a new process group, and waits until a job has been logged. The pipeline's {@code produce} command
      * writes the file {@code first}, and then blocks until it is killed or the test writes to {@code go}.
      */
-    private static final String START_PIPELINE = """
+    private static final String START_PIPELINE = LAUNCH + """
             mkfifo go fifo
             produce() { exec cat first go; }
-            launch() { echo $BASHPID >pid; exec braid run -j 1 --joblog log --jsonl $resume "$@"; }
             export -f produce launch
             set -m
             bash -c 'trap : HUP INT QUIT TERM USR1 ALRM; . ./pipeline' >out & group=$! braid=$!
@@ -219,32 +222,40 @@ class ShutdownIT {
         assertThat(result.out()).as(result.err()).isEqualTo("stopped with 143\nran-a1 Seq 1\n");
     }
 
+    /** Pairs every input with every signal. All signals leave the same log, so each input is resumed after only one of them. */
     static List<Arguments> groupStops() {
+        List<Integer> signals = List.of(Signal.INT, Signal.TERM, Signal.HUP);
         List<Arguments> stops = new ArrayList<>();
-        for (int signal : List.of(Signal.INT, Signal.TERM, Signal.HUP)) {
-            PIPED.forEach(piped -> stops.add(Arguments.of(signal, piped)));
+        for (int i = 0; i < PIPED.size(); i++) {
+            for (int signal : signals) {
+                stops.add(Arguments.of(signal, PIPED.get(i), signal == signals.get(i % signals.size())));
+            }
         }
-        stops.add(Arguments.of(Signal.USR1, PIPED.getFirst()));
-        stops.add(Arguments.of(Signal.ALRM, PIPED.getFirst()));
+        stops.add(Arguments.of(Signal.USR1, PIPED.getFirst(), false));
+        stops.add(Arguments.of(Signal.ALRM, PIPED.getFirst(), false));
         return stops;
     }
 
     @ParameterizedTest
     @MethodSource("groupStops")
-    void a_signal_to_the_process_group_runs_no_partial_input_and_resuming_completes_the_work(int signal, Piped piped) throws Exception {
-        Result result = run(piped, """
+    void a_signal_to_the_process_group_runs_no_partial_input_and_resuming_completes_the_work(int signal, Piped piped, boolean isResumed)
+            throws Exception {
+        Result stopped = run(piped, """
                 kill -%d -$group
                 wait $group
-                echo "stopped with $? after" $(cut -f 1 log) "and started $(grep -vc '"skipped"' out)"
-                produce() { cat whole; }
-                resume=--resume bash pipeline >out
-                echo "resumed with $?"
-                mv ledger resumed
-                bash pipeline >out
+                echo "status $?, started $(grep -vc '"skipped"' out), logged $(tail -n +2 log | cut -f 1)"
                 """.formatted(signal));
 
-        assertThat(result.out()).as(result.err()).isEqualTo("stopped with " + (128 + signal) + " after Seq 1 and started 1\nresumed with 0\n");
-        assertThat(directory.resolve("resumed")).hasSameBinaryContentAs(directory.resolve("ledger"));
+        assertThat(stopped.out()).as(stopped.err()).isEqualTo("status " + (128 + signal) + ", started 1, logged 1\n");
+        if (isResumed) {
+            Result resumed = run(LAUNCH + """
+                    produce() { cat whole; }
+                    resume=--resume . ./pipeline && mv ledger resumed && . ./pipeline
+                    """);
+
+            assertThat(resumed.status()).as(resumed.err()).isZero();
+            assertThat(directory.resolve("resumed")).hasSameBinaryContentAs(directory.resolve("ledger"));
+        }
     }
 
     @ParameterizedTest
