@@ -14,6 +14,7 @@ public final class SystemSignals implements Signals {
 
     @Override
     public void onSignal(IntConsumer action) {
+        awaitEarlierSignals();
         for (int number : dev.braid.cli.os.Signal.STOPPING) {
             handle(dev.braid.cli.os.Signal.name(number).substring("SIG".length()), _ -> action.accept(number));
         }
@@ -28,6 +29,29 @@ public final class SystemSignals implements Signals {
             onSuspend(before, after); // Libc.suspend restores the default action, so the handler must be set again
             after.run();
         });
+    }
+
+    /**
+     * Blocks until the JVM exits if its default handler has caught a signal during startup. That handler initializes logging before it
+     * shuts down, which takes long enough for a job to start on input that the signal has cut short. Shutdown hooks run only after that
+     * step, so the handler's thread is the only early sign.
+     */
+    private static void awaitEarlierSignals() {
+        ThreadGroup root = Thread.currentThread().getThreadGroup();
+        while (root.getParent() != null) {
+            root = root.getParent();
+        }
+        Thread[] threads = new Thread[2 * root.activeCount()];
+        int count = root.enumerate(threads);
+        try {
+            for (int i = 0; i < count; i++) {
+                if (threads[i].getName().startsWith("SIG") && threads[i].getName().endsWith(" handler")) {
+                    threads[i].join();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Installs a handler unless the signal is ignored. */
