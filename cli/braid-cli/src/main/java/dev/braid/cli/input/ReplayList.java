@@ -6,6 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -76,8 +77,7 @@ final class ReplayList {
 
     private void writeRow(Job row) throws IOException {
         out.writeLong(row.number());
-        out.writeLong(row.readAt().getEpochSecond());
-        out.writeInt(row.readAt().getNano());
+        out.writeLong(ChronoUnit.NANOS.between(Instant.EPOCH, row.readAt()));
         writeText(Bytes.of(row.problem()));
         writeText(row.content());
         if (row.arguments().equals(List.of(row.content()))) {
@@ -97,7 +97,7 @@ final class ReplayList {
 
     private Job readRow() {
         long number = in.getLong();
-        Instant readAt = Instant.ofEpochSecond(in.getLong(), in.getInt());
+        Instant readAt = Instant.EPOCH.plusNanos(in.getLong());
         String problem = readText().text();
         Bytes content = readText();
         int count = in.getInt();
