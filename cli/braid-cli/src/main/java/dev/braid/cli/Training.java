@@ -44,6 +44,7 @@ public final class Training {
             "run -j 2 --keep-going --progress plain --tag false",
             "run --jsonl --unordered --task-timeout 1m echo {} {#} {%}",
             "run --line-buffer --timeout 1m echo",
+            "run --retries 2 echo",
             "run --dry-run echo",
             "run -t x={};echo_\"$x\"_$(({#}))|cat",
             "run -t echo_a",
