@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that no job starts while Braid waits to see whether it has received the signal that a job died of. On the manual clock, that wait
- * and its margin last until 600 ms.
+ * and its margin last until 600 ms. The output is unordered, because ordered output sets timers that would move the clock too early.
  */
 class HeldStartsTest {
 
@@ -45,7 +45,7 @@ class HeldStartsTest {
         Result result = Command.reading("a\n").withClock(clock -> {
             advanceToTimer(clock, 50);
             advanceToTimer(clock, 600);
-        }).runLine("--retries 2 --backoff 50ms " + SCRIPT + directory);
+        }).runLine("--unordered --retries 2 --backoff 50ms " + SCRIPT + directory);
 
         assertThat(result).isEqualTo(new Result(0, "done\n", ""));
     }
