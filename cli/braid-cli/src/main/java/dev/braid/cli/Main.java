@@ -46,7 +46,9 @@ public final class Main {
               braid member [options]                    start a cluster member for
                                                         braid run --cluster
               braid members HOST:PORT                   list the members of a cluster
-              braid --version                           print the version
+              braid --version                           print the version, and the commit
+                                                        of a build from Git ("changed" if
+                                                        there were uncommitted changes)
             """;
 
     private static final List<String> COMMANDS = List.of("run", "report", "secret", "member", "members");

@@ -241,9 +241,6 @@ final class RunReference {
                     ulimit -v must be at least 600000. Terminating the jobs after braid is killed requires /bin/sh and memfd_create.
                     Detecting input that a signal has cut short requires /bin/sh too. If the JVM crashes, it writes a log to $TMPDIR
                     or /tmp and prints the path."""),
-            new Paragraph("""
-                    braid --version prints the Braid and JDK versions. A build from a Git checkout also shows its commit, followed by
-                    "changed" if there were uncommitted changes."""),
             new Heading("Job environment"),
             Definitions.of(
                     new Definition("BRAID_SEQ, PARALLEL_SEQ", "the job number"),
