@@ -229,7 +229,7 @@ class VirtualTimeRunTest {
     @Test
     void a_real_time_wait_works_and_is_mentioned_in_a_later_failure() {
         assertThatThrownBy(() -> VirtualTime.run(() -> {
-                    UNLIMITED.forEach(List.of(1, 2), task -> Thread.sleep(task));
+                    UNLIMITED.forEach(List.of(300, 400), millis -> Thread.sleep(millis)); // long enough for the scheduler to notice
                     throw new IOException("after all");
                 }))
                 .hasMessage("after all")
