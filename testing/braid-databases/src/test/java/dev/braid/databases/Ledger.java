@@ -56,6 +56,9 @@ final class Ledger implements AutoCloseable {
     private CancellableContext context = Context.detached().withCancel();
     private AtGate atGate = AtGate.STAYS_BLOCKED;
 
+    /** Whether {@link #run} must leave the clock alone; set by the running task, and cleared before the next task starts. */
+    private volatile boolean clockStopped;
+
     Ledger(Product product, Path directory) throws Exception {
         this.product = product;
         String url;
@@ -165,6 +168,14 @@ final class Ledger implements AutoCloseable {
         context.cancel();
     }
 
+    /**
+     * Stops the clock for the rest of the running task, which must not block again. Otherwise the clock keeps advancing during the task's
+     * cleanup, and on a busy machine Braid may treat a quick call as blocked.
+     */
+    void stopClock() {
+        clockStopped = true;
+    }
+
     @Nullable Throwable run(TaskRunnable<Exception> task) throws Exception {
         return run(AtGate.STAYS_BLOCKED, task);
     }
@@ -173,6 +184,7 @@ final class Ledger implements AutoCloseable {
     @Nullable Throwable run(AtGate fate, TaskRunnable<Exception> task) throws Exception {
         var outcome = new CompletableFuture<@Nullable Throwable>();
         clock = new SteppedClock();
+        clockStopped = false;
         atGate = fate;
         context = clock.call(() -> Context.current().withCancel());
         var call = new FutureTask<>(() -> runAsTask(task, outcome));
@@ -186,7 +198,9 @@ final class Ledger implements AutoCloseable {
             context.cancel();
             if (fate == AtGate.STAYS_BLOCKED) { // Braid sends cancel requests only as the clock advances
                 await(() -> {
-                    clock.step();
+                    if (!clockStopped) {
+                        clock.step();
+                    }
                     return outcome.isDone() || call.isDone();
                 });
             }

@@ -305,5 +305,6 @@ class TenantSchemaTest {
     private void cancelDuringQuery(Statement statement) {
         String sql = "select zero from " + original + ".ledger_gate for update /* " + ledger.gate() + " */";
         assertThatThrownBy(() -> statement.execute(sql)).isInstanceOf(SQLException.class);
+        ledger.stopClock(); // a call that appeared to block would cause an eviction
     }
 }
