@@ -97,6 +97,28 @@ class DuckDbTest {
         assertThat(countRows(monitor, "from orders")).isZero();
     }
 
+    @Test
+    void a_cancelled_batch_does_not_roll_back_a_transaction_that_was_started_in_sql() throws Exception {
+        driver.rollback();
+        driver.setAutoCommit(true);
+        Connection connection = CancellableJdbc.wrap(driver);
+        connection.createStatement().execute("begin");
+        CancellableContext context = clock.call(() -> Context.current().withCancel());
+        DuckDbInternals.onStarting(driver, List.of("BEGIN TRANSACTION"), () -> {
+            context.cancel();
+            clock.advance(Duration.ZERO);
+        });
+        Statement batch = connection.createStatement();
+        batch.addBatch("insert into orders values (2)");
+
+        assertThatThrownBy(() -> context.run(() -> Canceller.PATIENT.run(batch::executeBatch))).isInstanceOf(CancelledException.class);
+
+        // After a rollback, this insert would be auto-committed without the rest of its transaction.
+        assertThatThrownBy(() -> connection.createStatement().execute("insert into orders values (3)")).hasMessageContaining("aborted");
+        connection.createStatement().execute("rollback");
+        assertThat(countRows(monitor, "from orders")).isZero();
+    }
+
     /** Counts the rows of {@code sql} in a task, whose cancel request arrives just before the driver returns the result. */
     private Connection cancelAsExecutionFinishes(String sql) throws InterruptedException {
         CancellableContext context = clock.call(() -> Context.current().withCancel());
