@@ -23,7 +23,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -162,6 +164,22 @@ class MySqlConnectorTest {
 
             assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
             assertThat(server.query("select id from mysql_gate")).containsExactly("1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FAILOVER, LOAD_BALANCING, REPLICATION})
+    void with_several_hosts_the_warning_says_that_the_connection_was_not_aborted(String url) throws Exception {
+        FanOut queries = QUERIES.withCleanUpTime(Duration.ofSeconds(2)); // tells this warning from those of other tests
+        var warning = new CompletableFuture<String>();
+        Logger logger = Logger.getLogger("dev.braid");
+        logger.setFilter(entry -> !(entry.getMessage().contains("within 2") && warning.complete(entry.getMessage())));
+        try (Connection connection = CancellableJdbc.wrap(driver(url, server.port())).getConnection()) {
+            assertThat(timeOut(() -> queries.run(() -> passGate(connection)))).isInstanceOf(DeadlineExceededException.class);
+
+            assertThat(warning.get()).contains("could not abort its connection").doesNotContain("aborted");
+        } finally {
+            logger.setFilter(null);
         }
     }
 
