@@ -109,6 +109,8 @@ public abstract class Engine {
      * SUMS.on(cluster).<List<String>>withAffinity(List::getFirst).map(cluster.groupByOwner(ids), Orders::sum);
      * }</pre>
      *
+     * <p>The owner of a key is determined as for {@code withAffinity}, which describes how {@code byte[]} keys are compared.
+     *
      * @throws EngineException if the cluster has no members
      */
     public final <K> Map<String, List<K>> groupByOwner(Collection<? extends K> keys) {

@@ -170,6 +170,10 @@ public final class RemoteFanOut {
      * collection. With iterators, {@code stream}, {@code collect} and pipelines, the lookahead is limited to the policy's window. For an
      * iterator, the lookahead is also limited to 32 elements per slot.
      *
+     * <p>The engine decides which member owns a key. Hazelcast compares serialized keys, so {@code byte[]} keys with equal contents have
+     * the same owner, unless the cluster has not assigned any partitions. In that case, and by default, the key's {@code hashCode} selects
+     * the owner, and an array's hash code does not depend on its contents.
+     *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>

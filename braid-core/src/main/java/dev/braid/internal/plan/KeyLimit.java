@@ -17,6 +17,13 @@ public sealed interface KeyLimit {
 
     int limitOf(Object key);
 
+    /** Returns the key of {@code element}; null if the element is exempt from the limit. */
+    default @Nullable Object keyOf(Object element) {
+        Object key = key().apply(element);
+        ArrayKeys.warnIfBytes(key(), key);
+        return key;
+    }
+
     /** The same limit for each of the user's keys. */
     record PerKey(Function<Object, ? extends @Nullable Object> key, int limit) implements KeyLimit {
 
