@@ -47,6 +47,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
@@ -173,7 +174,9 @@ class IncomingGrpcTest {
         assertThat(thrown.get()).isInstanceOf(CancelledException.class).hasNoSuppressedExceptions();
         assertThat(Status.fromThrowable(thrown.get()).getCode()).isEqualTo(Status.Code.CANCELLED);
         assertThat(attempts).hasValue(2);
-        running.forEach(call -> awaitCancellation(call.context()));
+        for (BackendCall call : running) {
+            awaitCancellation(call.context());
+        }
     }
 
     @Test
@@ -433,19 +436,25 @@ class IncomingGrpcTest {
         });
     }
 
+    /** Waits uninterruptibly, because the cancellation interrupts a calling task. Never call this method on the test's thread. */
     private Throwable cancelFromHandler() {
         caller.close();
         var cancelled = new CompletableFuture<Throwable>();
         Context.current().onCancel(cancelled::complete);
         cancelled.join();
-        awaitCancellation(io.grpc.Context.current());
+        cancellationOf(io.grpc.Context.current()).join();
         return io.grpc.Context.current().cancellationCause();
     }
 
-    private static void awaitCancellation(io.grpc.Context context) {
+    /** Waits interruptibly, so that the test's timeout can stop a failing test. */
+    private static void awaitCancellation(io.grpc.Context context) throws ExecutionException, InterruptedException {
+        cancellationOf(context).get();
+    }
+
+    private static CompletableFuture<io.grpc.Context> cancellationOf(io.grpc.Context context) {
         var cancelled = new CompletableFuture<io.grpc.Context>();
         context.addListener(cancelled::complete, Runnable::run);
-        cancelled.join();
+        return cancelled;
     }
 
     private static String describeContext() {
