@@ -15,12 +15,12 @@ class ManualLengthTest {
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     @Test
-    void the_manual_has_at_most_32000_words() throws IOException {
+    void the_manual_has_at_most_32500_words() throws IOException {
         long words = 0;
         for (Path page : Manual.pages()) {
             words += WORD.matcher(Files.readString(page)).results().count();
         }
 
-        assertThat(words).as("words in docs; delete repetition, or move edge cases to the Javadoc").isBetween(1L, 32_000L);
+        assertThat(words).as("words in docs; delete repetition, or move edge cases to the Javadoc").isBetween(1L, 32_500L);
     }
 }

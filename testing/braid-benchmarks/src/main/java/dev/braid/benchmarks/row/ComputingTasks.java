@@ -5,6 +5,7 @@ import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
+import dev.braid.benchmarks.peer.BraidSharingCores;
 import dev.braid.benchmarks.peer.CompletableFutures;
 import dev.braid.benchmarks.peer.InvokeAll;
 import dev.braid.benchmarks.peer.KotlinAsync;
@@ -30,7 +31,23 @@ final class ComputingTasks {
                 List.of(
                         row("computing-1us", size.of(1_000_000), 1, "1 µs"),
                         row("computing-10us", size.of(100_000), 10, "10 µs"),
-                        row("computing-1ms", size.of(1_000), 1_000, "1 ms")));
+                        row("computing-1ms", size.of(1_000), 1_000, "1 ms"),
+                        withSharedPermits(size.of(1_000))));
+    }
+
+    private static Row withSharedPermits(int tasks) {
+        return new Row(
+                "computing-permits",
+                "%,d tasks of 1 ms, with `perCore()` or with the recipe for servers".formatted(tasks),
+                "ms",
+                Turns.WITH_GARBAGE,
+                () -> {
+                    int steps = Spin.steps(1_000);
+                    var measurement = new MapMeasurement(tasks, task -> Spin.spin(task, steps));
+                    return Stream.of(new Braid(FanOut.perCore()), new BraidSharingCores())
+                            .map(peer -> measurement.in(TimeUnit.MILLISECONDS, peer))
+                            .toList();
+                });
     }
 
     private static Row row(String id, int tasks, double micros, String duration) {
