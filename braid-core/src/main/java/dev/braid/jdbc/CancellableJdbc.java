@@ -59,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If an auto-commit write is cancelled while waiting for a synchronous standby, PostgreSQL commits it, but <b>a failover may lose the
  *       write</b>.
  *   <li><b>Do not use the wrapper with MariaDB or MySQL behind a TCP load balancer or a rotating DNS name.</b> A cancel request can reach
- *       another server and kill an unrelated query.
+ *       another server and kill an unrelated query. Without the wrapper, {@linkplain dev.braid.jdbc##connection-pools avoid HikariCP
+ *       7.1.0}.
  *   <li><b>MariaDB 10.11 may answer a cancel request by evaluating subqueries as NULL.</b> A procedure that commits its own {@code INSERT}
  *       can then store NULL, so declare the column {@code NOT NULL} or call the procedure in a shield.
  *   <li><b>An update of a MyISAM or Aria table can stop halfway</b>, because these engines cannot roll back. Run such writes in a shield.
@@ -137,6 +138,9 @@ public final class CancellableJdbc {
      * one second, Braid tries to abort the connection. The driver decides when the statement then returns. If a request gets no answer,
      * PostgreSQL's driver waits for its {@code cancelSignalTimeout}, 10 seconds by default, and MariaDB's for its {@code connectTimeout},
      * 30 seconds by default. With a multi-host URL, MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
+     *
+     * <p><b>With DuckDB, use a wrapped connection and {@link Context#callInterruptibly} instead.</b> A cancel request can stop the BEGIN or
+     * COMMIT that the driver adds to a batch or a transaction. Unless the wrapper repairs that, later transactions cannot roll back.
      *
      * <p>If a cancel request has stopped PostgreSQL's wait for a synchronous standby, the function sees a successful write, but this method
      * throws the context's exception. Braid checks only the statement's last execution, so do not close the statement in the function.
