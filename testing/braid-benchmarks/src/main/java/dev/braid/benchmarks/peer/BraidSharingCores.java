@@ -4,7 +4,7 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import java.util.List;
 
-/** Uses the manual's recipe for long CPU-bound tasks in a server: each task waits for a shared permit, and then computes in a nested call. */
+/** Uses the manual's recipe for long CPU-bound tasks in a server: each task waits for a shared permit before it computes. */
 public final class BraidSharingCores implements Peer {
 
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
