@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.engine.RemoteTask;
 import dev.braid.engine.TaskServer;
 import dev.braid.fixtures.members.FreeAddresses;
 import dev.braid.fixtures.members.MemberProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DrainedMemberTest {
 
     private static final Semaphore STARTED = new Semaphore(0);
-    private static final Semaphore INTERRUPTED = new Semaphore(0);
+    private static final BlockingQueue<Boolean> CANCELLED_AT_EXIT = new LinkedBlockingQueue<>();
 
     private static HazelcastInstance member;
 
@@ -45,31 +47,30 @@ class DrainedMemberTest {
         assertThat(FanOut.unlimited().on(cluster).map(List.of(1, 2), String::valueOf)).containsExactly("1", "2");
     }
 
-    /** Blocks in its first attempt until it is interrupted, and returns the number of the attempt. */
-    private static int blockOnce(int task) throws InterruptedException {
-        int attempt = RemoteTask.current().orElseThrow().attempt();
-        if (attempt == 1) {
-            STARTED.release();
-            try {
-                new CountDownLatch(1).await();
-            } finally {
-                INTERRUPTED.release();
-            }
+    private static int block(int task) throws InterruptedException {
+        STARTED.release();
+        try {
+            new CountDownLatch(1).await();
+            return task;
+        } finally {
+            CANCELLED_AT_EXIT.add(Context.current().isCancelled());
         }
-        return attempt;
     }
 
     @Test void a_drain_cancels_a_task_that_outlasts_the_timeout() throws Exception {
         HazelcastEngine cluster = HazelcastEngine.of(member, 1);
-        var call = new FutureTask<>(() -> FanOut.unlimited().on(cluster).map(List.of(1), DrainedMemberTest::blockOnce));
-        Thread.startVirtualThread(call);
-        STARTED.acquire();
+        var call = new FutureTask<>(() -> FanOut.unlimited().on(cluster).map(List.of(1), DrainedMemberTest::block));
+        Thread caller = Thread.startVirtualThread(call);
+        try {
+            STARTED.acquire();
 
-        cluster.drain(Duration.ofMillis(1));
+            cluster.drain(Duration.ofMillis(1));
 
-        INTERRUPTED.acquire(); // before resume(), which would cancel the task too
-        cluster.resume();
-        assertThat(call.get()).containsExactly(2);
+            assertThat(CANCELLED_AT_EXIT.take()).isTrue();
+        } finally {
+            caller.interrupt();
+            caller.join();
+        }
     }
 
     @Test void setting_the_same_slots_ends_a_drain() throws Exception {
