@@ -21,7 +21,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.duckdb.DuckDBFunctions;
@@ -51,12 +50,13 @@ class NextBorrowerTest {
     /** H2 can only call a public static method. */
     public static final class H2Function {
 
-        private static final ScopedValue<IntSupplier> CANCEL_TASK = ScopedValue.newInstance();
+        private static final ScopedValue<Runnable> CANCEL_TASK = ScopedValue.newInstance();
 
         private H2Function() {}
 
         public static int cancelTask() {
-            return CANCEL_TASK.get().getAsInt();
+            CANCEL_TASK.get().run();
+            return 0;
         }
     }
 
@@ -182,16 +182,15 @@ class NextBorrowerTest {
     private @Nullable Throwable cancelEmbedded(Driver driver, DataSource source, List<String> stopped, TaskRunnable<Exception> write)
             throws Exception {
         CancellableContext context = clock.call(() -> Context.current().withCancel());
-        IntSupplier cancelTask = () -> {
+        Runnable cancelTask = () -> {
             context.cancel();
             clock.advance(Duration.ofMillis(1)); // sends the next cancel request on this thread
-            return 0;
         };
         try (Connection connection = source.getConnection()) {
             if (stopped.isEmpty()) {
                 createFunction(driver, connection, cancelTask);
             } else {
-                DuckDbInternals.onStarting(connection, stopped, cancelTask::getAsInt);
+                DuckDbInternals.onStarting(connection, stopped, cancelTask);
             }
         }
         return catchThrowable(() -> context.run(() -> PATIENT.run(() -> ScopedValue.where(H2Function.CANCEL_TASK, cancelTask).call(() -> {
@@ -200,7 +199,7 @@ class NextBorrowerTest {
         }))));
     }
 
-    private static void createFunction(Driver driver, Connection connection, IntSupplier cancelTask) throws SQLException {
+    private static void createFunction(Driver driver, Connection connection, Runnable cancelTask) throws SQLException {
         if (driver == Driver.H2) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("create alias cancel_task for '" + H2Function.class.getName() + ".cancelTask'");
@@ -209,13 +208,16 @@ class NextBorrowerTest {
             Function.create(connection.unwrap(SQLiteConnection.class), "cancel_task", new Function() {
                 @Override
                 protected void xFunc() throws SQLException {
-                    result(cancelTask.getAsInt());
+                    cancelTask.run();
+                    result(0);
                 }
             });
         } else {
             try (var function = DuckDBFunctions.scalarFunction()) {
-                function.withName("cancel_task").withReturnType(Integer.class).withVolatile().withFunction(cancelTask::getAsInt)
-                        .register(connection);
+                function.withName("cancel_task").withReturnType(Integer.class).withVolatile().withFunction(() -> {
+                    cancelTask.run();
+                    return 0;
+                }).register(connection);
             }
         }
     }
