@@ -9,8 +9,8 @@ import java.util.function.Function;
  * Renders pages for any number of concurrent requests, without starving the server's virtual threads.
  *
  * <p>A page waits for its permit on a virtual thread, and only then gets a thread for computing. With the permits and
- * {@code forComputing()} in one policy, the waiting pages would use up the platform threads. {@code base} is an unlimited policy that
- * propagates the values that the tasks need.
+ * {@code forComputing()} in one policy, the pages would compute on the carrier threads after their wait. {@code base} is an unlimited
+ * policy that propagates the values that the tasks need.
  *
  * <p>The benchmark {@code side-by-side computing-permits} measures this form against {@code perCore()} alone.
  */

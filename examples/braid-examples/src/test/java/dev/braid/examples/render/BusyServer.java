@@ -6,7 +6,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 final class BusyServer {
 
     private static final int REQUESTS = 100;
+    private static final int CHECKED_PAGES = 200;
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
-    private static final List<Integer> PAGES = IntStream.range(0, Math.min(CPUS, 16)).boxed().toList();
+    private static final List<Integer> PAGES = IntStream.range(0, 8).boxed().toList();
 
     @SuppressWarnings("restricted")
     private static final MethodHandle USLEEP = Linker.nativeLinker().downcallHandle(
@@ -39,32 +40,49 @@ final class BusyServer {
         IO.println(new BusyServer().staysHealthy() ? "healthy" : "frozen");
     }
 
-    /** Lets the pages finish in rounds of one per CPU, and runs a health check before each round finishes. */
+    /**
+     * Occupies all permits, lets the requests queue up, and then replaces the pages one by one, with a health check after each. Only one
+     * page starts at a time, so that no page blocks behind another while classes are loaded.
+     */
     private boolean staysHealthy() throws Exception {
-        Callable<List<Integer>> handler = () -> Renderer.renderAll(FanOut.unlimited(), PAGES, this::render);
-        List<FutureTask<List<Integer>>> requests = Stream.generate(() -> new FutureTask<>(handler)).limit(REQUESTS).toList();
-        requests.forEach(Thread::startVirtualThread);
-        for (int round = 1; round <= REQUESTS * PAGES.size() / CPUS; round++) {
-            int pages = round * CPUS;
-            if (!runsUntil(() -> started.get() >= pages)) {
+        for (int pages = 1; pages <= CPUS; pages++) {
+            var _ = request(List.of(0));
+            if (!isHealthyWith(pages)) {
                 return false;
             }
-            Thread healthCheck = Thread.startVirtualThread(() -> {});
-            if (!runsUntil(() -> !healthCheck.isAlive())) {
+        }
+        List<Future<List<Integer>>> requests = Stream.generate(() -> request(PAGES)).limit(REQUESTS).toList();
+        for (int finished = 1; finished <= CHECKED_PAGES; finished++) {
+            released = finished;
+            if (!isHealthyWith(CPUS + finished)) {
                 return false;
             }
-            if (started.get() > pages) {
-                throw new AssertionError("more pages than CPUs are being rendered");
-            }
-            released = pages;
         }
         released = Integer.MAX_VALUE;
-        for (FutureTask<List<Integer>> request : requests) {
+        for (Future<List<Integer>> request : requests) {
             if (!request.get().equals(PAGES)) {
                 throw new AssertionError(request.get());
             }
         }
         return true;
+    }
+
+    private Future<List<Integer>> request(List<Integer> pages) {
+        var request = new FutureTask<>(() -> Renderer.renderAll(FanOut.unlimited(), pages, this::render));
+        Thread.startVirtualThread(request);
+        return request;
+    }
+
+    /** Waits until so many pages have started, and then returns whether a new virtual thread can run. */
+    private boolean isHealthyWith(int pages) {
+        if (!runsUntil(() -> started.get() >= pages)) {
+            return false;
+        }
+        if (started.get() > pages) {
+            throw new AssertionError("more pages than CPUs are being rendered");
+        }
+        Thread healthCheck = Thread.startVirtualThread(() -> {});
+        return runsUntil(() -> !healthCheck.isAlive());
     }
 
     /** Waits for {@code condition}. Returns false instead if the pages hold all carriers, so that no other virtual thread can run. */
@@ -73,7 +91,7 @@ final class BusyServer {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            LockSupport.parkNanos(1_000_000);
+            LockSupport.parkNanos(200_000);
         }
         return false;
     }
