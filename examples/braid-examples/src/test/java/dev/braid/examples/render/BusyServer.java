@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 final class BusyServer {
 
     private static final int REQUESTS = 100;
-    private static final int CHECKED_PAGES = 200;
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
     private static final List<Integer> PAGES = IntStream.range(0, 8).boxed().toList();
 
@@ -52,7 +51,7 @@ final class BusyServer {
             }
         }
         List<Future<List<Integer>>> requests = Stream.generate(() -> request(PAGES)).limit(REQUESTS).toList();
-        for (int finished = 1; finished <= CHECKED_PAGES; finished++) {
+        for (int finished = 1; finished <= REQUESTS * PAGES.size(); finished++) {
             released = finished;
             if (!isHealthyWith(CPUS + finished)) {
                 return false;
