@@ -36,6 +36,7 @@ final class BusyServer {
     private volatile int released;
 
     public static void main(String[] args) throws Exception {
+        holdThread(); // links the native call now, so that no page blocks on that
         IO.println(new BusyServer().staysHealthy() ? "healthy" : "frozen");
     }
 
@@ -99,14 +100,18 @@ final class BusyServer {
         int carriers = Thread.currentThread().isVirtual() ? 1 : 0;
         heldCarriers.addAndGet(carriers);
         int number = started.incrementAndGet();
-        try {
-            while (number > released) {
-                USLEEP.invokeExact(2_000);
-            }
-        } catch (Throwable t) {
-            throw new AssertionError(t);
+        while (number > released) {
+            holdThread();
         }
         heldCarriers.addAndGet(-carriers);
         return page;
+    }
+
+    private static void holdThread() {
+        try {
+            USLEEP.invokeExact(2_000);
+        } catch (Throwable t) {
+            throw new AssertionError(t);
+        }
     }
 }
