@@ -112,12 +112,24 @@
  *   <li>It uses any resource other than wrapped connections and its own Hibernate session.
  * </ul>
  *
- * <p>A compensating write in a {@code REQUIRES_NEW} method does not prevent the rollback, so declare {@code noRollbackFor} if that write
- * relies on the commit. The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
+ * <p>The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
  * It depends on private members of Spring, and logs one warning if it needs a member that your version lacks.
  *
  * <p>{@link dev.braid.Context#callUnchecked} and {@code runUnchecked} throw a {@link dev.braid.CancelledException} instead of an
  * {@code InterruptedException}. It is unchecked, so Spring rolls back unless {@code noRollbackFor} lists it too.
+ *
+ * <h2>Compensating writes</h2>
+ *
+ * <p>Suppose that a {@code @Transactional} method books a debit and, if it is cancelled, refunds it in a {@code REQUIRES_NEW} transaction.
+ * A {@code rollbackFor} rule or the fallback above rolls back the debit, so <b>only the refund is stored</b>. To store both:
+ *
+ * <ul>
+ *   <li>Declare {@code noRollbackFor = InterruptedException.class} instead of {@code rollbackFor}, on the method that starts the
+ *       transaction.
+ *   <li>Refund only after an {@code InterruptedException}. If the cancellation stops a statement instead, the debit is still rolled back.
+ *   <li>If you use {@code callUnchecked}, treat {@code CancelledException} in the same way. Also run the refund in a
+ *       {@linkplain dev.braid.Context#shielded() shield}, because the interrupt status is set.
+ * </ul>
  *
  * <h2>Error responses</h2>
  *

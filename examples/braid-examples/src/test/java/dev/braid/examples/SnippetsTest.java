@@ -1,6 +1,7 @@
 package dev.braid.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -150,6 +151,24 @@ class SnippetsTest {
                 .isNotEmpty()
                 .allMatch(Snippet::isProgram)
                 .allSatisfy(snippet -> compile(snippet, directory, "--class-path", core.toString()));
+    }
+
+    @Test
+    void a_stage_that_is_chained_to_generate_needs_the_element_type() throws IOException {
+        String program = """
+                import dev.braid.pipeline.Pipeline;
+
+                record Doc() {}
+
+                void main() throws Exception {
+                    Pipeline.<Doc>generate(out -> out.emit(new Doc())).batch(100)
+                            .forEach((List<Doc> docs) -> IO.println(docs));
+                }
+                """;
+
+        compile(new Snippet("typed", program, ""), directory);
+        assertThatThrownBy(() -> compile(new Snippet("inferred", program.replace(".<Doc>", "."), ""), directory))
+                .hasMessageContaining("Main.java:7");
     }
 
     /** Compiles the snippet exactly as a reader would copy it, without adding imports. */

@@ -1,16 +1,21 @@
 package dev.braid.examples.pitfalls;
 
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Rate;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +66,23 @@ class ParallelStagesTest {
             assertThatThrownBy(() -> POLICY.forEach(stream, _ -> Context.sleep(ofSeconds(60)))).hasRootCauseMessage("discovery failed");
         }
         assertThat(VirtualTime.elapsed().toSeconds()).isEqualTo(61);
+    }
+
+    @Test
+    void calls_behind_throttle_burst_after_a_stall_but_calls_with_a_rate_do_not() throws Exception {
+        Pipeline<Long> ids = Pipeline.range(0, 25);
+
+        assertThat(peakCallsPerSecond(ids.throttle(5, ofSeconds(1)), POLICY)).isGreaterThan(5);
+        assertThat(peakCallsPerSecond(ids, POLICY.withRate(Rate.slidingWindow(5, ofSeconds(1))))).isEqualTo(5);
+    }
+
+    private static long peakCallsPerSecond(Pipeline<Long> ids, FanOut policy) throws InterruptedException {
+        Duration recovery = VirtualTime.elapsed().plusSeconds(5);
+        return Collections.max(ids.parallelPer(id -> id % 2, policy, _ -> {
+            Duration start = VirtualTime.elapsed();
+            Context.sleep(recovery.minus(start));
+            return start;
+        }).collect(groupingBy(Duration::toSeconds, counting())).values());
     }
 
     private static int positionAfterBacklogOf30(FanOut policy) throws InterruptedException {
