@@ -1,0 +1,162 @@
+package dev.braid.examples.lease;
+
+import static dev.braid.examples.Tenant.BASE;
+import static dev.braid.examples.lease.Heartbeat.withHeartbeat;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.TaskCallable;
+import dev.braid.TaskRunnable;
+import dev.braid.TaskTimeoutException;
+import dev.braid.examples.Tenant;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HeartbeatTest {
+
+    private static final Duration INTERVAL = ofSeconds(10);
+    private static final Duration LEASE = INTERVAL.multipliedBy(4);
+
+    enum Fault { NONE, SEND_FAILS, LEASE_LOST, DEADLINE }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 20 sent", "SEND_FAILS, HTTP 503", "LEASE_LOST, lease lost", "DEADLINE, deadline"})
+    void an_outbox_relay_agrees_with_a_loop_that_renews_between_rows(Fault fault, String result) throws Exception {
+        var loop = new Outbox(fault);
+        assertThat(VirtualTime.<String, Exception>call(() -> loop.resultOf(loop::relayInLoop))).isEqualTo(result);
+
+        VirtualTime.explore(20, () -> {
+            var outbox = new Outbox(fault);
+
+            assertThat(outbox.resultOf(outbox::relayWithHeartbeat)).isEqualTo(result);
+
+            Duration expiry = outbox.expiry;
+            Context.sleep(ofHours(1));
+            assertThat(outbox.expiry).as("no renewal follows the call").isEqualTo(expiry);
+            assertThat(outbox.sent).isNotEmpty().isEqualTo(loop.sent);
+        });
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_renewal_that_hangs_stops_the_work_before_the_lease_expires() {
+        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofHours(1))))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(VirtualTime.elapsed()).isLessThan(LEASE);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_renewal_that_ignores_interrupts_stops_the_work_before_the_lease_expires() {
+        var outbox = new Outbox(Fault.NONE);
+        TaskRunnable<IOException> stuck = () -> Context.shielded().run(() -> Context.sleep(LEASE));
+
+        assertThatThrownBy(() -> withHeartbeat(BASE.withGrace(LEASE), INTERVAL, stuck, outbox::sendAll))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(outbox.sent).hasSize(2);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void work_that_finishes_during_a_renewal_returns_at_once() throws Exception {
+        assertThat(withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofSeconds(15)))).isEqualTo("done");
+
+        assertThat(VirtualTime.elapsed()).isEqualTo(ofSeconds(15));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_lost_lease_is_reported_even_if_the_work_swallows_its_cancellation() {
+        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, HeartbeatTest::loseLease, () -> {
+            try {
+                return workFor(ofHours(1));
+            } catch (CancelledException | InterruptedException e) {
+                return "half done";
+            }
+        })).hasMessage("lease lost");
+    }
+
+    @VirtualTimeTest
+    void a_race_succeeds_although_the_lease_is_lost() throws Exception {
+        String result = BASE.race(() -> workFor(ofHours(1)), HeartbeatTest::loseLease);
+
+        assertThat(result).isEqualTo("done");
+    }
+
+    private static String workFor(Duration time) throws InterruptedException {
+        Context.sleep(time);
+        return "done";
+    }
+
+    private static String loseLease() throws IOException {
+        throw new IOException("lease lost");
+    }
+
+    /** Twenty rows that take more than three lease durations to send. Each fault occurs between the seventh row and the eighth. */
+    private static final class Outbox {
+
+        private final Fault fault;
+        private final List<String> sent = new ArrayList<>();
+        private Duration expiry = LEASE;
+
+        Outbox(Fault fault) {
+            this.fault = fault;
+        }
+
+        String resultOf(TaskCallable<Integer, IOException> relay) throws InterruptedException {
+            Context request = Context.current().withTimeout(fault == Fault.DEADLINE ? ofSeconds(52) : ofHours(1));
+            try {
+                return Tenant.callAs("acme", () -> request.call(relay)) + " sent";
+            } catch (IOException e) {
+                return String.valueOf(e.getMessage());
+            } catch (DeadlineExceededException e) {
+                return "deadline";
+            }
+        }
+
+        int relayInLoop() throws IOException, InterruptedException {
+            for (int row = 0; row < 20; row++) {
+                renew();
+                send(row);
+            }
+            return sent.size();
+        }
+
+        int relayWithHeartbeat() throws IOException, InterruptedException {
+            return withHeartbeat(BASE, INTERVAL, this::renew, this::sendAll);
+        }
+
+        int sendAll() throws IOException, InterruptedException {
+            for (int row = 0; row < 20; row++) {
+                send(row);
+            }
+            return sent.size();
+        }
+
+        private void renew() throws IOException {
+            assertThat(Tenant.current()).isEqualTo("acme");
+            if (fault == Fault.LEASE_LOST && sent.size() >= 7) {
+                throw new IOException("lease lost");
+            }
+            expiry = VirtualTime.elapsed().plus(LEASE);
+        }
+
+        private void send(int row) throws IOException, InterruptedException {
+            Context.sleep(ofSeconds(7));
+            assertThat(VirtualTime.elapsed()).isLessThan(expiry);
+            if (fault == Fault.SEND_FAILS && row == 7) {
+                throw new IOException("HTTP 503");
+            }
+            sent.add(Tenant.current() + " " + row);
+        }
+    }
+}
