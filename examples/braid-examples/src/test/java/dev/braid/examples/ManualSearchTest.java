@@ -26,6 +26,8 @@ class ManualSearchTest {
             Can nested calls deadlock?           | deadlock          | policies.md                  | enclosing task
             How do I show progress?              | progress          | observability/visualizing.md | Progress.
             How do I shut down gracefully?       | graceful          | spring.md                    | SIGTERM
+            How do I keep a lease alive?         | heartbeat         | recipes.md                   | scope.cancel(
+            How do I keep Kafka's order per key? | Kafka             | pipelines.md                 | withLimitPer(
             How do checked exceptions propagate? | checked exception | reference.md                 | throws X
             """)
     void searching_for_the_obvious_term_finds_the_section_with_the_answer(String question, String term, String page, String answer)

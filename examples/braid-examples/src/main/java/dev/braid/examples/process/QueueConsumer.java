@@ -1,11 +1,11 @@
 package dev.braid.examples.process;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Propagator;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Generator;
@@ -17,6 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Handles a queue's messages in parallel, stores the results in batches, and drains on SIGTERM or Ctrl-C. Every message that it takes is
@@ -60,30 +63,32 @@ public final class QueueConsumer {
     /**
      * Consumes messages until the JVM shuts down or a message fails. Call this method once, because its shutdown hook stays registered.
      *
-     * @param policy the policy for the handler
-     * @param tenant propagates the caller's thread-locals to the handler, the poller and the shutdown hook
+     * <p>If the handler is CPU-bound, add {@link FanOut#forComputing()} to its stage. Otherwise, handlers that outlast both timeouts can
+     * occupy every carrier thread, and their messages are then requeued <b>without the values that {@code base} propagates</b>.
+     *
+     * @param base a policy that propagates the values that the broker and the handler need, such as the tenant
      * @param grace how long a shutdown waits for the messages in progress before it cancels them
      * @param cleanup how much longer it waits for the cancelled work before it requeues the messages anyway
      * @throws dev.braid.CancelledException if the grace period expires
      */
-    public void run(FanOut policy, Propagator tenant, Duration grace, Duration cleanup) throws InterruptedException {
+    public void run(FanOut base, Duration grace, Duration cleanup) throws InterruptedException {
         CancellableContext session = Context.current().withCancel();
         var finished = new CountDownLatch(1);
-        Propagator.Snapshot callersTenant = tenant.capture();
+        Runnable awaitRequeue = requeueAfter(finished, base);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
-            callersTenant.set();
             stopping = true;
             finished.await(grace.toMillis(), MILLISECONDS);
             session.cancel();
             finished.await(cleanup.toMillis(), MILLISECONDS);
-            requeueUnfinished(); // even if a task ignores cancellation
+            finished.countDown(); // even if a task ignores cancellation
+            awaitRequeue.run();
         })));
         try {
             session.run(() -> Pipeline.generate(this::poll)
                     .buffer(8) // claim no more than can finish in the grace period
-                    .parallelUnordered(policy.withPropagator(tenant), handler)
+                    .parallelUnordered(base.withLimit(8), handler)
                     .batch(50, Duration.ofSeconds(1))
-                    .under(p -> p.withPropagator(tenant))
+                    .under(base)
                     .forEachOnCaller(batch -> Context.shielded().run(() -> store(batch))));
         } finally {
             finished.countDown();
@@ -109,7 +114,33 @@ public final class QueueConsumer {
         }
     }
 
-    /** Synchronized, so that the hook cannot let the JVM exit while the consumer's thread is still requeueing. */
+    /**
+     * Requeues the unfinished messages once {@code finished} opens, and returns an action that waits for that. A shutdown hook does not see
+     * the caller's tenant, so a task of {@code base} requeues on its behalf.
+     * If that task has not started requeueing after two seconds, the action does so on its own thread.
+     */
+    private Runnable requeueAfter(CountDownLatch finished, FanOut base) {
+        var requeue = new FutureTask<>(this::requeueUnfinished, true);
+        // On a single CPU, forComputing() gives the task a platform thread.
+        base.forComputing().executor().execute(() -> Context.runUnchecked(() -> Context.shielded().run(() -> {
+            finished.await();
+            requeue.run();
+        })));
+        return () -> {
+            try {
+                try {
+                    requeue.get(2, SECONDS);
+                } catch (TimeoutException e) {
+                    requeue.run(); // does nothing if the task has started requeueing
+                    requeue.get();
+                }
+            } catch (ExecutionException | InterruptedException e) {
+                throw new IllegalStateException("could not requeue the unfinished messages", e);
+            }
+        };
+    }
+
+    /** Synchronized, because two threads call it at once, and would otherwise both requeue each message. */
     private synchronized void requeueUnfinished() {
         for (Message message : List.copyOf(unfinished)) {
             broker.requeue(message);

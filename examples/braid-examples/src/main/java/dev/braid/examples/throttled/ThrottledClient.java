@@ -35,16 +35,12 @@ public final class ThrottledClient {
             .failWhenExhausted()
             .delayFrom(HttpResponse.class, response -> response.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
 
-    private static final FanOut CALLS = FanOut.unlimited()
-            .withName("stock")
-            .withTimeout(ofSeconds(30)) // covers all attempts and the delays between them
-            .withTaskTimeout(ofSeconds(5)) // applies to each attempt
-            .withRetry(RETRY);
-
+    private final FanOut base;
     private final HttpClient http;
 
-    /** Creates a client that uses {@code http}, which may be shared. */
-    public ThrottledClient(HttpClient http) {
+    /** Creates a client that uses {@code http}, which may be shared, and derives its policy from {@code base}. */
+    public ThrottledClient(FanOut base, HttpClient http) {
+        this.base = base;
         this.http = http;
     }
 
@@ -56,6 +52,10 @@ public final class ThrottledClient {
      */
     public HttpResponse<String> get(URI uri) throws ExecutionException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(uri).build();
-        return CALLS.call(() -> Context.await(http.sendAsync(request, BodyHandlers.ofString())));
+        FanOut calls = base.withName("stock")
+                .withTimeout(ofSeconds(30)) // covers all attempts and the delays between them
+                .withTaskTimeout(ofSeconds(5)) // applies to each attempt
+                .withRetry(RETRY);
+        return calls.call(() -> Context.await(http.sendAsync(request, BodyHandlers.ofString())));
     }
 }

@@ -3,6 +3,7 @@ package dev.braid.examples.process;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Context;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,9 @@ class QueueConsumerTest {
     /** The message whose handler triggers the shutdown. It is in the middle of the second batch. */
     private static final long TRIGGER = 70;
 
-    enum Load { BUSY, IDLE, STUCK, IGNORING_INTERRUPTS, FAILING, PAST_DEADLINE }
+    private static final String CARRIERS = "jdk.virtualThreadScheduler.parallelism";
+
+    enum Load { BUSY, IDLE, STUCK, IGNORING_INTERRUPTS, SPINNING, FAILING, PAST_DEADLINE }
 
     private final List<String> events = new ArrayList<>();
 
@@ -66,6 +70,21 @@ class QueueConsumerTest {
         assertThat(messages("requeued")).containsExactly(TRIGGER);
     }
 
+    @Test
+    void a_message_is_requeued_as_its_tenant_even_if_its_handler_occupies_the_only_carrier() throws Exception {
+        assertThat(run(Load.SPINNING, "-D" + CARRIERS + "=1")).isEqualTo(143);
+
+        assertNothingIsLost();
+        assertThat(messages("requeued")).containsExactly(TRIGGER);
+    }
+
+    @Test
+    void messages_are_requeued_even_if_their_handlers_occupy_all_carriers() throws Exception {
+        assertThat(run(Load.SPINNING, "-D" + CARRIERS + "=2")).isEqualTo(143);
+
+        assertThat(messages("requeued")).containsExactlyInAnyOrder(TRIGGER - 1, TRIGGER);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"FAILING", "PAST_DEADLINE"})
     void a_failure_or_deadline_stops_the_consumer_and_requeues_its_unfinished_messages(Load load) throws Exception {
@@ -75,9 +94,9 @@ class QueueConsumerTest {
         assertThat(events).containsSubsequence("requeued " + TRIGGER, "returned");
     }
 
-    private int run(Load load) throws Exception {
-        Process program =
-                ChildJvm.shortLived().command(Program.class, load.name()).redirectErrorStream(false).redirectError(Redirect.DISCARD).start();
+    private int run(Load load, String... options) throws Exception {
+        Process program = ChildJvm.shortLived().options(options).command(Program.class, load.name())
+                .redirectErrorStream(false).redirectError(Redirect.DISCARD).start();
         try {
             program.inputReader().lines().forEach(line -> {
                 events.add(line);
@@ -108,10 +127,16 @@ class QueueConsumerTest {
 
         private final Load load;
         private final AtomicLong lastId;
+        private final CountDownLatch allTaken = new CountDownLatch(1);
+        private final AtomicInteger freeCarriers = new AtomicInteger(Integer.getInteger(CARRIERS, 1));
 
         private Program(Load load) {
             this.load = load;
-            this.lastId = new AtomicLong(load == Load.IGNORING_INTERRUPTS ? TRIGGER - 1 : 0);
+            this.lastId = new AtomicLong(switch (load) {
+                case IGNORING_INTERRUPTS -> TRIGGER - 1;
+                case SPINNING -> TRIGGER - freeCarriers.get();
+                default -> 0;
+            });
         }
 
         public static void main(String[] args) throws Exception {
@@ -127,15 +152,19 @@ class QueueConsumerTest {
 
         private void consume() throws Exception {
             var consumer = new QueueConsumer(this, this::handle, batch -> batch.forEach(result -> IO.println("stored " + result.value())));
+            if (load == Load.SPINNING) {
+                consumer.run(Tenant.BASE, ZERO, ZERO); // the stopped clock would not use platform threads
+                return;
+            }
             Duration cleanup = load == Load.IGNORING_INTERRUPTS ? ZERO : ofHours(1);
             Duration grace = load == Load.STUCK ? ofMillis(1) : cleanup;
-            FanOut policy = FanOut.limit(4).withRetry(Retry.times(2));
-            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(policy, Tenant.PROPAGATOR, grace, cleanup)));
+            FanOut policy = Tenant.BASE.withRetry(Retry.times(2));
+            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(policy, grace, cleanup)));
         }
 
         private Result handle(Message message) throws IOException, InterruptedException {
             IO.println("handling as " + Tenant.current());
-            if (message.id() == TRIGGER) {
+            if (message.id() == TRIGGER || load == Load.SPINNING) {
                 switch (load) {
                     case BUSY, IDLE -> IO.println("ready");
                     case STUCK -> {
@@ -146,6 +175,7 @@ class QueueConsumerTest {
                         IO.println("ready");
                         new Semaphore(0).acquireUninterruptibly();
                     }
+                    case SPINNING -> occupyCarrier();
                     case FAILING -> throw new IOException("malformed message");
                     case PAST_DEADLINE -> {
                         Thread.ofPlatform().start(() -> clock.advance(ofHours(1)));
@@ -155,6 +185,16 @@ class QueueConsumerTest {
             }
             Thread.sleep(8); // simulates work, so that the buffers fill up
             return new Result(message, message.body());
+        }
+
+        private void occupyCarrier() throws InterruptedException {
+            allTaken.await();
+            if (freeCarriers.decrementAndGet() == 0) {
+                IO.println("ready");
+            }
+            for (long start = System.nanoTime(); System.nanoTime() - start < ofMinutes(10).toNanos(); ) {
+                Thread.onSpinWait();
+            }
         }
 
         private static void awaitInterrupt() throws InterruptedException {
@@ -170,6 +210,7 @@ class QueueConsumerTest {
             boolean isEndless = load == Load.BUSY || load == Load.STUCK || load == Load.PAST_DEADLINE;
             if (!isEndless && lastId.get() == TRIGGER) {
                 Thread.sleep(timeout);
+                allTaken.countDown();
                 return Optional.empty();
             }
             long id = lastId.incrementAndGet();
