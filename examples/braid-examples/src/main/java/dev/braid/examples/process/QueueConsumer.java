@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Propagator;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Generator;
@@ -63,8 +64,7 @@ public final class QueueConsumer {
     /**
      * Consumes messages until the JVM shuts down or a message fails. Call this method once, because its shutdown hook stays registered.
      *
-     * <p>If the handler is CPU-bound, add {@link FanOut#forComputing()} to its stage. Otherwise, handlers that outlast both timeouts can
-     * occupy every carrier thread, and their messages are then requeued <b>without the values that {@code base} propagates</b>.
+     * <p>If the handler is CPU-bound and the broker needs the tenant, use {@link #run(FanOut, Duration, Duration, Propagator)}.
      *
      * @param base a policy that propagates the values that the broker and the handler need, such as the tenant
      * @param grace how long a shutdown waits for the messages in progress before it cancels them
@@ -72,10 +72,20 @@ public final class QueueConsumer {
      * @throws dev.braid.CancelledException if the grace period expires
      */
     public void run(FanOut base, Duration grace, Duration cleanup) throws InterruptedException {
+        run(base, grace, cleanup, () -> Propagator.Snapshot.NOTHING);
+    }
+
+    /**
+     * Like {@link #run(FanOut, Duration, Duration)}, but also propagates {@code tenant} to the shutdown hook, which {@code base} cannot do.
+     * The hook has to requeue messages itself if CPU-bound handlers outlast both timeouts and occupy every carrier thread.
+     */
+    public void run(FanOut base, Duration grace, Duration cleanup, Propagator tenant) throws InterruptedException {
+        Propagator.Snapshot callersTenant = tenant.capture();
         CancellableContext session = Context.current().withCancel();
         var finished = new CountDownLatch(1);
         Runnable awaitRequeue = requeueAfter(finished, base);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
+            callersTenant.set();
             stopping = true;
             finished.await(grace.toMillis(), MILLISECONDS);
             session.cancel();
@@ -115,7 +125,7 @@ public final class QueueConsumer {
     }
 
     /**
-     * Requeues the unfinished messages once {@code finished} opens, and returns an action that waits for that. A shutdown hook does not see
+     * Requeues the unfinished messages once {@code finished} opens, and returns an action that waits for that. A shutdown hook may not see
      * the caller's tenant, so a task of {@code base} requeues on its behalf.
      * If that task has not started requeueing after two seconds, the action does so on its own thread.
      */

@@ -79,10 +79,11 @@ class QueueConsumerTest {
     }
 
     @Test
-    void messages_are_requeued_even_if_their_handlers_occupy_all_carriers() throws Exception {
+    void a_hook_with_the_propagator_requeues_as_the_tenant_even_if_handlers_occupy_all_carriers() throws Exception {
         assertThat(run(Load.SPINNING, "-D" + CARRIERS + "=2")).isEqualTo(143);
 
         assertThat(messages("requeued")).containsExactlyInAnyOrder(TRIGGER - 1, TRIGGER);
+        assertThat(events).contains("requeueing as acme").doesNotContain("requeueing as default");
     }
 
     @ParameterizedTest
@@ -152,8 +153,12 @@ class QueueConsumerTest {
 
         private void consume() throws Exception {
             var consumer = new QueueConsumer(this, this::handle, batch -> batch.forEach(result -> IO.println("stored " + result.value())));
-            if (load == Load.SPINNING) {
-                consumer.run(Tenant.BASE, ZERO, ZERO); // the stopped clock would not use platform threads
+            if (load == Load.SPINNING) { // uses the real clock, because the stopped one provides no platform threads
+                if (freeCarriers.get() == 1) {
+                    consumer.run(Tenant.BASE, ZERO, ZERO);
+                } else {
+                    consumer.run(Tenant.BASE, ZERO, ZERO, Tenant.PROPAGATOR);
+                }
                 return;
             }
             Duration cleanup = load == Load.IGNORING_INTERRUPTS ? ZERO : ofHours(1);
