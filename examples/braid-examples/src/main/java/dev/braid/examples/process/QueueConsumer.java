@@ -18,9 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Handles a queue's messages in parallel, stores the results in batches, and drains on SIGTERM or Ctrl-C. Every message that it takes is
@@ -83,7 +80,7 @@ public final class QueueConsumer {
         Propagator.Snapshot callersTenant = tenant.capture();
         CancellableContext session = Context.current().withCancel();
         var finished = new CountDownLatch(1);
-        Runnable awaitRequeue = requeueAfter(finished, base);
+        CountDownLatch requeued = requeueAfter(finished, base);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
             callersTenant.set();
             stopping = true;
@@ -91,7 +88,9 @@ public final class QueueConsumer {
             session.cancel();
             finished.await(cleanup.toMillis(), MILLISECONDS);
             finished.countDown(); // even if a task ignores cancellation
-            awaitRequeue.run();
+            if (!requeued.await(2, SECONDS)) {
+                requeueUnfinished(); // CPU-bound handlers may have starved the task that requeues
+            }
         })));
         try {
             session.run(() -> Pipeline.generate(this::poll)
@@ -125,32 +124,24 @@ public final class QueueConsumer {
     }
 
     /**
-     * Requeues the unfinished messages once {@code finished} opens, and returns an action that waits for that. A shutdown hook may not see
-     * the caller's tenant, so a task of {@code base} requeues on its behalf.
-     * If that task has not started requeueing after two seconds, the action does so on its own thread.
+     * Starts a task that requeues the unfinished messages once {@code finished} opens, and returns a latch that opens when it is done.
+     * Unlike a shutdown hook, the task sees the values that {@code base} propagates.
      */
-    private Runnable requeueAfter(CountDownLatch finished, FanOut base) {
-        var requeue = new FutureTask<>(this::requeueUnfinished, true);
-        // On a single CPU, forComputing() gives the task a platform thread.
+    private CountDownLatch requeueAfter(CountDownLatch finished, FanOut base) {
+        var requeued = new CountDownLatch(1);
+        // On a single CPU, forComputing() gives the task a platform thread, which the handlers cannot starve.
         base.forComputing().executor().execute(() -> Context.runUnchecked(() -> Context.shielded().run(() -> {
-            finished.await();
-            requeue.run();
-        })));
-        return () -> {
             try {
-                try {
-                    requeue.get(2, SECONDS);
-                } catch (TimeoutException e) {
-                    requeue.run(); // does nothing if the task has started requeueing
-                    requeue.get();
-                }
-            } catch (ExecutionException | InterruptedException e) {
-                throw new IllegalStateException("could not requeue the unfinished messages", e);
+                finished.await();
+                requeueUnfinished();
+            } finally {
+                requeued.countDown();
             }
-        };
+        })));
+        return requeued;
     }
 
-    /** Synchronized, because two threads call it at once, and would otherwise both requeue each message. */
+    /** Synchronized, so that no message is requeued twice, and the hook cannot let the JVM exit while another thread is requeueing. */
     private synchronized void requeueUnfinished() {
         for (Message message : List.copyOf(unfinished)) {
             broker.requeue(message);
