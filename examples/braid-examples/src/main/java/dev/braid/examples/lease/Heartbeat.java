@@ -1,11 +1,11 @@
 package dev.braid.examples.lease;
 
+import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Scope;
 import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
-import dev.braid.channel.Channel;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
@@ -18,13 +18,14 @@ public final class Heartbeat {
      * Returns the result of {@code work}, and calls {@code renew} periodically until the work finishes or fails. If a renewal fails, this
      * method cancels the work and throws that failure, even if the work still returns a result. The caller acquires and releases the lease.
      *
-     * <p>A renewal that is in progress when the work finishes is interrupted, but may still reach the server after the release. It must
-     * therefore extend the lease only if the caller still holds it.
+     * <p>After a deadline or cancellation, renewals continue until the work has exited. This method then waits for a renewal in progress,
+     * because an interrupt could close a shared connection or database file. Only a renewal that times out is interrupted. It may still
+     * reach the server after the release, so it must extend the lease only if the caller still holds it.
      *
-     * <p>The work can outlast its lease if the process is paused, if the work ignores interrupts, or if CPU-bound work starves the
-     * heartbeat. Make writes idempotent, or guard them with a fencing token.
+     * <p>The work can outlast its lease if the process is paused, if the work or a renewal ignores interrupts, or if CPU-bound work starves
+     * the heartbeat. Give the client in {@code renew} its own timeout, and make writes idempotent or guard them with a fencing token.
      *
-     * @param base a policy that only propagates values; add retries and limits inside {@code renew} and {@code work}
+     * @param base a policy that propagates values; add retries and limits inside {@code renew} and {@code work}
      * @param interval the delay before each renewal, and its timeout. A slow renewal, the delay and a renewal that times out can take three
      *     intervals, so use at most a quarter of the lease's duration
      * @param renew extends the lease, or throws if it is lost
@@ -33,22 +34,19 @@ public final class Heartbeat {
     public static <R, X extends Exception> R withHeartbeat(FanOut base, Duration interval, TaskRunnable<X> renew, TaskCallable<R, X> work)
             throws X, InterruptedException {
         return base.scope((Scope<X> scope) -> {
-            scope.forkRun(() -> {
+            CancellableContext renewing = Context.shielded().withCancel(); // cancelled work needs its lease until it exits
+            scope.forkRun(() -> renewing.run(() -> {
                 while (true) {
                     Context.sleep(interval);
-                    Channel<Boolean> renewed = Channel.buffered(1);
-                    scope.forkRun(() -> {
-                        renew.run();
-                        renewed.send(true);
-                    });
-                    base.withTaskTimeout(interval).run(renewed::receive); // times out even if renew ignores interrupts
+                    Context.shielded().run(() -> base.withTaskTimeout(interval).run(renew));
                 }
-            });
-            return scope.<R>fork(() -> {
-                R result = work.call();
-                scope.cancel(new CancellationException("finished")); // not in finally, which would hide a failure
-                return result;
-            });
-        }).get();
+            }));
+            try {
+                return base.call(work);
+            } finally {
+                scope.cancel(new CancellationException("finished")); // first, so that stopping the loop is not a failure
+                renewing.cancel();
+            }
+        });
     }
 }

@@ -57,21 +57,34 @@ class HeartbeatTest {
     }
 
     @VirtualTimeTest(schedules = 20)
-    void a_renewal_that_ignores_interrupts_stops_the_work_before_the_lease_expires() {
-        var outbox = new Outbox(Fault.NONE);
-        TaskRunnable<IOException> stuck = () -> Context.shielded().run(() -> Context.sleep(LEASE));
+    void shielded_work_keeps_its_lease_after_the_deadline() {
+        var outbox = new Outbox(Fault.DEADLINE);
 
-        assertThatThrownBy(() -> withHeartbeat(BASE.withGrace(LEASE), INTERVAL, stuck, outbox::sendAll))
-                .isInstanceOf(TaskTimeoutException.class);
+        assertThatThrownBy(() -> Tenant.callAs("acme", () -> withHeartbeat(
+                        BASE.withTimeout(ofSeconds(15)), INTERVAL, outbox::renew, () -> Context.shielded().call(outbox::sendAll))))
+                .isInstanceOf(DeadlineExceededException.class);
 
-        assertThat(outbox.sent).hasSize(2);
+        assertThat(outbox.sent).hasSize(20);
     }
 
     @VirtualTimeTest(schedules = 20)
-    void work_that_finishes_during_a_renewal_returns_at_once() throws Exception {
+    void work_that_finishes_does_not_interrupt_a_renewal() throws Exception {
+        List<Duration> renewals = new ArrayList<>();
+        TaskRunnable<IOException> slow = () -> {
+            Context.sleep(ofSeconds(8));
+            renewals.add(VirtualTime.elapsed());
+        };
+
+        assertThat(withHeartbeat(BASE, INTERVAL, slow, () -> workFor(ofSeconds(15)))).isEqualTo("done");
+
+        assertThat(renewals).containsExactly(ofSeconds(18));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void work_that_finishes_while_a_renewal_hangs_returns_its_result_when_the_renewal_times_out() throws Exception {
         assertThat(withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofSeconds(15)))).isEqualTo("done");
 
-        assertThat(VirtualTime.elapsed()).isEqualTo(ofSeconds(15));
+        assertThat(VirtualTime.elapsed()).isEqualTo(INTERVAL.multipliedBy(2));
     }
 
     @VirtualTimeTest(schedules = 20)
