@@ -46,6 +46,7 @@ class OrderPerKeyTest {
                 named("map over a stream", apply -> PER_KEY.map(EVENTS.stream(), apply)),
                 named("map over a channel", apply -> PER_KEY.map(channel().iterator(), apply)),
                 named("outcomes", apply -> PER_KEY.outcomes(EVENTS, apply)),
+                named("an executor", OrderPerKeyTest::submitAll),
                 named("a tolerant map", apply -> PER_KEY.tolerating(1).map(EVENTS, apply)),
                 named("a tolerant stage", apply -> Pipeline.from(EVENTS).parallel(PER_KEY.tolerating(1), apply).count()),
                 named("parallelPer with outcomes", apply -> perKey(Pipeline.from(EVENTS), apply).outcomes().count()),
@@ -84,6 +85,12 @@ class OrderPerKeyTest {
 
     private static Pipeline<Integer> perKey(Pipeline<Integer> events, TaskFunction<Integer, Integer, RuntimeException> apply) {
         return events.parallelPer(_ -> "account", POLICY, apply);
+    }
+
+    private static Object submitAll(TaskFunction<Integer, Integer, RuntimeException> apply) {
+        try (var executor = PER_KEY.executor()) {
+            return EVENTS.stream().map(event -> executor.submit(() -> apply.apply(event))).toList();
+        }
     }
 
     private static Channel<Integer> channel() throws InterruptedException {
