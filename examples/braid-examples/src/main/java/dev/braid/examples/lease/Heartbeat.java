@@ -18,9 +18,9 @@ public final class Heartbeat {
      * Returns the result of {@code work}, and calls {@code renew} periodically until the work finishes or fails. If a renewal fails, this
      * method cancels the work and throws that failure, even if the work still returns a result. The caller acquires and releases the lease.
      *
-     * <p>After a deadline or cancellation, renewals continue until the work has exited. This method then waits for a renewal in progress,
-     * because an interrupt could close a shared connection or database file. Only a renewal that times out is interrupted. It may still
-     * reach the server after the release, so it must extend the lease only if the caller still holds it.
+     * <p>Renewals continue until the work has exited, even after a deadline or cancellation. This method then waits for a renewal in
+     * progress and ignores its outcome, because an interrupt could close a shared connection or database file. Only a renewal that times
+     * out is interrupted. It may still reach the server after the release, so it must extend the lease only if the caller still holds it.
      *
      * <p>The work can outlast its lease if the process is paused, if the work or a renewal ignores interrupts, or if CPU-bound work starves
      * the heartbeat. Give the client in {@code renew} its own timeout, and make writes idempotent or guard them with a fencing token.
