@@ -13,6 +13,7 @@ import dev.braid.pipeline.Pipeline;
 import dev.braid.test.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,9 +88,9 @@ class OrderPerKeyTest {
         return events.parallelPer(_ -> "account", POLICY, apply);
     }
 
-    private static Object submitAll(TaskFunction<Integer, Integer, RuntimeException> apply) {
+    private static Object submitAll(TaskFunction<Integer, Integer, RuntimeException> apply) throws InterruptedException {
         try (var executor = PER_KEY.executor()) {
-            return EVENTS.stream().map(event -> executor.submit(() -> apply.apply(event))).toList();
+            return executor.invokeAll(EVENTS.stream().<Callable<Integer>>map(event -> () -> apply.apply(event)).toList());
         }
     }
 
