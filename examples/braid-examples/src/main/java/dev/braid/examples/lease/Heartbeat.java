@@ -6,6 +6,7 @@ import dev.braid.FanOut;
 import dev.braid.Scope;
 import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
+import dev.braid.channel.Channel;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
@@ -22,8 +23,8 @@ public final class Heartbeat {
      * progress and ignores its outcome, because an interrupt could close a shared connection or database file. Only a renewal that times
      * out is interrupted. It may still reach the server after the release, so it must extend the lease only if the caller still holds it.
      *
-     * <p>The work can outlast its lease if the process is paused, if the work or a renewal ignores interrupts, or if CPU-bound work starves
-     * the heartbeat. Give the client in {@code renew} its own timeout, and make writes idempotent or guard them with a fencing token.
+     * <p>The work can outlast its lease if the process is paused, if the work ignores interrupts, or if CPU-bound work starves the
+     * heartbeat. Make writes idempotent, or guard them with a fencing token.
      *
      * @param base a policy that propagates values; add retries and limits inside {@code renew} and {@code work}
      * @param interval the delay before each renewal, and its timeout. A slow renewal, the delay and a renewal that times out can take three
@@ -38,7 +39,10 @@ public final class Heartbeat {
             scope.forkRun(() -> renewing.run(() -> {
                 while (true) {
                     Context.sleep(interval);
+                    Channel<Boolean> renewed = Channel.buffered(1);
+                    scope.forkRun(() -> base.withTaskTimeout(interval).run(renewed::receive)); // in case renew ignores interrupts
                     Context.shielded().run(() -> base.withTaskTimeout(interval).run(renew));
+                    renewed.send(true);
                 }
             }));
             try {

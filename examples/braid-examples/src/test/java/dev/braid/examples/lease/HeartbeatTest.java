@@ -57,6 +57,17 @@ class HeartbeatTest {
     }
 
     @VirtualTimeTest(schedules = 20)
+    void a_renewal_that_ignores_interrupts_stops_the_work_before_the_lease_expires() {
+        var outbox = new Outbox(Fault.NONE);
+        TaskRunnable<IOException> stuck = () -> Context.shielded().run(() -> Context.sleep(LEASE));
+
+        assertThatThrownBy(() -> withHeartbeat(BASE.withGrace(LEASE), INTERVAL, stuck, outbox::sendAll))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(outbox.sent).hasSize(2);
+    }
+
+    @VirtualTimeTest(schedules = 20)
     void shielded_work_keeps_its_lease_after_the_deadline() {
         var outbox = new Outbox(Fault.DEADLINE);
 
