@@ -3,6 +3,7 @@ package dev.braid.spring.shutdown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,24 @@ class ShutdownLifecycleTest {
 
         assertThat(heldMonitor).isCompletedWithValue(false);
         assertThat(runs.base().isCancelled()).isFalse();
+    }
+
+    @Test
+    void an_immediate_shutdown_does_not_cancel_the_runs_of_the_restarted_application() throws InterruptedException {
+        var immediate = new ShutdownLifecycle(runs, MemberDrain.NONE, Duration.ofDays(2), Duration.ZERO);
+        for (int restart = 0; restart < 100; restart++) {
+            Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+
+            immediate.stop();
+            immediate.start();
+
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().equals("braid-shutdown") && !earlier.contains(thread)) {
+                    thread.join();
+                }
+            }
+            assertThat(runs.base().isCancelled()).as("cancelled after restart %d", restart).isFalse();
+        }
     }
 
     private CompletableFuture<Boolean> heldMonitorOnCancel() {
