@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Outcomes;
+import dev.braid.TasksFailedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -94,6 +96,18 @@ class MapKeysTest {
 
         assertThat(lengths).hasToString("{ccc=3, =null, a=1}");
         assertThat(calls).hasValue(3);
+    }
+
+    @Test
+    void keyed_keeps_every_outcome_if_tasks_make_their_elements_equal() throws Exception {
+        List<List<Integer>> batches = List.of(new ArrayList<>(List.of(1)), new ArrayList<>(List.of(0)), new ArrayList<>(List.of(2)));
+
+        Map<List<Integer>, Outcome<Integer>> outcomes = FanOut.limit(2).outcomes(FanOut.keyed(batches), batch -> 2 / batch.removeFirst());
+
+        assertThat(outcomes).hasSize(3);
+        assertThat(batches.stream().map(outcomes::get)).extracting(outcome -> outcome.orElseGet(_ -> -1)).containsExactly(2, -1, 1);
+        assertThat(batches.stream().map(Outcomes.failures(outcomes)::containsKey)).containsExactly(false, true, false);
+        assertThatThrownBy(() -> Outcomes.getOrThrow(outcomes)).isInstanceOf(TasksFailedException.class);
     }
 
     @Test
