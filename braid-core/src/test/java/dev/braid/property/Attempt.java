@@ -11,6 +11,12 @@ final class Attempt {
     /** The task index that denotes a scope's block. */
     static final int BLOCK = -1;
 
+    /** Stands for the exception that Braid throws in place of a late result. */
+    static final class Late extends Exception {
+
+        private static final long serialVersionUID = 1;
+    }
+
     private final Call call;
     private final int task;
     private final int round;

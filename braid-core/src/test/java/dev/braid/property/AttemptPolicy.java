@@ -6,10 +6,15 @@ package dev.braid.property;
  * @param hedgeMillis the delay before a hedge starts
  * @param weight the number of permits that each attempt acquires from the tree's shared pool
  * @param rateLimited whether attempts are subject to the tree's shared rate limit
+ * @param discardsLate whether the results of cancelled attempts are discarded
  */
-record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited) {
+record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited, boolean discardsLate) {
 
     static final AttemptPolicy ONCE = new AttemptPolicy(new RetryPolicy(0, Backoff.NONE, 0, RetryCondition.ALL, false, false), 0, 0, false);
+
+    AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited) {
+        this(retry, hedgeMillis, weight, rateLimited, false);
+    }
 
     /** The strategy for computing the delay before a retry. */
     enum Backoff {
@@ -50,9 +55,9 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
         }
     }
 
-    /** Returns whether the policy has any effect: a task may make several attempts, or wait before an attempt. */
+    /** Returns whether the policy has any effect: a task may make several attempts, wait before one, or lose its result. */
     boolean isSet() {
-        return isRetried() || isHedged() || weight != 0 || rateLimited;
+        return isRetried() || isHedged() || weight != 0 || rateLimited || discardsLate;
     }
 
     boolean isRetried() {
@@ -68,6 +73,7 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
         return retry
                 + (hedgeMillis == 0 ? "" : ", hedged after " + hedgeMillis)
                 + (weight == 0 ? "" : ", permits " + weight)
-                + (rateLimited ? ", rated" : "");
+                + (rateLimited ? ", rated" : "")
+                + (discardsLate ? ", discarding late results" : "");
     }
 }

@@ -370,6 +370,15 @@ final class Call {
         tasksNotifiedAt = Math.min(tasksNotifiedAt, host.time());
     }
 
+    /** Records that the discard action has received the result of {@code task}, or of a scope's block. */
+    void recordDiscard(int task) {
+        require(!returned, "P1 nothing is discarded after the return", task);
+        trace.add("is discarded", this, task);
+        if (task != Attempt.BLOCK) {
+            attempts(task).recordDiscard();
+        }
+    }
+
     void recordDelivery() {
         deliveredResults++;
     }

@@ -31,6 +31,9 @@ final class PolicyFactory {
             fanOut = fanOut.withTaskTimeout(millis(policy.taskTimeoutMillis()));
         }
         fanOut = withAttemptPolicy(fanOut, policy.attemptPolicy(), shared);
+        if (policy.attemptPolicy().discardsLate()) {
+            fanOut = fanOut.discardingLateResults().handlingDiscarded(Integer.class, call::recordDiscard);
+        }
         fanOut = withBounds(fanOut, policy.bounds(), call, host);
         return policy.window() == 0 ? fanOut : fanOut.withWindow(policy.window());
     }

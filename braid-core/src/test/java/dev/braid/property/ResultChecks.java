@@ -77,6 +77,12 @@ final class ResultChecks {
                     startsWith(call, (List<?>) result, successes), "P7 a stream gives results as completed", result, successes);
             case SCOPE -> throw new AssertionError();
         }
+        if (call.run().policy().attemptPolicy().discardsLate()) {
+            (result instanceof List<?> all ? all.stream() : Stream.ofNullable(result))
+                    .map(each -> each instanceof Outcome.Success<?>(var value, _) ? value : each)
+                    .filter(Integer.class::isInstance)
+                    .forEach(task -> call.require(!call.attempts((Integer) task).isDiscarded(), "no returned result is discarded", task));
+        }
         boolean readToEnd = form != Form.STREAM || ((List<?>) result).size() < call.run().resultsWanted();
         if (!form.isQuorum() && readToEnd && !partial) {
             long ended = call.completions().all().stream().filter(end -> end.task() >= 0).count();

@@ -230,6 +230,10 @@ final class ScopeBlock {
             if (fork == null || !fork.state().isEnded()) {
                 continue;
             }
+            if (fork.state() == Fork.State.SUCCEEDED && call.hasAttemptPolicy() && call.attempts(task).isDiscarded()) {
+                call.require(catchThrowable(fork::get) instanceof IllegalStateException, "a discarded result cannot be retrieved", task);
+                continue;
+            }
             Outcome<@Nullable Integer> outcome = fork.outcome();
             call.require(ResultChecks.matches(call, task, outcome), "P6 a fork reports how its task ended", task, outcome);
             call.require(call.hasStarted(task) || call.mayBeCancelled(), "a fork runs unless its scope was cancelled", task);

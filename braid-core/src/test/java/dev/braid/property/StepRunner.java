@@ -55,7 +55,12 @@ final class StepRunner {
             call.attemptEnds(attempt, null, t);
             throw t;
         }
-        call.attemptEnds(attempt, call.run().form() == Tree.Form.FOR_EACH ? null : value, null);
+        Integer result = call.run().form() == Tree.Form.FOR_EACH ? null : value;
+        if (call.run().policy().attemptPolicy().discardsLate() && Context.current().isCancelled()) {
+            call.attemptEnds(attempt, result, new Attempt.Late());
+        } else {
+            call.attemptEnds(attempt, result, null);
+        }
         return value;
     }
 

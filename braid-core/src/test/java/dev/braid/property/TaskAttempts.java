@@ -2,6 +2,7 @@ package dev.braid.property;
 
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
+import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.property.AttemptPolicy.RetryCondition;
 import dev.braid.property.AttemptPolicy.RetryPolicy;
@@ -42,6 +43,9 @@ final class TaskAttempts {
 
     /** How many attempts the task's outcome reports. */
     private int reportedAttempts;
+
+    /** The rounds during which the task's result was discarded, once for each time. */
+    private final List<Integer> discards = new ArrayList<>();
 
     /** Records that {@code task} has started. */
     TaskAttempts(Call call, SharedLimits shared, int task) {
@@ -112,6 +116,10 @@ final class TaskAttempts {
 
     private long attemptsInRound() {
         return attempts.stream().filter(attempt -> attempt.round() == round).count();
+    }
+
+    void recordDiscard() {
+        discards.add(round);
     }
 
     // Observer callbacks
@@ -219,6 +227,9 @@ final class TaskAttempts {
         if (thrown == null) {
             return false;
         }
+        if (thrown instanceof Attempt.Late) {
+            return failure instanceof TaskTimeoutException;
+        }
         // Hedged attempts execute in a nested run, so their failure may be wrapped more than once.
         boolean wrapped = failure instanceof FanOutException && failure.getCause() != null && matches(thrown, failure.getCause());
         return wrapped || ResultChecks.matches(thrown, failure);
@@ -227,6 +238,22 @@ final class TaskAttempts {
     /** Checks, after the call, that the task was retried whenever the policy required a retry, unless the run may have been cancelled. */
     void check() {
         call.require(!notRetried || call.mayBeCancelled(), "a task is retried as often as its policy says", task, round);
+        if (policy.discardsLate()) {
+            checkDiscards();
+        }
+    }
+
+    /** Every attempt of a task returns the same ID, and the call may discard an ID that was returned in time too. */
+    private void checkDiscards() {
+        long rounds = attempts.stream().filter(attempt -> attempt.value() != null).map(Attempt::round).distinct().count();
+        boolean isOnlyLate = attempts.stream().noneMatch(attempt -> attempt.value() != null && attempt.isSuccess());
+        call.require(discards.size() <= rounds, "a result is discarded at most once for each round that returned it", task, discards);
+        call.require(rounds == 0 || !isOnlyLate || !discards.isEmpty(), "a late result is discarded", task);
+    }
+
+    /** Returns whether the task's result was discarded after the last round had begun. */
+    boolean isDiscarded() {
+        return discards.contains(round);
     }
 
     private boolean shouldHaveBeenRetried(Outcome<?> outcome) {

@@ -149,7 +149,7 @@ final class TreeGenerator {
                         Arbitraries.frequency(Tuple.of(2, false), Tuple.of(1, true)))
                 .as(RetryPolicy::new);
         Arbitrary<Boolean> rateLimited = mostlyZero(12, 1).map(number -> number == 1);
-        return Combinators.combine(retryPolicy, mostlyZero(45, 1, 2, 5, 10, 20), mostlyZero(16, 1, 2), rateLimited)
+        return Combinators.combine(retryPolicy, mostlyZero(45, 1, 2, 5, 10, 20), mostlyZero(16, 1, 2), rateLimited, rarely())
                 .as(AttemptPolicy::new);
     }
 

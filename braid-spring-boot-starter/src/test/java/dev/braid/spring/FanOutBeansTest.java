@@ -9,6 +9,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.TaskTimeoutException;
+import dev.braid.test.VirtualTime;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
@@ -326,6 +327,20 @@ class FanOutBeansTest {
                     assertThat(calls).hasToString("FanOut[calls, unlimited, tolerating all, partial on deadline]");
                     assertThat(calls.map(List.of(1, 2), i -> 2 / (i - 1))).containsExactly(2);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Failure", "false, Success"})
+    void a_property_decides_whether_a_result_after_the_task_timeout_counts(boolean discarding, String outcome) {
+        application
+                .withPropertyValues("braid.fan-out.calls.task-timeout=1s", "braid.fan-out.calls.discarding-late-results=" + discarding)
+                .run(context -> VirtualTime.run(() -> {
+                    var outcomes = context.getBean("calls", FanOut.class).outcomes(List.of("half a file"), half -> {
+                        VirtualTime.spend(ofMinutes(1));
+                        return half;
+                    });
+                    assertThat(outcomes.getFirst().getClass().getSimpleName()).isEqualTo(outcome);
+                }));
     }
 
     @Test

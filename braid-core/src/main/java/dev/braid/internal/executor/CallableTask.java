@@ -3,6 +3,7 @@ package dev.braid.internal.executor;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.TaskWorker;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -57,6 +58,10 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     @Override
     DiscardHandler discardHandler() {
         return future.discardHandler(super.discardHandler());
+    }
+
+    @Nullable LateResults sharedLateResults() {
+        return future instanceof Invocation<?>.InvokedFuture invoked ? invoked.lateResults() : null;
     }
 
     void failUnlessDone(Throwable thrown) {

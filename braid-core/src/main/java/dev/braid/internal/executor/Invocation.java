@@ -3,6 +3,7 @@ package dev.braid.internal.executor;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.run.LateResults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,9 @@ final class Invocation<V extends @Nullable Object> {
     private final List<Future<V>> futures;
     private final BlockingQueue<Future<V>> ended = new LinkedBlockingQueue<>();
 
+    /** Shared by all tasks, because one may return late what another returns in time. Null unless the policy discards late results. */
+    private final @Nullable LateResults late;
+
     /** The time at which the call times out, if it has a timeout. */
     private final long due;
 
@@ -49,6 +53,7 @@ final class Invocation<V extends @Nullable Object> {
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
         this.executor = executor;
         this.policy = policy;
+        this.late = policy.newLateResults();
         this.timed = nanos != NO_LIMIT;
         this.due = System.nanoTime() + Math.max(0, nanos); // with a negative timeout, the time left could overflow
         this.futures = new ArrayList<>(tasks.size());
@@ -57,7 +62,7 @@ final class Invocation<V extends @Nullable Object> {
         }
     }
 
-    private final class InvokedFuture extends TaskFuture<V> {
+    final class InvokedFuture extends TaskFuture<V> {
 
         InvokedFuture(Callable<V> task) {
             super(task, task);
@@ -78,6 +83,10 @@ final class Invocation<V extends @Nullable Object> {
             // Do not discard a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
             // other object may be pooled: the caller may have released the object, and this task may then have acquired it.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
+        }
+
+        @Nullable LateResults lateResults() {
+            return late;
         }
 
         @Override
@@ -117,6 +126,7 @@ final class Invocation<V extends @Nullable Object> {
             if (!complete) {
                 cancelAllExcept(null);
             }
+            leaveLateResults();
         }
     }
 
@@ -124,6 +134,9 @@ final class Invocation<V extends @Nullable Object> {
     V any() throws InterruptedException, ExecutionException, TimeoutException {
         if (futures.isEmpty()) {
             throw new IllegalArgumentException("invokeAny: at least one task is required");
+        }
+        if (late != null) {
+            late.markAsRace();
         }
         Future<V> winner = null;
         try {
@@ -152,6 +165,14 @@ final class Invocation<V extends @Nullable Object> {
             throw Objects.requireNonNull(failure);
         } finally {
             cancelAllExcept(winner);
+            leaveLateResults();
+        }
+    }
+
+    private void leaveLateResults() {
+        if (late != null) {
+            futures.stream().filter(future -> future.state() == Future.State.SUCCESS).map(Future::resultNow).forEach(late::onDelivered);
+            late.leave();
         }
     }
 

@@ -11,6 +11,7 @@ import dev.braid.internal.plan.RunOptions;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
+import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
@@ -113,7 +114,8 @@ final class TaskPolicy {
             throws InterruptedException {
         TaskFunction<SubmittedTask, V, Exception> attempt = _ -> function.call();
         var source = new ListSource(List.of(task));
-        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
+        LateResults shared = task instanceof CallableTask callable ? callable.sharedLateResults() : null;
+        UndeliveredResults results = UndeliveredResults.of(plan, shared == null ? LateResults.of(plan) : shared.enter());
         try {
             var layered = AttemptLayers.<SubmittedTask, V>wrapAll(attempt, plan, ContextSnapshot.capture(plan), parent, results);
             var fanIn = new SingleResultFanIn<V>();
@@ -122,11 +124,15 @@ final class TaskPolicy {
             // A task that returns despite a shutdown has succeeded (P6), as it would have without a nested run.
             boolean keepsResult = fanIn.hasResult() && run.context().isCancelled() && !run.context().isCancelledByDeadline();
             V result = keepsResult ? fanIn.result() : run.resultWithoutCallSite();
-            results.deliver(result);
+            results.release();
             return result;
         } finally {
             results.discardRest();
         }
+    }
+
+    @Nullable LateResults newLateResults() {
+        return LateResults.of(policy);
     }
 
     DiscardHandler discardHandler() {

@@ -37,7 +37,7 @@ final class BlockingCall<T, V extends @Nullable Object> {
         this.form = form;
         this.tasks = tasks;
         this.function = function;
-        this.results = UndeliveredResults.of(plan.discardHandler());
+        this.results = UndeliveredResults.of(plan);
     }
 
     /** Runs the tasks, and returns the result of {@code fanIn}. */

@@ -64,6 +64,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
             signal.awaitUntil(() -> !ended.isEmpty());
             ForkTask<?, ?> fork = Objects.requireNonNull(ended.poll());
             open.decrementAndGet();
+            scope.discardLateObjects();
             if (fork.state() == Fork.State.SUCCEEDED) {
                 next = fork;
             } else if (scope.isCancelled()) { // if the scope is not cancelled, the policy tolerated the failure

@@ -22,6 +22,12 @@ public interface EnclosingRun {
     /** Returns whether one task's success may cancel the others. */
     boolean isRace();
 
+    /** Returns whether results are handed over one at a time, as in a stream, a collector or a parallel stage. */
+    boolean streamsResults();
+
+    /** Returns whether the run may continue if {@code task} fails. */
+    boolean isOptional(Object task);
+
     /** Returns whether this claimed task must start even if the run is over, because the task's element would otherwise be lost. */
     boolean mustStart(Object task);
 

@@ -6,6 +6,7 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.plan.RunPlan;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -32,9 +33,12 @@ public final class UndeliveredResults {
     // HedgeLayer discards the slower attempt's result, and ContextSnapshot discards a result if a propagator fails afterward.
 
     /** A no-op instance for policies without a discard handler. */
-    public static final UndeliveredResults NONE = new UndeliveredResults(DiscardHandler.NONE);
+    public static final UndeliveredResults NONE = new UndeliveredResults(DiscardHandler.NONE, null);
 
     private final DiscardHandler handler;
+
+    /** Null unless the policy discards late results. */
+    private final @Nullable LateResults late;
 
     /**
      * The reference count of each in-flight result, keyed by identity. A count is needed because several tasks may return the same object.
@@ -46,13 +50,19 @@ public final class UndeliveredResults {
     @GuardedBy("this")
     private Set<Object> discarded = Collections.emptySet();
 
-    private UndeliveredResults(DiscardHandler handler) {
+    private UndeliveredResults(DiscardHandler handler, @Nullable LateResults late) {
         this.handler = handler;
+        this.late = late;
     }
 
     /** Returns an instance for one run. */
-    public static UndeliveredResults of(DiscardHandler handler) {
-        return handler == DiscardHandler.NONE ? NONE : new UndeliveredResults(handler);
+    public static UndeliveredResults of(RunPlan plan) {
+        return of(plan, LateResults.of(plan));
+    }
+
+    /** Like {@link #of(RunPlan)}, with the given late results. {@link #discardRest} {@linkplain LateResults#leave leaves} them. */
+    public static UndeliveredResults of(RunPlan plan, @Nullable LateResults late) {
+        return plan.discardHandler() == DiscardHandler.NONE ? NONE : new UndeliveredResults(plan.discardHandler(), late);
     }
 
     public DiscardHandler handler() {
@@ -69,7 +79,7 @@ public final class UndeliveredResults {
             add(result);
             return result;
         };
-        return tracked;
+        return late == null ? tracked : LateAttempts.<T, R>track(tracked, late);
     }
 
     /** Adds a result that the caller may get. */
@@ -93,6 +103,9 @@ public final class UndeliveredResults {
     public boolean deliver(@Nullable Object value) {
         if (this == NONE) {
             return true;
+        }
+        if (late != null) {
+            late.onDelivered(value);
         }
         synchronized (this) {
             undelivered.remove(value);
@@ -163,6 +176,9 @@ public final class UndeliveredResults {
     public void discardRest() {
         if (this == NONE) {
             return;
+        }
+        if (late != null) {
+            late.leave();
         }
         Set<Object> rest;
         synchronized (this) {

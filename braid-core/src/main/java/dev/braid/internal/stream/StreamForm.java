@@ -43,7 +43,7 @@ public final class StreamForm {
         ContextSnapshot snapshot = tasks.closeOnFailure(() -> ContextSnapshot.capture(plan));
         ObserverSnapshot ofCaller = plan.captureObservers();
         var fanIn = new StreamFanIn<V>(plan.newWindow(), mapper);
-        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
+        UndeliveredResults results = UndeliveredResults.of(plan);
         Supplier<LocalRun<?>> factory = () -> {
             var layered = AttemptLayers.<T, V>wrapAll(function, plan, snapshot, parent, results);
             RunObservation observation = plan.observation(tasks.source().size(), isReadAsInput() ? ofCaller : ObserverSnapshot.NONE);

@@ -1,10 +1,12 @@
 package dev.braid.pipeline.ownership;
 
 import dev.braid.Context;
+import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collector;
 
 /**
@@ -43,6 +45,16 @@ record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
                     return producer.insert();
                 }),
                 into);
+    }
+
+    /** Like {@link #inserting}, but the attempts ignore cancellation, and {@code policy} decides what follows a late one. */
+    LedgerPipeline insertingLate(UnaryOperator<FanOut> policy, TaskFunction<Object, ?, Exception> before) {
+        Ledger.Producer producer = ledger.new Producer(table);
+        return with(pipeline.parallel(policy.apply(producer.policy().discardingLateResults()), element -> {
+            before.apply(element);
+            workUninterruptibly();
+            return producer.insert();
+        }));
     }
 
     /** Returns a separate five-element pipeline whose parallel stage inserts rows into the same table as this pipeline. */

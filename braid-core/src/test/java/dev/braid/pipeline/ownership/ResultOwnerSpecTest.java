@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Retry;
+import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.pipeline.Sinks;
 import dev.braid.pipeline.Stages;
@@ -16,6 +19,8 @@ import dev.braid.test.internal.Seeds;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -60,7 +65,30 @@ class ResultOwnerSpecTest {
         BOTH_BEFORE_MORE_WORK
     }
 
-    private record Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind) {}
+    /** Whether the producing stage discards late results, and what makes its attempts late. */
+    enum Lateness {
+        NOT_DISCARDED,
+        CANCELLED,
+        RETRIED,
+        TOLERATED,
+        HEDGED;
+
+        FanOut addTo(FanOut policy) {
+            return switch (this) {
+                case NOT_DISCARDED, CANCELLED -> policy;
+                case RETRIED -> policy.withTaskTimeout(Duration.ofMillis(3)).withRetry(Retry.times(100).onTimeout());
+                case TOLERATED -> policy.withTaskTimeout(Duration.ofMillis(3)).toleratingAll();
+                case HEDGED -> policy.withHedge(Duration.ofMillis(1));
+            };
+        }
+    }
+
+    private record Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind, Lateness lateness) {
+
+        Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind) {
+            this(stages, nesting, sink, ending, kind, Lateness.NOT_DISCARDED);
+        }
+    }
 
     static List<StageShape> stages() {
         return StageShape.all();
@@ -106,6 +134,18 @@ class ResultOwnerSpecTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("stages")
+    void each_late_result_is_discarded_once(StageShape stage) {
+        Random random = randomFor("late results", stage);
+        for (Lateness lateness : EnumSet.complementOf(EnumSet.of(Lateness.NOT_DISCARDED))) {
+            for (Ending ending : Ending.values()) {
+                Nesting nesting = anyOf(Nesting.values(), random);
+                check(new Scenario(List.of(stage), nesting, anySink(random), ending, anyOf(Kind.values(), random), lateness), random);
+            }
+        }
+    }
+
     private static void check(Scenario scenario, Random random) {
         Simulation.withSchedule(random.nextLong(), _ -> {
             var ledger = new Ledger(scenario.kind);
@@ -126,7 +166,7 @@ class ResultOwnerSpecTest {
     }
 
     private static LedgerPipeline build(Scenario scenario, Ledger ledger, CancellableContext context) {
-        LedgerPipeline producer = producer(scenario.ending, ledger, context);
+        LedgerPipeline producer = producer(scenario.ending, scenario.lateness, ledger, context);
         UnaryOperator<LedgerPipeline> stages = line -> {
             for (StageShape stage : scenario.stages) {
                 line = stage.add().apply(line);
@@ -160,19 +200,20 @@ class ResultOwnerSpecTest {
         }
     }
 
-    private static LedgerPipeline producer(Ending ending, Ledger ledger, CancellableContext context) {
+    private static LedgerPipeline producer(Ending ending, Lateness lateness, Ledger ledger, CancellableContext context) {
         long late = ledger.firstId() + ELEMENTS - 3;
         Pipeline<Long> source = Pipeline.range(ledger.firstId(), ledger.firstId() + ELEMENTS);
         Pipeline<?> failing = source.concat(Pipeline.unfold(0, _ -> {
             throw new Injected("source");
         }));
-        return new LedgerPipeline(
-                ledger, LedgerPipeline.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
+        var input = new LedgerPipeline(ledger, LedgerPipeline.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0);
+        TaskFunction<Object, Boolean, Exception> before = element -> {
             if (element.equals(late) && ending == Ending.TASK_FAILS) {
                 throw new Injected("task");
             }
             return element.equals(late) && ending == Ending.CANCELLED && context.cancel();
-        });
+        };
+        return lateness == Lateness.NOT_DISCARDED ? input.inserting(0, before) : input.insertingLate(lateness::addTo, before);
     }
 
     private static LedgerPipeline withEnding(LedgerPipeline line, Ending ending) {

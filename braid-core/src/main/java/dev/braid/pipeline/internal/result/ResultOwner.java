@@ -92,6 +92,11 @@ public final class ResultOwner {
         return ResultKey.byIdentity(value, ResultIds.isId(value) ? this : null);
     }
 
+    /** Returns whether {@code value} is an ID that a downstream {@code distinct} stage may yet keep, if another task returns it too. */
+    public boolean isComparedByDistinct(Object value) {
+        return duplicateScope != null && ResultIds.isComparedByValue(value);
+    }
+
     /**
      * Returns whether a result that {@code count()} has counted must stay open until the run finishes. A stage that did not request closing
      * may return an object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.

@@ -1,0 +1,106 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.plan.RunPlan;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Discards each late result of one call once, unless a task has returned the same object or an equal ID in time.
+ *
+ * <p>An object is forgotten once the caller has received it, because the caller may return it to a pool, from which a later task takes it
+ * again. IDs are remembered until the call finishes. However, the input of a stream or collector may be endless, so those forms treat IDs
+ * like other objects.
+ */
+public final class LateResults implements LateResultOwner {
+
+    private enum State { RETURNED_IN_TIME, HELD }
+
+    private final DiscardHandler handler;
+    private final Map<Object, State> ids = new ConcurrentHashMap<>();
+    private final Map<@Nullable Object, State> objects = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** The late results since the last {@link #discardObjects}, which thus need not scan all results. */
+    private final Queue<Object> recent = new ConcurrentLinkedQueue<>();
+
+    /** Counts the creator and the tasks that have {@linkplain #enter entered}, until they {@linkplain #leave leave}. */
+    private final AtomicInteger users = new AtomicInteger(1);
+
+    /** Whether a result that is discarded early could turn out to be the winner's; set before any task is submitted. */
+    private boolean isRace;
+
+    private LateResults(DiscardHandler handler) {
+        this.handler = handler;
+    }
+
+    /** Returns an instance for one call, or null if the call has no late results to discard. */
+    public static @Nullable LateResults of(RunPlan plan) {
+        DiscardHandler handler = plan.discardHandler();
+        return plan.attempts().discardsLate() && handler != DiscardHandler.NONE ? new LateResults(handler) : null;
+    }
+
+    public void markAsRace() {
+        isRace = true;
+    }
+
+    @Override
+    public void onReturned(@Nullable Object result) {
+        if (result != null && handler.handles(result)) {
+            statesOf(result).put(result, State.RETURNED_IN_TIME);
+        }
+    }
+
+    @Override
+    public void hold(Object task, Object late) {
+        if (statesOf(late).putIfAbsent(late, State.HELD) == null) {
+            recent.add(late);
+        }
+    }
+
+    @Override
+    public void discard(Object task, Object late) {
+        if (isRace) {
+            hold(task, late);
+        } else if (!statesOf(late).containsKey(late)) {
+            handler.discard(late);
+        }
+    }
+
+    private Map<? super Object, State> statesOf(Object result) {
+        return ResultIds.isComparedByValue(result) && !TaskWorker.requireCurrent().run().streamsResults() ? ids : objects;
+    }
+
+    public void onDelivered(@Nullable Object result) {
+        objects.remove(result, State.RETURNED_IN_TIME);
+    }
+
+    /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */
+    public void discardObjects() {
+        for (Object late = recent.poll(); late != null; late = recent.poll()) {
+            if (objects.remove(late, State.HELD)) {
+                handler.discard(late);
+            }
+        }
+    }
+
+    /** Registers an executor's task, which may outlive its caller. */
+    public LateResults enter() {
+        users.incrementAndGet();
+        return this;
+    }
+
+    /** Called by the creator and by each task that has entered. The last of them discards all held results. */
+    public void leave() {
+        if (users.decrementAndGet() == 0) {
+            discardObjects();
+            ids.keySet().stream().filter(id -> ids.remove(id, State.HELD)).forEach(handler::discard);
+        }
+    }
+}
