@@ -1,6 +1,7 @@
 package dev.braid.test;
 
 import dev.braid.TaskCallable;
+import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.test.internal.Exceptions;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Duration;
@@ -85,7 +86,7 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
                 carrier.join();
                 return;
             } catch (InterruptedException e) {
-                caller.interrupt();
+                InterruptWatchdog.interrupt(caller);
             }
         }
     }

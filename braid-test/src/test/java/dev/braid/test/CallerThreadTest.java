@@ -24,6 +24,7 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.ManualHost;
+import dev.braid.support.StalledServer;
 import dev.braid.test.internal.CallerThreadHost;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -303,6 +305,20 @@ class CallerThreadTest {
                     .hasMessageContaining(place);
         }
         assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @Test
+    void a_task_that_waits_for_a_silent_server_is_interrupted_as_blocked() throws Exception {
+        try (var server = new StalledServer()) {
+            var test = new FutureTask<>(() -> {
+                try (var host = new CallerThreadHost(SystemHost.INSTANCE, ofMillis(200))) {
+                    return CallerThread.callOn(host, () -> ALL.map(List.of(1, 2), _ -> server.download()));
+                }
+            });
+            Thread.startVirtualThread(test);
+
+            assertThatThrownBy(test::get).cause().hasMessageStartingWith("caller thread: a task is blocked");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.InterruptHandler;
+import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -479,7 +480,7 @@ public abstract class Worker {
             Thread running = thread;
             InterruptHandler handler = interruptHandler;
             if (interrupt && running != null && (handler == null || !handler.deferInterrupt())) {
-                running.interrupt();
+                InterruptWatchdog.interrupt(running);
             } else {
                 LockSupport.unpark(running); // the thread may be parked in a wait that checks for cancellation
             }

@@ -1,6 +1,7 @@
 package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.DiscardHandler;
 import java.util.concurrent.Callable;
@@ -24,6 +25,9 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
 
     /** The executor's task for this future. Null before an executor has accepted the future, and again once the future is done. */
     private volatile @Nullable CallableTask task;
+
+    /** The thread that is running this future as a plain {@code FutureTask}, or null; written by that thread. */
+    private volatile @Nullable Thread runner;
 
     TaskFuture(Object submitted, Callable<V> function) {
         super(function);
@@ -65,6 +69,13 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     }
 
     @Override
+    public void run() {
+        runner = Thread.currentThread();
+        super.run();
+        runner = null;
+    }
+
+    @Override
     protected void done() {
         submitted = null;
         function = null;
@@ -91,7 +102,9 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     public boolean cancel(boolean mayInterruptIfRunning) {
         CallableTask running = task;
         if (running == null) {
-            return super.cancel(mayInterruptIfRunning);
+            try (var _ = InterruptWatchdog.watch(runner)) {
+                return super.cancel(mayInterruptIfRunning);
+            }
         }
         if (!super.cancel(false)) {
             return false;

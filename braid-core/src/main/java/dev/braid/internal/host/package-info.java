@@ -15,8 +15,8 @@
  *
  * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether the actions are
  * slow or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the
- * channel on which the interrupted thread is blocked, and any stream that the channel wraps. Another thread then takes over the timers
- * within about 100 ms, although the cancellation that blocked remains stalled. All these threads are daemons, and exit after 10 idle
+ * channel on which the interrupted thread is blocked, and any stream that the channel wraps. {@code InterruptWatchdog} frees it if
+ * it can, and otherwise another thread takes over the timers within about 100 ms. All these threads are daemons, and exit after 10 idle
  * seconds.
  */
 @NullMarked

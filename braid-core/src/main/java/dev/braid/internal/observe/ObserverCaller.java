@@ -1,6 +1,7 @@
 package dev.braid.internal.observe;
 
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.InterruptWatchdog;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.Callable;
@@ -174,7 +175,7 @@ public class ObserverCaller {
         blocked.disable(); // must happen before the interrupt lets the call return
         try {
             interruptedBefore = thread.isInterrupted();
-            thread.interrupt();
+            InterruptWatchdog.interrupt(thread);
         } finally {
             state = INTERRUPTED;
         }

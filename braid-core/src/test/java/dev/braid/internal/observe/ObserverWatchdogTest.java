@@ -11,11 +11,14 @@ import dev.braid.support.LogRecorder;
 import dev.braid.support.ManualHost;
 import dev.braid.support.Observers;
 import dev.braid.support.Polling;
+import dev.braid.support.StalledServer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,28 @@ class ObserverWatchdogTest {
         policy.run(() -> {});
 
         assertThat(calls).hasValue(1 + step);
+    }
+
+    @Test
+    void an_observer_that_waits_for_a_silent_server_is_interrupted() throws Exception {
+        try (var server = new StalledServer()) {
+            FanOut policy = FanOut.limit(1).withObserver(new Observer() {
+                @Override
+                public void taskStarted(Task task) {
+                    assertThatThrownBy(server::download).isInstanceOf(IOException.class);
+                    calls.incrementAndGet();
+                }
+            });
+            var call = new FutureTask<>(() -> policy.call(() -> "done"));
+            Thread.startVirtualThread(call);
+            server.awaitStalled(1);
+
+            ObserverWatchdog.INSTANCE.check(Runnable::run);
+            ObserverWatchdog.INSTANCE.check(Runnable::run);
+
+            assertThat(call.get()).isEqualTo("done");
+            assertThat(calls).hasValue(1);
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.braid.test.internal;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
@@ -59,7 +60,7 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
                         + " because all tasks run sequentially on this thread; use VirtualTime to test tasks that wait for each other:\n"
                         + Threads.stack(caller.thread())));
             }
-            caller.thread().interrupt();
+            InterruptWatchdog.interrupt(caller.thread());
         }
         checkTimer.schedule(SystemHost.INSTANCE, interval, this::checkForDeadlock);
     }
