@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
@@ -14,6 +15,7 @@ import dev.braid.Outcome;
 import dev.braid.Outcomes;
 import dev.braid.Retry;
 import dev.braid.TaskConsumer;
+import dev.braid.TaskTimeoutException;
 import dev.braid.examples.Scenario;
 import dev.braid.examples.Scenario.Ending;
 import dev.braid.pipeline.Pipeline;
@@ -21,10 +23,14 @@ import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +39,88 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the manual's advice on work that continues after a timeout, and on failures that are easy to miss. */
 class FailuresAndTimeoutsTest {
+
+    @Test
+    @InVirtualTime
+    void a_failure_interrupts_accepted_sends_unless_interrupts_are_off() {
+        assertThat(acknowledgedSends(FanOut.limit(2))).isEmpty();
+        assertThat(acknowledgedSends(FanOut.limit(2).withoutInterrupts())).containsExactly("accepted");
+    }
+
+    private static List<String> acknowledgedSends(FanOut policy) {
+        List<String> acknowledged = new CopyOnWriteArrayList<>();
+        var acknowledgment = new CountDownLatch(1);
+        VirtualTime.threads().newThread(() -> Context.runUnchecked(() -> {
+            Context.sleep(ofSeconds(2));
+            acknowledgment.countDown();
+        })).start();
+
+        assertThatThrownBy(() -> policy.forEach(List.of("accepted", "invalid"), message -> {
+                    if (message.equals("invalid")) {
+                        Context.sleep(ofSeconds(1));
+                        throw new IOException("invalid address");
+                    }
+                    acknowledgment.await();
+                    acknowledged.add(message);
+                }))
+                .hasMessage("invalid address");
+        return acknowledged;
+    }
+
+    @Test
+    @InVirtualTime
+    void only_the_iterator_shows_that_partial_outcomes_left_input_unread() throws InterruptedException {
+        Iterator<Integer> rows = List.of(1, 2, 3, 4).iterator();
+
+        List<Outcome<Integer>> outcomes = FanOut.limit(1).withTimeout(ofMillis(1_500)).withPartialOnDeadline().outcomes(rows, row -> {
+            Context.shielded().run(() -> Context.sleep(ofSeconds(1)));
+            return row;
+        });
+
+        assertThat(outcomes).hasSize(2).allMatch(Outcome.Success.class::isInstance);
+        assertThat(rows.hasNext()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @InVirtualTime
+    void a_task_stores_a_late_response_despite_the_option_unless_it_checks_for_cancellation(boolean checks) {
+        List<String> stored = new ArrayList<>();
+
+        assertThatThrownBy(() -> FanOut.limit(1).withTaskTimeout(ofSeconds(1)).discardingLateResults().run(() -> {
+                    VirtualTime.spend(ofSeconds(2));
+                    if (checks) {
+                        Context.current().throwIfCancelled();
+                    }
+                    Context.shielded().run(() -> stored.add("half a response"));
+                }))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(stored).hasSize(checks ? 0 : 1);
+    }
+
+    @Test
+    void a_remote_client_needs_braid_to_read_a_tasks_exception_but_not_to_read_a_copy() throws IOException {
+        Throwable thrown = catchThrowable(() -> FanOut.limit(1).forEach(List.of("eu"), _ -> {
+            throw new IOException("bucket not found");
+        }));
+
+        assertThat(serializedClasses(thrown)).anyMatch(name -> name.startsWith("dev.braid."));
+        assertThat(serializedClasses(new IOException(thrown.toString()))).allMatch(name -> name.contains("java."));
+    }
+
+    private static List<String> serializedClasses(Object object) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (var out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
+            @Override
+            protected void annotateClass(Class<?> type) {
+                names.add(type.getName());
+            }
+        }) {
+            out.writeObject(object);
+        }
+        return names;
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"buffer", "merge", "generate", "parallel"})
