@@ -25,7 +25,8 @@ class TaskAgeTest {
     private final ManualHost host = new ManualHost() {
         @Override
         public long nanoTime() {
-            boolean isReport = StackWalker.getInstance().walk(frames -> frames.limit(2).anyMatch(by -> REPORTS.contains(by.getClassName())));
+            StackWalker stack = StackWalker.getInstance();
+            boolean isReport = stack.walk(frames -> frames.limit(2).anyMatch(frame -> REPORTS.contains(frame.getClassName())));
             return super.nanoTime() - (isReport ? ofSeconds(2).toNanos() : 0);
         }
     };

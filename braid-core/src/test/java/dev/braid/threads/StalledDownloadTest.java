@@ -21,13 +21,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -139,15 +139,15 @@ class StalledDownloadTest {
     @Test
     void P5_callInterruptibly_alone_does_not_interrupt_a_task_without_interrupts() throws Exception {
         CancellableContext context = Context.current().withCancel();
-        var interrupted = new AtomicInteger(-1);
+        List<Boolean> interrupted = new ArrayList<>();
 
         assertThatThrownBy(() -> context.run(() -> CALLS.withoutInterrupts().run(() -> Context.callInterruptibly(() -> {
                     context.cancel();
-                    return interrupted.getAndSet(Thread.currentThread().isInterrupted() ? 1 : 0);
+                    return interrupted.add(Thread.currentThread().isInterrupted());
                 }))))
                 .isInstanceOf(CancelledException.class);
 
-        assertThat(interrupted).hasValue(0);
+        assertThat(interrupted).containsExactly(false);
     }
 
     @Test

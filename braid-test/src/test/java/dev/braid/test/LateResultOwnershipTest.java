@@ -9,6 +9,7 @@ import dev.braid.CompletionQueue;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.Outcome;
 import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.TaskFunction;
@@ -52,7 +53,8 @@ class LateResultOwnershipTest {
                 case SCOPE -> policy.toleratingAll().scope((Scope<Exception> scope) -> scope
                         .joinOutcomes(tasks.stream().map(task -> scope.<Integer, Object>fork(task, function)).toList())
                         .stream()
-                        .flatMap(outcome -> Stream.ofNullable(outcome.orElseGet(_ -> null)))
+                        .filter(Outcome.Success.class::isInstance)
+                        .map(outcome -> outcome.orElseGet(Throwable::toString))
                         .toList());
                 case COMPLETION_QUEUE -> policy.toleratingAll().scope((Scope<Exception> scope) -> takeAll(scope, tasks, function));
                 case INVOKE_ALL -> {
@@ -109,7 +111,7 @@ class LateResultOwnershipTest {
 
     /** An idempotent write, which returns an equal ID on every call. */
     private static Object upsert(int millis) throws InterruptedException {
-        return after(millis, new StringBuilder("row").toString());
+        return after(millis, String.valueOf("row".toCharArray()));
     }
 
     private static List<Object> takeAll(Scope<Exception> scope, List<Integer> tasks, TaskFunction<Integer, Object, Exception> function)
