@@ -26,7 +26,9 @@ class LateResultsTest {
 
     @VirtualTimeTest(schedules = 1)
     fun a_late_attempt_is_discarded_and_retried() {
-        val files = listOf("a").map(downloads.withRetry(Retry.times(1).onTimeout())) { if (discarded.isEmpty()) halfOf(it) else it }
+        var attempts = 0
+
+        val files = listOf("a").map(downloads.withRetry(Retry.times(1).onTimeout())) { if (++attempts == 1) halfOf(it) else it }
 
         assertThat(files).containsExactly("a")
         assertThat(discarded).containsExactly("half of a")

@@ -17,6 +17,7 @@ import dev.braid.pipeline.Pipeline;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -193,17 +194,38 @@ class LateResultOwnershipTest {
         assertThat(discarded).as("one for each call").hasSize(4);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_retry_does_not_undo_an_id_that_another_task_is_about_to_return(Form form) throws Exception {
+        VirtualTime.explore(10, () -> {
+            List<Object> undone = new CopyOnWriteArrayList<>();
+            FanOut policy = discardingInto(undone).withLimit(1).withRetry(Retry.times(1).onTimeout());
+
+            assertThat(form.run(policy, List.of(LATE, FAST), millis -> upsert(millis))).containsExactly("row");
+            assertThat(undone).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST_SUCCESS", "INVOKE_ANY"})
+    void a_retried_loser_does_not_discard_the_winners_object(Form race) throws Exception {
+        VirtualTime.explore(10, () -> {
+            List<Object> discarded = new CopyOnWriteArrayList<>();
+            FanOut policy = discardingInto(discarded).withLimit(1).withRetry(Retry.times(1).onTimeout());
+
+            assertThat(race.run(policy, List.of(LATE, FAST), millis -> after(millis, race))).containsExactly(race);
+            assertThat(discarded).isEmpty();
+        });
+    }
+
     @VirtualTimeTest(schedules = 20)
-    void a_retried_loser_does_not_undo_the_winners_id() throws Exception {
-        List<Object> undone = new CopyOnWriteArrayList<>();
-        FanOut policy = discardingInto(undone).withRetry(Retry.times(1).onTimeout());
+    void a_rejected_result_that_the_hedge_returns_late_too_is_discarded_once() throws Exception {
+        List<Object> discarded = new CopyOnWriteArrayList<>();
+        FanOut policy = discardingInto(discarded).withHedge(ofSeconds(1)).withRetry(Retry.times(1).onResult("row"::equals));
+        var calls = new AtomicInteger();
 
-        for (Form race : List.of(Form.FIRST_SUCCESS, Form.INVOKE_ANY)) {
-            var calls = new AtomicInteger();
-            assertThat(race.run(policy, List.of(1, 2), _ -> upsert(calls.incrementAndGet() <= 2 ? LATE : FAST))).containsExactly("row");
-        }
-
-        assertThat(undone).isEmpty();
+        assertThat(policy.call(() -> calls.incrementAndGet() <= 2 ? upsert(1_500) : "ok")).isEqualTo("ok");
+        assertThat(discarded).containsExactly("row");
     }
 
     @VirtualTimeTest(schedules = 20)
@@ -242,13 +264,12 @@ class LateResultOwnershipTest {
     @VirtualTimeTest(schedules = 20)
     void a_task_that_returns_its_own_element_late_is_retried_with_that_element_intact() throws Exception {
         List<Object> discarded = new CopyOnWriteArrayList<>();
+        FanOut policy = discardingInto(discarded).withRetry(Retry.times(1).onTimeout());
         var calls = new AtomicInteger();
+        TaskFunction<AtomicInteger, Object, Exception> lateFirst = count -> after(count.incrementAndGet() % 2 == 1 ? LATE : FAST, count);
 
-        List<Object> results = discardingInto(discarded)
-                .withRetry(Retry.times(1).onTimeout())
-                .map(List.of(calls), element -> after(element.incrementAndGet() == 1 ? LATE : FAST, element));
-
-        assertThat(results).containsExactly(calls);
+        assertThat(policy.map(List.of(calls), lateFirst)).containsExactly(calls);
+        assertThat(policy.map(Map.of("key", calls), lateFirst)).containsEntry("key", calls);
         assertThat(discarded).isEmpty();
     }
 
@@ -294,6 +315,18 @@ class LateResultOwnershipTest {
         });
 
         assertThat(pool.free.availablePermits()).isEqualTo(1);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_late_part_returns_its_connection_once_the_block_has_asked_for_it() throws Exception {
+        var pool = new Pool();
+
+        int free = closing().parts(parts -> {
+            assertThat(parts.optional("late", () -> pool.query(LATE)).outcome()).isInstanceOf(Outcome.Failure.class);
+            return pool.free.availablePermits();
+        });
+
+        assertThat(free).isEqualTo(1);
     }
 
     @VirtualTimeTest(schedules = 20)

@@ -155,6 +155,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (ended == null) {
             borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
         }
+        scope.discardLateObjects();
         ForkTask<?, ?> fork = Objects.requireNonNull(ended);
         if (fork.state() != Fork.State.SUCCEEDED
                 && scope.returnsPartialResults()

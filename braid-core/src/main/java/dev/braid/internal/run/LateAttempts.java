@@ -4,6 +4,8 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.plan.ResultIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +25,15 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
             try {
                 R result = function.apply(task);
                 owner.onReturned(result);
-                attempts.results.removeIf(late -> ResultIds.areSame(late, result));
-                attempts.discardExcept(null);
+                attempts.forget(result);
+                attempts.discard(_ -> true);
                 return result;
             } finally {
                 attempts.worker.details().lateAttempts = null;
-                attempts.passOnRest();
+                // A stream or stage that survives the task's failure may never finish, so it must not accumulate late results.
+                EnclosingRun run = attempts.worker.run();
+                attempts.discard(_ -> run.streamsResults() && run.isOptional(task) && !run.mustStop());
+                attempts.results.forEach(late -> owner.hold(task, late));
             }
         };
     }
@@ -36,27 +41,27 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
     /** Adds the late result of an attempt, which must then throw. */
     public synchronized void add(@Nullable Object late) {
         if (late != null && worker.plan().discardHandler().handles(late)) {
-            results.removeIf(earlier -> ResultIds.areSame(earlier, late));
+            forget(late);
             results.add(late);
         }
     }
 
-    /** Discards the late results other than {@code kept}. In a race they wait instead, because the winner may return the same result. */
-    public void discardExcept(@Nullable Object kept) {
-        for (Object late : List.copyOf(results)) {
-            if (late != kept && !worker.run().isRace()) {
-                results.removeIf(each -> each == late);
-                worker.releaseHeld(); // the discard action may need the permits
-                owner.discard(task, late);
-            }
-        }
+    /** Drops the late result that is the same as {@code result}, whose fate is decided elsewhere. */
+    public void forget(@Nullable Object result) {
+        results.removeIf(late -> ResultIds.areSame(late, result));
     }
 
-    /** A stream or stage that survives the task's failure may never finish, so it must not accumulate late results. */
-    private void passOnRest() {
-        if (worker.run().streamsResults() && worker.run().isOptional(task) && !worker.run().mustStop()) {
-            discardExcept(null);
+    /** Discards the late results, except for the task's own element, which the next attempt needs. */
+    public void beforeRetry() {
+        discard(late -> late != Wrapper.unwrap(task) && !(task instanceof Map.Entry<?, ?> entry && late == entry.getValue()));
+    }
+
+    /** In a race, all late results wait, because the winner may return the same result. */
+    private void discard(Predicate<Object> isDue) {
+        for (Object late : results.isEmpty() || worker.run().isRace() ? List.of() : results.stream().filter(isDue).toList()) {
+            forget(late);
+            worker.releaseHeld(); // the discard action may need the permits
+            owner.discard(task, late);
         }
-        results.forEach(late -> owner.hold(task, late));
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Discards each late result of one call once, unless a task has returned the same object or an equal ID in time.
  *
  * <p>An object is forgotten once the caller has received it, because the caller may return it to a pool, from which a later task takes it
- * again. IDs are remembered until the call finishes. However, the input of a stream or collector may be endless, so those forms treat IDs
- * like other objects.
+ * again. IDs are remembered, and late ones are held, until the call finishes. However, the input of a stream or collector may be endless,
+ * so those forms treat IDs like other objects.
  */
 public final class LateResults implements LateResultOwner {
 
@@ -53,28 +53,28 @@ public final class LateResults implements LateResultOwner {
     @Override
     public void onReturned(@Nullable Object result) {
         if (result != null && handler.handles(result)) {
-            statesOf(result).put(result, State.RETURNED_IN_TIME);
+            (isRememberedId(result) ? ids : objects).put(result, State.RETURNED_IN_TIME);
         }
     }
 
     @Override
     public void hold(Object task, Object late) {
-        if (statesOf(late).putIfAbsent(late, State.HELD) == null) {
+        if ((isRememberedId(late) ? ids : objects).putIfAbsent(late, State.HELD) == null) {
             recent.add(late);
         }
     }
 
     @Override
     public void discard(Object task, Object late) {
-        if (isRace) {
+        if (isRace || isRememberedId(late)) {
             hold(task, late);
-        } else if (!statesOf(late).containsKey(late)) {
+        } else if (!objects.containsKey(late)) {
             handler.discard(late);
         }
     }
 
-    private Map<? super Object, State> statesOf(Object result) {
-        return ResultIds.isComparedByValue(result) && !TaskWorker.requireCurrent().run().streamsResults() ? ids : objects;
+    private static boolean isRememberedId(Object result) {
+        return ResultIds.isComparedByValue(result) && !TaskWorker.requireCurrent().run().streamsResults();
     }
 
     public void onDelivered(@Nullable Object result) {
