@@ -61,7 +61,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     }
 
     @Nullable LateResults sharedLateResults() {
-        return future instanceof Invocation<?>.InvokedFuture invoked ? invoked.lateResults() : null;
+        return future instanceof Invocation<?>.InvokedFuture invoked ? invoked.lateResults : null;
     }
 
     void failUnlessDone(Throwable thrown) {

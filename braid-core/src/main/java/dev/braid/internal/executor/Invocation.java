@@ -64,6 +64,8 @@ final class Invocation<V extends @Nullable Object> {
 
     final class InvokedFuture extends TaskFuture<V> {
 
+        final @Nullable LateResults lateResults = late;
+
         InvokedFuture(Callable<V> task) {
             super(task, task);
         }
@@ -83,10 +85,6 @@ final class Invocation<V extends @Nullable Object> {
             // Do not discard a result that equals the result of invokeAny. This applies only to results that are compared by value. Any
             // other object may be pooled: the caller may have released the object, and this task may then have acquired it.
             return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
-        }
-
-        @Nullable LateResults lateResults() {
-            return late;
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.braid.internal.host;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -33,20 +34,23 @@ public final class InterruptWatchdog implements Runnable {
     /** The time until the next check; written by the check before it clears {@link #scheduled}. */
     private long pause = MAX_PAUSE_NANOS;
 
-    /** One interrupt in progress. The canceller closes it once the interrupt has returned. */
+    /** The delivery that was added last, which its canceller reuses; written by cancellers, and cleared by the check. */
+    private volatile @Nullable Delivery latest;
+
+    /** One canceller's interrupt in progress. The canceller closes it once the interrupt has returned. */
     public static final class Delivery implements AutoCloseable {
 
         private final Thread canceller = Thread.currentThread();
 
-        /** The thread that is being interrupted, or null if the interrupt has returned; written by the canceller. */
-        private volatile @Nullable Thread target;
+        /** The thread that is being interrupted, or null between interrupts. The check sets the canceller here to prevent reuse. */
+        private final AtomicReference<@Nullable Thread> target = new AtomicReference<>();
 
-        /** Used by the check only. */
-        private boolean wasStuck;
+        /** The last target that the check has unparked; used by the check only. */
+        private @Nullable Thread unparked;
 
         @Override
         public void close() {
-            target = null;
+            target.setRelease(null);
         }
     }
 
@@ -60,17 +64,22 @@ public final class InterruptWatchdog implements Runnable {
 
     /** Watches an interrupt that the calling thread is about to send. Returns null if there is nothing to watch. Never throws. */
     public static @Nullable Delivery watch(@Nullable Thread target) {
-        Delivery delivery = null;
         try {
-            if (target != null && target.isVirtual() && target != Thread.currentThread()) {
-                delivery = new Delivery();
-                delivery.target = target;
-                INSTANCE.deliveries.add(delivery);
-                INSTANCE.schedule();
-            }
+            return target != null && target.isVirtual() && target != Thread.currentThread() ? INSTANCE.open(target) : null;
         } catch (Throwable noMemoryOrStack) {
-            // The interrupt must still be sent.
+            return null; // the interrupt must still be sent
         }
+    }
+
+    /** Reuses the caller's delivery if possible. One for each of 10,000 tasks would make cancellation a tenth slower. */
+    private Delivery open(Thread target) {
+        Delivery delivery = latest;
+        if (delivery == null || delivery.canceller != Thread.currentThread() || !delivery.target.compareAndSet(null, target)) {
+            latest = delivery = new Delivery();
+            delivery.target.set(target);
+            deliveries.add(delivery);
+        }
+        schedule();
         return delivery;
     }
 
@@ -88,12 +97,13 @@ public final class InterruptWatchdog implements Runnable {
     public void run() {
         try {
             pause = Math.min(2 * pause, MAX_PAUSE_NANOS);
-            deliveries.removeIf(delivery -> delivery.target == null);
+            latest = null;
+            deliveries.removeIf(delivery -> delivery.target.compareAndSet(null, delivery.canceller));
             for (Delivery delivery : deliveries) {
-                if (delivery.canceller.getState() != Thread.State.RUNNABLE) {
-                    LockSupport.unpark(delivery.target); // does nothing if the interrupt has just returned
-                    pause = delivery.wasStuck ? pause : MIN_PAUSE_NANOS;
-                    delivery.wasStuck = true;
+                if (delivery.canceller.getState() != Thread.State.RUNNABLE && delivery.target.get() instanceof Thread target) {
+                    LockSupport.unpark(target);
+                    pause = target == delivery.unparked ? pause : MIN_PAUSE_NANOS;
+                    delivery.unparked = target;
                 }
             }
         } finally {

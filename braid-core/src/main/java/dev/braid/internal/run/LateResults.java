@@ -36,14 +36,13 @@ public final class LateResults implements LateResultOwner {
     /** Whether a result that is discarded early could turn out to be the winner's; set before any task is submitted. */
     private boolean isRace;
 
-    private LateResults(DiscardHandler handler) {
-        this.handler = handler;
+    private LateResults(RunPlan plan) {
+        this.handler = plan.discardHandler();
     }
 
     /** Returns an instance for one call, or null if the call has no late results to discard. */
     public static @Nullable LateResults of(RunPlan plan) {
-        DiscardHandler handler = plan.discardHandler();
-        return plan.attempts().discardsLate() && handler != DiscardHandler.NONE ? new LateResults(handler) : null;
+        return plan.attempts().discardsLate() && plan.discardHandler() != DiscardHandler.NONE ? new LateResults(plan) : null;
     }
 
     public void markAsRace() {
@@ -59,9 +58,8 @@ public final class LateResults implements LateResultOwner {
 
     @Override
     public void hold(Object task, Object late) {
-        if ((isRememberedId(late) ? ids : objects).putIfAbsent(late, State.HELD) == null) {
-            recent.add(late);
-        }
+        (isRememberedId(late) ? ids : objects).putIfAbsent(late, State.HELD);
+        recent.add(late);
     }
 
     @Override
