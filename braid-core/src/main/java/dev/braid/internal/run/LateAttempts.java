@@ -5,6 +5,7 @@ import dev.braid.internal.plan.ResultIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,11 @@ public record LateAttempts(TaskWorker worker, Object task, LateResultOwner owner
                 attempts.results.forEach(late -> owner.hold(task, late));
             }
         };
+    }
+
+    /** Returns the late attempts of the task on {@code worker}; empty unless the task's function is {@linkplain #track tracked}. */
+    public static Optional<LateAttempts> of(TaskWorker worker) {
+        return Optional.ofNullable((LateAttempts) worker.details().lateAttempts);
     }
 
     /** Adds the late result of an attempt, which must then throw. */

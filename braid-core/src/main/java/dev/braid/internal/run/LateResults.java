@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LateResults implements LateResultOwner {
 
-    private enum State { RETURNED_IN_TIME, HELD }
+    private enum Fate { RETURNED_IN_TIME, HELD }
 
     private final DiscardHandler handler;
-    private final Map<Object, State> ids = new ConcurrentHashMap<>();
-    private final Map<@Nullable Object, State> objects = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<Object, Fate> ids = new ConcurrentHashMap<>();
+    private final Map<@Nullable Object, Fate> objects = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /** The late results since the last {@link #discardObjects}, which thus need not scan all results. */
     private final Queue<Object> recent = new ConcurrentLinkedQueue<>();
@@ -52,13 +52,13 @@ public final class LateResults implements LateResultOwner {
     @Override
     public void onReturned(@Nullable Object result) {
         if (result != null && handler.handles(result)) {
-            (isRememberedId(result) ? ids : objects).put(result, State.RETURNED_IN_TIME);
+            (isRememberedId(result) ? ids : objects).put(result, Fate.RETURNED_IN_TIME);
         }
     }
 
     @Override
     public void hold(Object task, Object late) {
-        (isRememberedId(late) ? ids : objects).putIfAbsent(late, State.HELD);
+        (isRememberedId(late) ? ids : objects).putIfAbsent(late, Fate.HELD);
         recent.add(late);
     }
 
@@ -76,13 +76,13 @@ public final class LateResults implements LateResultOwner {
     }
 
     public void onDelivered(@Nullable Object result) {
-        objects.remove(result, State.RETURNED_IN_TIME);
+        objects.remove(result, Fate.RETURNED_IN_TIME);
     }
 
     /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */
     public void discardObjects() {
         for (Object late = recent.poll(); late != null; late = recent.poll()) {
-            if (objects.remove(late, State.HELD)) {
+            if (objects.remove(late, Fate.HELD)) {
                 handler.discard(late);
             }
         }
@@ -98,7 +98,7 @@ public final class LateResults implements LateResultOwner {
     public void leave() {
         if (users.decrementAndGet() == 0) {
             discardObjects();
-            ids.keySet().stream().filter(id -> ids.remove(id, State.HELD)).forEach(handler::discard);
+            ids.keySet().stream().filter(id -> ids.remove(id, Fate.HELD)).forEach(handler::discard);
         }
     }
 }
