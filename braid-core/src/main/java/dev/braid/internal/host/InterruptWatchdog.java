@@ -100,7 +100,8 @@ public final class InterruptWatchdog implements Runnable {
             latest = null;
             deliveries.removeIf(delivery -> delivery.target.compareAndSet(null, delivery.canceller));
             for (Delivery delivery : deliveries) {
-                if (delivery.canceller.getState() != Thread.State.RUNNABLE && delivery.target.get() instanceof Thread target) {
+                Thread target = delivery.target.get();
+                if (target != null && delivery.canceller.getState() != Thread.State.RUNNABLE) {
                     LockSupport.unpark(target);
                     pause = target == delivery.unparked ? pause : MIN_PAUSE_NANOS;
                     delivery.unparked = target;
