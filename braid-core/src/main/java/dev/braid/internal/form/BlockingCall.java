@@ -9,6 +9,7 @@ import dev.braid.internal.fanin.QuorumFanIn;
 import dev.braid.internal.fanin.ResultMapper;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.UndeliveredResults;
@@ -37,7 +38,7 @@ final class BlockingCall<T, V extends @Nullable Object> {
         this.form = form;
         this.tasks = tasks;
         this.function = function;
-        this.results = UndeliveredResults.of(plan);
+        this.results = UndeliveredResults.of(plan, LateResults.of(plan));
     }
 
     /** Runs the tasks, and returns the result of {@code fanIn}. */

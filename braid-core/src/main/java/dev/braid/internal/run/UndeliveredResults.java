@@ -55,12 +55,7 @@ public final class UndeliveredResults {
         this.late = late;
     }
 
-    /** Returns an instance for one run. */
-    public static UndeliveredResults of(RunPlan plan) {
-        return of(plan, LateResults.of(plan));
-    }
-
-    /** Like {@link #of(RunPlan)}, with the given late results. {@link #discardRest} {@linkplain LateResults#leave leaves} them. */
+    /** Returns an instance for one run. Its {@link #discardRest} also {@linkplain LateResults#leave leaves} the given late results. */
     public static UndeliveredResults of(RunPlan plan, @Nullable LateResults late) {
         return plan.discardHandler() == DiscardHandler.NONE ? NONE : new UndeliveredResults(plan.discardHandler(), late);
     }

@@ -10,6 +10,7 @@ import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.TaskWorker;
@@ -43,7 +44,7 @@ public final class StreamForm {
         ContextSnapshot snapshot = tasks.closeOnFailure(() -> ContextSnapshot.capture(plan));
         ObserverSnapshot ofCaller = plan.captureObservers();
         var fanIn = new StreamFanIn<V>(plan.newWindow(), mapper);
-        UndeliveredResults results = UndeliveredResults.of(plan);
+        UndeliveredResults results = UndeliveredResults.of(plan, LateResults.of(plan));
         Supplier<LocalRun<?>> factory = () -> {
             var layered = AttemptLayers.<T, V>wrapAll(function, plan, snapshot, parent, results);
             RunObservation observation = plan.observation(tasks.source().size(), isReadAsInput() ? ofCaller : ObserverSnapshot.NONE);
