@@ -378,7 +378,7 @@ class PartialOnDeadlineTest {
     @Test
     void P5_a_nested_call_throws_InterruptedException_if_the_outer_run_fails() throws Exception {
         var thrownInTask = new AtomicReference<Throwable>();
-        var failing = new CountDownLatch(2); // a thread that is still starting could see the cancellation before the interrupt arrives
+        var failing = new CountDownLatch(1);
 
         Throwable thrown = catchThrowable(() -> host.call(() -> PARTIAL.map(List.of(0, 1), outer -> {
             if (outer == 0) {

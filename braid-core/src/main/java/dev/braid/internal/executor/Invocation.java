@@ -53,7 +53,7 @@ final class Invocation<V extends @Nullable Object> {
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
         this.executor = executor;
         this.policy = policy;
-        this.late = policy.newLateResults();
+        this.late = LateResults.of(policy.policy);
         this.timed = nanos != NO_LIMIT;
         this.due = System.nanoTime() + Math.max(0, nanos); // with a negative timeout, the time left could overflow
         this.futures = new ArrayList<>(tasks.size());

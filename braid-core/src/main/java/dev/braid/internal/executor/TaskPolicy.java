@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskPolicy {
 
-    private final RunPlan policy;
+    final RunPlan policy;
 
     /** The plan for each task's nested run; null if no nested run is needed. */
     private final @Nullable RunPlan taskPlan;
@@ -129,10 +129,6 @@ final class TaskPolicy {
         } finally {
             results.discardRest();
         }
-    }
-
-    @Nullable LateResults newLateResults() {
-        return LateResults.of(policy);
     }
 
     DiscardHandler discardHandler() {
