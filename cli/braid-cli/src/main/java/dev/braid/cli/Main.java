@@ -65,8 +65,8 @@ public final class Main {
             Runtime.getRuntime().halt(ExitStatus.NOT_STARTED);
         }
         int status = run(CommandLine.arguments(args), console(signals));
-        if (status > ExitStatus.SIGNAL_BASE) {
-            // Re-raise the signal, so that a calling shell aborts its script too.
+        if (status > ExitStatus.SIGNAL_BASE && status != ExitStatus.QUIT) {
+            // Re-raise the signal, so that a calling shell aborts its script too. SIGQUIT would dump core.
             signals.die(status - ExitStatus.SIGNAL_BASE);
         }
         Runtime.getRuntime().halt(status);

@@ -14,6 +14,8 @@ public final class ExitStatus {
     public static final int NOT_STARTED = 125;
     /** If a signal stops the run, the exit status is this value plus the signal number, as in a shell. */
     public static final int SIGNAL_BASE = 128;
+    /** {@code SIGQUIT} cut the input short. */
+    public static final int QUIT = 131;
     /** The output pipe was closed by its reader. This is {@link #SIGNAL_BASE} plus {@code SIGPIPE}, as in a shell. */
     public static final int BROKEN_PIPE = 141;
 

@@ -90,6 +90,11 @@ public final class BlockCutter {
         return found < from ? -1 : found;
     }
 
+    /** Returns whether text follows the last boundary. If records have a start marker, that is true even after a complete record. */
+    boolean isInsideRecord() {
+        return lastRecordEnd < textStart + text.length();
+    }
+
     private int cut() {
         int length = (int) (lastRecordEnd - blockStart);
         blockStart = lastRecordEnd;

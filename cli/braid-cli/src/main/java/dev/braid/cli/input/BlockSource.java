@@ -60,6 +60,9 @@ public final class BlockSource implements JobSource {
         while (buffer.length() < EAGER_BYTES || ahead.awaitRoom()) {
             int read = in.read(chunk, 0, Math.min(chunk.length, cutter.room()));
             if (read < 0) {
+                if (cutter.isInsideRecord()) {
+                    EndGuard.of(in).confirmLastRecord();
+                }
                 isCountFinal = buffer.length() == 0 || add(buffer.remove(buffer.length()));
                 return;
             }

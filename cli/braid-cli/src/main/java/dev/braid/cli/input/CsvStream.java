@@ -16,6 +16,7 @@ final class CsvStream extends ChunkStream {
     static final Separator RECORD_END = new Separator((byte) 0, Separator.Mode.RECORDS);
 
     private final InputStream text;
+    private final EndGuard end;
     private final Header header;
     private final boolean keepsTrailingLines;
     private final byte[] buffer = new byte[65_536];
@@ -37,8 +38,9 @@ final class CsvStream extends ChunkStream {
 
     private CsvSyntax.@Nullable Scanner scanner;
 
-    CsvStream(InputStream text, LineFormat.Table table, Header header) {
-        this.text = text;
+    CsvStream(InputStream in, LineFormat.Table table, Header header) {
+        this.text = new TextStream(in);
+        this.end = EndGuard.of(in);
         this.header = header;
         this.syntax = table.syntax();
         this.keepsTrailingLines = table.isLinked();
@@ -57,6 +59,9 @@ final class CsvStream extends ChunkStream {
         while (kept.size() == 0) {
             int count = text.read(buffer);
             if (count < 0) {
+                if (!isEmptyRecord || undecided.size() > 0) {
+                    end.confirmLastRecord();
+                }
                 requireClosedQuotes(current);
                 if (isEmptyRecord && undecided.size() > 0) {
                     keep((byte) '\n', CsvSyntax.Kind.RECORD_END);

@@ -1,7 +1,7 @@
 package dev.braid.cli.input;
 
 /** Thrown if the input is invalid or cannot be read completely. The message gives the reason and, if known, the location. */
-public final class InputException extends RuntimeException {
+public sealed class InputException extends RuntimeException permits TruncatedInputException {
 
     private static final long serialVersionUID = 1;
 

@@ -76,7 +76,7 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
-            var records = new CsvStream(new TextStream(in), this, header);
+            var records = new CsvStream(in, this, header);
             var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), row -> splitter.split(row, records.syntax()));
         }

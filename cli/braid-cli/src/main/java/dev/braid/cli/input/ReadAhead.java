@@ -23,7 +23,7 @@ final class ReadAhead<T> {
     private long size;
     private boolean isFinished;
     private boolean isClosed;
-    private @Nullable String problem;
+    private @Nullable InputException problem;
 
     /** @param maxSize the total size of queued pieces above which the reader thread waits */
     ReadAhead(long maxSize) {
@@ -35,6 +35,8 @@ final class ReadAhead<T> {
         Thread.ofPlatform().daemon().name("braid-input").start(() -> {
             try {
                 reader.run();
+            } catch (TruncatedInputException e) {
+                finishWith(e);
             } catch (RuntimeException | Error e) {
                 finish("the input could not be read: " + e); // otherwise the run would wait forever
                 throw e;
@@ -75,9 +77,13 @@ final class ReadAhead<T> {
      * @param why the error message if reading failed, or null if the whole input was read
      */
     void finish(@Nullable String why) {
+        finishWith(why == null ? null : new InputException(why));
+    }
+
+    private void finishWith(@Nullable InputException failure) {
         lock.lock();
         try {
-            problem = why;
+            problem = failure;
             isFinished = true;
             changed.signalAll();
         } finally {
@@ -123,7 +129,7 @@ final class ReadAhead<T> {
                 return first.content();
             }
             if (problem != null && !isClosed) {
-                throw new InputException(problem);
+                throw problem;
             }
             return null;
         } catch (InterruptedException e) {

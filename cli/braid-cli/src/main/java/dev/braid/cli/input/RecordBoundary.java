@@ -6,7 +6,7 @@ package dev.braid.cli.input;
  *
  * @param end the text that ends a record; may be empty
  * @param start the text that starts a record; may be empty
- * @param lines the number of lines per record; 1 unless records end with a newline
+ * @param lines the number of delimiters per record, which are normally newlines
  */
 public record RecordBoundary(String end, String start, int lines) {
 

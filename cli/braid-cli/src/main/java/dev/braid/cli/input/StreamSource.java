@@ -66,12 +66,12 @@ public final class StreamSource implements JobSource {
     StreamSource(InputStream in, Separator separator, Header header) {
         this.separator = separator;
         InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
-        ahead.start(() -> read(lines, header));
+        ahead.start(() -> read(lines, header, EndGuard.of(in)));
     }
 
     // Methods for the reader thread
 
-    private void read(InputStream in, Header header) {
+    private void read(InputStream in, Header header, EndGuard end) {
         byte[] buffer = new byte[CHUNK_BYTES];
         boolean isAtLineStart = true;
         try (in) {
@@ -84,6 +84,9 @@ public final class StreamSource implements JobSource {
                         return;
                     }
                 }
+            }
+            if (!isAtLineStart) {
+                end.confirmLastRecord();
             }
             isCountFinal = true;
             ahead.finish(null);

@@ -28,10 +28,11 @@ import java.util.OptionalLong;
  *
  * @param size the block size in bytes; a negative value {@code -n} means {@code n} blocks per job slot
  * @param records the number of records per block, or 0 for as many as fit
+ * @param lines the value of {@code -L}. The job log stores it as a factor of {@code records}, unless that is 0
  * @param isInPlace whether blocks are read directly from the file instead of being buffered first ({@code --pipe-part})
  * @param jobs the concurrency limit
  */
-record Blocks(long size, int records, RecordBoundary boundary, Header header, boolean isInPlace, int jobs) {
+record Blocks(long size, int records, int lines, RecordBoundary boundary, Header header, boolean isInPlace, int jobs) {
 
     private static final long DEFAULT_SIZE = 1L << 20;
 
@@ -75,7 +76,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         int lines = linesPerRecord(args);
         int records = (int) Math.min(Integer.MAX_VALUE, (long) lines * records(args, isInPlace));
         RecordBoundary boundary = lines > 1 && records == 0 ? boundaryAfterLines(args, lines) : boundary(args);
-        return Optional.of(new Blocks(size(args, isInPlace), records, boundary, header, isInPlace, Math.max(1, jobs)));
+        return Optional.of(new Blocks(size(args, isInPlace), records, lines, boundary, header, isInPlace, Math.max(1, jobs)));
     }
 
     private static long size(CommandArguments args, boolean isInPlace) throws UsageException {
@@ -136,7 +137,8 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         if (!isInPlace) {
             InputStream in = pipes.guard(origin instanceof Origin.File file ? file.read() : console.in());
             var pool = new PagePool(console.machine().memoryLimits(), console.temporaryFolder());
-            return new BlockSource(in, new BlockCutter(size, records, boundary), header, pool);
+            var cutter = new BlockCutter(size, records / lines, new RecordBoundary(boundary.end(), boundary.start(), lines));
+            return new BlockSource(in, cutter, header, pool);
         }
         Origin.File file = (Origin.File) origin;
         try {

@@ -1,79 +1,138 @@
 package dev.braid.cli.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.cli.input.EndGuard;
+import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.os.FdInput;
+import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the end of a piped input if a stop signal caused it. Ctrl-C also kills the program that writes the input, often in the middle of a
- * line. A guarded stream then blocks as if that program had only paused, until the signal has cancelled the run. No parser sees the false
- * end, so none completes a partial line, record, batch or block.
+ * Hides whatever is read from a pipe after a stop signal. Ctrl-C also reaches the producer, which often dies in the middle of a line, or
+ * prints a message that completes the line. A guarded stream then blocks as if the producer had only paused, until the signal has cancelled
+ * the run. No parser sees that text or the false end, so none completes a partial line, record, batch or block. Thread-safe.
  *
- * <p>Confined to one thread, but each guarded stream may be read by another.
+ * <p>An input that ends inside a record gets two more checks. A service manager signals processes one by one, so the signal may still be on
+ * its way. And {@code SIGQUIT} kills most producers, although it does not stop braid.
  */
 public final class PipeGuard implements AutoCloseable {
 
+    /** Set by the launcher, because the JVM replaces the inherited disposition. The producer has presumably inherited it too. */
+    private static final String IGNORES_QUIT = "braid.ignoresQuit";
+
     private final SharedSignal signal;
     private final CountDownLatch closed = new CountDownLatch(1);
+
+    @GuardedBy("this")
     private @Nullable Sentinel sentinel;
+
+    /** Whether a sentinel that has since been replaced received {@code SIGQUIT}. */
+    @GuardedBy("this")
+    private boolean hadQuit;
 
     public PipeGuard(SharedSignal signal) {
         this.signal = signal;
     }
 
     /** Returns the stream to read instead of {@code in}. Only a regular file needs no guard, because some shells use sockets as pipes. */
-    public InputStream guard(InputStream in) {
+    public synchronized InputStream guard(InputStream in) {
         if (!(in instanceof FdInput descriptor) || descriptor.isRegular()) {
             return in;
         }
         if (sentinel == null) {
             sentinel = new Sentinel();
         }
-        return new GuardedStream(in, sentinel);
+        return new GuardedStream(new CheckedStream(descriptor));
     }
 
-    /** Kills the sentinel, and fails the reads that are blocked at a false end. Must be called after the run has finished. */
-    @Override
-    public void close() {
-        closed.countDown();
-        if (sentinel != null) {
-            sentinel.close();
-        }
-    }
-
-    private final class GuardedStream extends FilterInputStream {
-
-        private final Sentinel group;
-
-        GuardedStream(InputStream in, Sentinel group) {
-            super(in);
-            this.group = group;
-        }
-
-        @Override
-        public int read() throws IOException {
-            return checkEnd(in.read());
-        }
-
-        @Override
-        public int read(byte[] bytes, int from, int length) throws IOException {
-            return checkEnd(in.read(bytes, from, length));
-        }
-
-        private int checkEnd(int result) throws IOException {
-            if (result >= 0 || !signal.hasCutInput(group::isSignaled)) {
-                return result;
-            }
+    /** Blocks until the run has finished, and then throws, if a stop signal was sent before this call. */
+    private void requireNoStop() throws InterruptedIOException {
+        Sentinel asked = sentinel();
+        boolean isSignaled = asked.isSignaled();
+        if (signal.hasCutInput(() -> isSignaled)) {
             try {
                 closed.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
             throw new InterruptedIOException("a signal cut it short");
+        }
+        if (isSignaled) {
+            replace(asked);
+        }
+    }
+
+    private synchronized Sentinel sentinel() {
+        return Objects.requireNonNull(sentinel);
+    }
+
+    /** Replaces a sentinel after a false alarm. Its signal stays pending, so it would delay every read and hide a real signal. */
+    private synchronized void replace(Sentinel alarmed) {
+        if (alarmed.equals(sentinel) && closed.getCount() > 0) {
+            sentinel = new Sentinel();
+            hadQuit |= alarmed.hasQuit();
+            alarmed.close();
+        }
+    }
+
+    private synchronized boolean hasQuit() {
+        return (hadQuit || sentinel().hasQuit()) && !Boolean.getBoolean(IGNORES_QUIT);
+    }
+
+    /** Kills the sentinel, and fails the reads that are blocked after a signal. Must be called after the run has finished. */
+    @Override
+    public synchronized void close() {
+        closed.countDown();
+        if (sentinel != null) {
+            sentinel.close();
+        }
+    }
+
+    /** The buffer lets a parser read a header byte by byte without asking the sentinel each time. Confined to one thread. */
+    private final class GuardedStream extends BufferedInputStream implements EndGuard {
+
+        private final CheckedStream pipe;
+
+        GuardedStream(CheckedStream pipe) {
+            super(pipe);
+            this.pipe = pipe;
+        }
+
+        @Override
+        public void confirmLastRecord() throws IOException {
+            if (pipe.hasBlocked) { // otherwise, the input was complete before it was read
+                signal.awaitLateSignal();
+                requireNoStop();
+            }
+            if (hasQuit()) {
+                throw new TruncatedInputException();
+            }
+        }
+    }
+
+    /** Asks the sentinel after each read. Only the buffer reads this stream, and never a single byte. */
+    private final class CheckedStream extends FilterInputStream {
+
+        private final FdInput descriptor;
+        private boolean hasBlocked;
+
+        CheckedStream(FdInput descriptor) {
+            super(descriptor);
+            this.descriptor = descriptor;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            hasBlocked = hasBlocked || !descriptor.isReadable();
+            int count = descriptor.read(bytes, from, length);
+            requireNoStop();
+            return count;
         }
     }
 }

@@ -53,6 +53,11 @@ final class Sentinel implements AutoCloseable {
         return pending.containsAnyUnlessIgnored(Signal.STOPPING);
     }
 
+    /** Returns whether {@code SIGQUIT} was ever sent, even if braid ignores it. Thread-safe. */
+    boolean hasQuit() {
+        return pending.contains(Signal.QUIT);
+    }
+
     @Override
     public void close() {
         pending.close();

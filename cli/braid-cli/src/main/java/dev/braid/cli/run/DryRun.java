@@ -40,7 +40,7 @@ final class DryRun {
             return status;
         } catch (InputException e) {
             screen.printError("braid run: " + e.getMessage());
-            return ExitStatus.FAILED;
+            return RunResult.of(e).exitStatus();
         } catch (OutputException e) {
             RunResult result = RunResult.of(e);
             if (!result.isQuiet()) {

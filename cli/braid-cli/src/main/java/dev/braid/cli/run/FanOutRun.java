@@ -8,6 +8,7 @@ import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
+import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.HaltPolicy.Event;
@@ -79,6 +80,9 @@ final class FanOutRun {
 
     private final ResultBuffer unprinted = new ResultBuffer();
 
+    /** Set by the thread that reaches a truncated record. It is thrown only after the earlier jobs have finished. */
+    private volatile @Nullable TruncatedInputException truncation;
+
     /** @param context the context in which all jobs run; the halt policy may cancel it */
     FanOutRun(
             RunOptions options, JobLimit jobs, CancellableContext context, Input input, JobRunner runner, MachineGate gate,
@@ -119,6 +123,9 @@ final class FanOutRun {
             });
         } finally {
             watch.interrupt();
+        }
+        if (truncation != null && !limit.isReached()) {
+            throw truncation;
         }
     }
 
@@ -217,7 +224,7 @@ final class FanOutRun {
                     Thread.currentThread().interrupt();
                     return false; // the run was cancelled
                 }
-                boolean hasNext = input.hasNext();
+                boolean hasNext = hasInput();
                 if ((hasNext && !gate.awaitRoom()) || isStoppedBySignal()) {
                     return false;
                 }
@@ -240,6 +247,15 @@ final class FanOutRun {
                 return job;
             }
         };
+    }
+
+    private boolean hasInput() {
+        try {
+            return input.hasNext();
+        } catch (TruncatedInputException e) {
+            truncation = e;
+            return false;
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.braid.Observer.End;
 import dev.braid.TaskTimeoutException;
 import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.task.JobResult;
@@ -90,7 +91,9 @@ record RunResult(int exitStatus, End end, String reason, String redactedReason, 
 
     static RunResult of(InputException failure) {
         String reason = String.valueOf(failure.getMessage());
-        return new RunResult(ExitStatus.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
+        return failure instanceof TruncatedInputException
+                ? bySignal(Signal.QUIT, reason)
+                : new RunResult(ExitStatus.FAILED, End.FAILED, reason, "the input is invalid or could not be read", "", Optional.empty());
     }
 
     /** Returns this result, updated with an error that occurred while the remaining output was being printed. */

@@ -79,12 +79,15 @@ class ShutdownIT {
 
     /**
      * Starts {@code ./pipeline} in a new process group, and waits until a job has been logged. The pipeline's {@code produce} command
-     * writes the file {@code first}, and then blocks until it is killed or the test writes to {@code go}.
+     * writes the file {@code first}, and then blocks until it is killed or the test writes to {@code go}. Its PID is in {@code producer}.
+     * {@code produce_after_signal} catches the signal instead, and writes the rest of the input.
      */
     private static final String START_PIPELINE = LAUNCH + """
             mkfifo go fifo
-            produce() { exec cat first go; }
-            export -f produce launch
+            ulimit -c 0
+            produce() { echo $BASHPID >producer; exec cat first go; }
+            produce_after_signal() { trap 'cat rest; : >produced; exit' HUP INT TERM; cat first go; exit; }
+            export -f produce produce_after_signal launch
             set -m
             bash -c 'trap : HUP INT QUIT TERM USR1 ALRM; . ./pipeline' >out & group=$! braid=$!
             set +m
@@ -120,6 +123,15 @@ class ShutdownIT {
             new Piped("(launch --pipe -N 1 --recstart @ -a <(produce) sh job)", "@a\n@b\n^c\n"));
 
     record Piped(String pipeline, String input) {
+
+        Piped producingAfterSignal() {
+            return new Piped(pipeline.replace("produce", "produce_after_signal"), input);
+        }
+
+        /** The batches and blocks that are excluded here are incomplete, but consist of whole records. */
+        boolean stopsInsideRecord() {
+            return !input.contains("\n^") || pipeline.matches(".*(--csv|-L 2|--recstart).*");
+        }
 
         @Override
         public String toString() {
@@ -248,14 +260,99 @@ class ShutdownIT {
 
         assertThat(stopped.out()).as(stopped.err()).isEqualTo("status " + (128 + signal) + ", started 1, logged 1\n");
         if (isResumed) {
-            Result resumed = run(LAUNCH + """
-                    produce() { cat whole; }
-                    resume=--resume . ./pipeline && mv ledger resumed && . ./pipeline
-                    """);
-
-            assertThat(resumed.status()).as(resumed.err()).isZero();
-            assertThat(directory.resolve("resumed")).hasSameBinaryContentAs(directory.resolve("ledger"));
+            assertResumingCompletesTheWork();
         }
+    }
+
+    private void assertResumingCompletesTheWork() throws IOException, InterruptedException {
+        Result resumed = run(LAUNCH + """
+                produce() { cat whole; }
+                resume=--resume . ./pipeline && mv ledger resumed && . ./pipeline
+                """);
+
+        assertThat(resumed.status()).as(resumed.err()).isZero();
+        assertThat(directory.resolve("resumed")).hasSameBinaryContentAs(directory.resolve("ledger"));
+    }
+
+    static List<Arguments> stopsOfEachInput() {
+        return groupStops().stream().filter(stop -> stop.get()[2].equals(true)).toList();
+    }
+
+    /** Braid is suspended until the producer has exited, so its reader and its signal handler start together. */
+    @ParameterizedTest
+    @MethodSource("stopsOfEachInput")
+    void input_that_the_producer_writes_after_the_signal_is_neither_run_nor_reported(int signal, Piped piped) throws Exception {
+        Result result = run(piped.producingAfterSignal(), """
+                kill -STOP $braid
+                await is_suspended
+                kill -%d -$group
+                await test -e produced
+                kill -CONT $braid
+                wait $group
+                echo "status $?, started $(grep -vc '"skipped"' out), logged $(tail -n +2 log | cut -f 1)"
+                """.formatted(signal));
+
+        assertThat(result.out()).as(result.err()).isEqualTo("status " + (128 + signal) + ", started 1, logged 1\n");
+    }
+
+    static List<Piped> partialRecords() {
+        return PIPED.stream().filter(Piped::stopsInsideRecord).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("partialRecords")
+    void SIGQUIT_runs_no_partial_record_and_resuming_completes_the_work(Piped piped) throws Exception {
+        Result result = run(piped, """
+                kill -QUIT -$group
+                wait $group
+                echo "status $?, started $(grep -vc '"skipped"' out), logged $(tail -n +2 log | cut -f 1)"
+                """);
+
+        assertThat(result.out()).as(result.err()).isEqualTo("status 131, started 1, logged 1\n");
+        assertThat(result.err()).contains("braid run: the input ended inside a record after SIGQUIT, so the last job was not run: 1 done")
+                .as("bash reports a process that dies of the signal, which would dump core").doesNotContain("braid run -j");
+        assertResumingCompletesTheWork();
+    }
+
+    static List<Piped> wholeRecords() {
+        return List.of(
+                new Piped("produce | launch sh job", "a\n^"),
+                new Piped("produce | launch sh job", "\377\376a\0\n\0^"),
+                new Piped("produce | launch -0 sh job", "a\0^"),
+                new Piped("produce | launch --csv -C , sh job", "a,1\r\n^"),
+                new Piped("produce | launch --pipe -N 1 -L 2 sh job", "a\nb\n^"),
+                new Piped("produce | launch --pipe --block 6 --recend : sh job", "aaa:bbb:^"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("wholeRecords")
+    void SIGQUIT_is_ignored_if_the_input_ends_with_a_whole_record(Piped piped) throws Exception {
+        Result result = run(piped, "kill -QUIT -$group; wait $group; echo $?");
+
+        assertThat(result.out()).as(result.err()).isEqualTo("0\n");
+    }
+
+    @Test
+    void SIGQUIT_lets_the_jobs_before_a_partial_record_finish() throws Exception {
+        var piped = new Piped("produce | launch -j 4 'until [ {} = a ] || [ -e quit ]; do sleep 0.01; done; echo {} >>ledger'", "a\nb\nc^");
+
+        Result result = run(piped, """
+                kill -QUIT -$group
+                has_no_reader() { ! grep -qsx braid-input /proc/$braid/task/*/comm; }
+                await has_no_reader
+                : >quit
+                wait $group
+                echo $? $(cat ledger)
+                """);
+
+        assertThat(result.out()).as(result.err()).isEqualTo("131 a b\n");
+    }
+
+    @Test
+    void a_dry_run_prints_no_partial_record_after_SIGQUIT() throws Exception {
+        Result result = run(new Piped("produce | launch --dry-run 1 >log", "a\nb^"), "kill -QUIT -$group; wait $group; echo $?; cat log");
+
+        assertThat(result.out()).as(result.err()).startsWith("131\n1 a\n").doesNotContain("\n1 b\n");
     }
 
     @ParameterizedTest
@@ -346,6 +443,7 @@ class ShutdownIT {
     private Result run(Piped piped, String script) throws IOException, InterruptedException {
         Files.writeString(directory.resolve("pipeline"), piped.pipeline());
         Files.writeString(directory.resolve("first"), piped.input().substring(0, piped.input().indexOf('^')), ISO_8859_1);
+        Files.writeString(directory.resolve("rest"), piped.input().substring(piped.input().indexOf('^') + 1), ISO_8859_1);
         Files.writeString(directory.resolve("whole"), piped.input().replace("^", ""), ISO_8859_1);
         Files.writeString(directory.resolve("job"), "{ printf '%s\\n' \"$@\"; cat; } >>ledger");
         return run(START_PIPELINE + script);

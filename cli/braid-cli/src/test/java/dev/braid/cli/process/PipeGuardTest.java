@@ -1,0 +1,180 @@
+package dev.braid.cli.process;
+
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.input.EndGuard;
+import dev.braid.cli.input.TruncatedInputException;
+import dev.braid.cli.os.FdInput;
+import dev.braid.cli.os.FdOutput;
+import dev.braid.cli.os.Signal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the guard with a real pipe and a real sentinel. The clock and the signal handler are simulated. */
+class PipeGuardTest {
+
+    private final Workspace workspace = new Workspace();
+    private Duration elapsed = ZERO;
+    private Runnable onPause = () -> {};
+
+    private final SharedSignal signal = new SharedSignal(() -> false, new SharedSignal.Clock() {
+        @Override
+        public void pause(long nanos) {
+            elapsed = elapsed.plusNanos(nanos);
+            onPause.run();
+        }
+    });
+
+    private final PipeGuard guard = new PipeGuard(signal);
+    private InputStream in = InputStream.nullInputStream();
+    private int writeEnd;
+
+    @BeforeEach
+    void openPipe() {
+        assertThat(workspace.libc().pipe(workspace.ints())).isZero();
+        writeEnd = workspace.secondInt();
+        in = guard.guard(new FdInput(workspace.firstInt()));
+    }
+
+    @AfterEach
+    void closePipe() throws IOException {
+        guard.close();
+        in.close();
+        closeWriteEnd();
+        assertThat(sentinels()).isEmpty();
+    }
+
+    @Test
+    void text_that_is_read_after_a_signal_is_hidden_even_if_the_handler_is_late() throws IOException {
+        signalSentinel(Signal.INT);
+        onPause = this::stopRun;
+
+        assertThatThrownBy(() -> writeAndRead('a')).isInstanceOf(InterruptedIOException.class);
+    }
+
+    @Test
+    void a_false_alarm_costs_one_wait() throws IOException {
+        signalSentinel(Signal.TERM);
+
+        assertThat(List.of(writeAndRead('a'), writeAndRead('b'), writeAndRead('c'))).containsExactly('a', 'b', 'c');
+        readEnd();
+        EndGuard.of(in).confirmLastRecord();
+
+        assertThat(elapsed).isEqualTo(ofSeconds(2));
+    }
+
+    @Test
+    void a_false_alarm_does_not_hide_the_same_signal_later() throws IOException {
+        signalSentinel(Signal.TERM);
+        writeAndRead('a');
+        signalSentinel(Signal.TERM);
+        onPause = this::stopRun;
+
+        assertThatThrownBy(() -> writeAndRead('b')).isInstanceOf(InterruptedIOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_false_alarm_does_not_hide_SIGQUIT(boolean isQuitFirst) throws IOException {
+        for (int number : isQuitFirst ? List.of(Signal.QUIT, Signal.TERM) : List.of(Signal.TERM, Signal.QUIT)) {
+            signalSentinel(number);
+            assertThat(writeAndRead('a')).isEqualTo('a');
+        }
+        readEnd();
+
+        assertThatThrownBy(EndGuard.of(in)::confirmLastRecord).isInstanceOf(TruncatedInputException.class);
+    }
+
+    @Test
+    void an_unterminated_record_is_not_delayed_if_no_read_has_blocked() throws IOException {
+        writeAndRead('a');
+        readEnd();
+
+        EndGuard.of(in).confirmLastRecord();
+
+        assertThat(elapsed).isZero();
+    }
+
+    @Test
+    void an_unterminated_record_runs_after_100_ms_if_a_read_has_blocked() throws Exception {
+        writeToBlockedReader();
+        readEnd();
+        assertThat(elapsed).as("the wait for an input that ends with a whole record").isZero();
+
+        EndGuard.of(in).confirmLastRecord();
+
+        assertThat(elapsed).isEqualTo(ofMillis(100));
+    }
+
+    @Test
+    void an_unterminated_record_is_hidden_if_the_signal_reaches_the_producer_first() throws Exception {
+        writeToBlockedReader();
+        readEnd();
+        onPause = () -> {
+            if (elapsed.equals(ofMillis(100))) {
+                signalSentinel(Signal.TERM);
+            } else if (elapsed.equals(ofSeconds(1))) {
+                stopRun();
+            }
+        };
+
+        assertThatThrownBy(EndGuard.of(in)::confirmLastRecord).isInstanceOf(InterruptedIOException.class);
+    }
+
+    private void stopRun() {
+        signal.markCancelling();
+        guard.close();
+    }
+
+    private void signalSentinel(int number) {
+        for (int polls = 0; sentinels().isEmpty() && polls < 30_000; polls++) { // a new process has no command line at first
+            LockSupport.parkNanos(10_000_000);
+        }
+        assertThat(sentinels()).hasSize(1).allMatch(sentinel -> workspace.libc().kill((int) sentinel.pid(), number) == 0);
+    }
+
+    private static List<ProcessHandle> sentinels() {
+        return ProcessHandle.current().children().filter(child -> child.info().commandLine().orElse("").contains("sentinel-of")).toList();
+    }
+
+    private char writeAndRead(char c) throws IOException {
+        new FdOutput(writeEnd).write(c);
+        return (char) in.read();
+    }
+
+    private void writeToBlockedReader() throws Exception {
+        var read = new FutureTask<>(in::read);
+        Thread reader = Thread.ofPlatform().start(read);
+        while (Arrays.stream(reader.getStackTrace()).noneMatch(frame -> frame.toString().contains("FdInput.read("))) {
+            assertThat(read).isNotDone();
+            LockSupport.parkNanos(1_000_000);
+        }
+        new FdOutput(writeEnd).write('a');
+        assertThat(read.get()).isEqualTo('a');
+    }
+
+    private void readEnd() throws IOException {
+        closeWriteEnd();
+        assertThat(in.read()).isEqualTo(-1);
+    }
+
+    private void closeWriteEnd() {
+        workspace.libc().close(writeEnd);
+        writeEnd = -1;
+    }
+}
