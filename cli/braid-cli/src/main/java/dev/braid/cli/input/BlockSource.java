@@ -16,6 +16,7 @@ public final class BlockSource implements JobSource {
     /** The number of additional bytes to read while a complete block is waiting to be taken. */
     private static final int EAGER_BYTES = 1 << 20;
 
+    private final InputGuard guard;
     private final BlockCutter cutter;
     private final PagePool pool;
     private final ReadAhead<Job> ahead = new ReadAhead<>(0);
@@ -35,6 +36,7 @@ public final class BlockSource implements JobSource {
      * @param header determines whether a header line is repeated at the start of each block
      */
     public BlockSource(InputStream in, BlockCutter cutter, Header header, PagePool pool) {
+        this.guard = InputGuard.of(in);
         this.cutter = cutter;
         this.pool = pool;
         ahead.start(() -> read(in, header));
@@ -61,22 +63,24 @@ public final class BlockSource implements JobSource {
             int read = in.read(chunk, 0, Math.min(chunk.length, cutter.room()));
             if (read < 0) {
                 if (cutter.isInsideRecord()) {
-                    EndGuard.of(in).confirmLastRecord();
+                    guard.confirmLastRecord();
                 }
-                isCountFinal = buffer.length() == 0 || add(buffer.remove(buffer.length()));
+                isCountFinal = buffer.length() == 0 || add(buffer, buffer.length());
                 return;
             }
             buffer.append(chunk, read);
             cutter.accept(chunk, read);
             for (int length = cutter.nextBlockLength(); length > 0; length = cutter.nextBlockLength()) {
-                if (!add(buffer.remove(length))) {
+                if (!add(buffer, length)) {
                     return;
                 }
             }
         }
     }
 
-    private boolean add(Block block) {
+    private boolean add(BlockBuffer buffer, int length) throws IOException {
+        guard.confirmReads();
+        Block block = buffer.remove(length);
         long from = offset;
         offset += block.length();
         long number = count + 1;

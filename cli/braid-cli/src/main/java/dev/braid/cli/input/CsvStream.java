@@ -16,7 +16,7 @@ final class CsvStream extends ChunkStream {
     static final Separator RECORD_END = new Separator((byte) 0, Separator.Mode.RECORDS);
 
     private final InputStream text;
-    private final EndGuard end;
+    private final InputGuard guard;
     private final Header header;
     private final boolean keepsTrailingLines;
     private final byte[] buffer = new byte[65_536];
@@ -38,9 +38,9 @@ final class CsvStream extends ChunkStream {
 
     private CsvSyntax.@Nullable Scanner scanner;
 
-    CsvStream(InputStream in, LineFormat.Table table, Header header) {
-        this.text = new TextStream(in);
-        this.end = EndGuard.of(in);
+    CsvStream(InputStream text, LineFormat.Table table, Header header, InputGuard guard) {
+        this.text = text;
+        this.guard = guard;
         this.header = header;
         this.syntax = table.syntax();
         this.keepsTrailingLines = table.isLinked();
@@ -59,9 +59,6 @@ final class CsvStream extends ChunkStream {
         while (kept.size() == 0) {
             int count = text.read(buffer);
             if (count < 0) {
-                if (!isEmptyRecord || undecided.size() > 0) {
-                    end.confirmLastRecord();
-                }
                 requireClosedQuotes(current);
                 if (isEmptyRecord && undecided.size() > 0) {
                     keep((byte) '\n', CsvSyntax.Kind.RECORD_END);
@@ -115,6 +112,7 @@ final class CsvStream extends ChunkStream {
 
     private void requireClosedQuotes(CsvSyntax.Scanner current) throws IOException {
         if (current.isInQuotes()) {
+            guard.confirmLastRecord();
             throw new IOException("unterminated quote on line " + quoteLineNumber + "; close it, or omit --csv");
         }
     }

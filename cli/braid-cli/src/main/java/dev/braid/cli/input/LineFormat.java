@@ -28,7 +28,7 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
-            return new StreamSource(in, separator, header);
+            return new StreamSource(in, separator, header, InputGuard.of(in));
         }
 
         @Override
@@ -46,7 +46,7 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
-            return new MappedSource(new StreamSource(in, separator, header), new Splitter(column, warn)::split);
+            return new MappedSource(new StreamSource(in, separator, header, InputGuard.of(in)), new Splitter(column, warn)::split);
         }
 
         @Override
@@ -76,9 +76,11 @@ public sealed interface LineFormat {
 
         @Override
         public JobSource read(InputStream in, Header header, Consumer<String> warn) {
-            var records = new CsvStream(in, this, header);
+            InputGuard guard = InputGuard.of(in);
+            var records = new CsvStream(new TextStream(in), this, header, guard);
             var splitter = new CsvSplitter(syntax, header, warn);
-            return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), row -> splitter.split(row, records.syntax()));
+            var rows = new StreamSource(records, CsvStream.RECORD_END, Header.NONE, guard);
+            return new MappedSource(rows, row -> splitter.split(row, records.syntax()));
         }
 
         @Override

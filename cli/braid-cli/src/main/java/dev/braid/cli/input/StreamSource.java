@@ -38,6 +38,7 @@ public final class StreamSource implements JobSource {
     }
 
     private final Separator separator;
+    private final InputGuard guard;
 
     private final ReadAhead<Chunk> ahead = new ReadAhead<>(MAX_BUFFERED_BYTES);
 
@@ -59,25 +60,27 @@ public final class StreamSource implements JobSource {
      * @param separator the line delimiter, which is optional after the last line
      */
     public StreamSource(InputStream in, Separator separator) {
-        this(in, separator, Header.NONE);
+        this(in, separator, Header.NONE, InputGuard.NONE);
     }
 
     /** Starts reading. A skipped first line is neither counted nor numbered. A header is returned like any other line. */
-    StreamSource(InputStream in, Separator separator, Header header) {
+    StreamSource(InputStream in, Separator separator, Header header, InputGuard guard) {
         this.separator = separator;
+        this.guard = guard;
         InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
-        ahead.start(() -> read(lines, header, EndGuard.of(in)));
+        ahead.start(() -> read(lines, header));
     }
 
     // Methods for the reader thread
 
-    private void read(InputStream in, Header header, EndGuard end) {
+    private void read(InputStream in, Header header) {
         byte[] buffer = new byte[CHUNK_BYTES];
         boolean isAtLineStart = true;
         try (in) {
             boolean hasMore = !header.skipsFirstLine() || skipLine(in);
             for (int count; hasMore && (count = in.read(buffer)) >= 0; ) {
                 if (count > 0) {
+                    guard.confirmReads();
                     Chunk read = new Chunk(Bytes.of(buffer, 0, count).latin1(), Instant.now());
                     isAtLineStart = countLines(read.latin1(), isAtLineStart);
                     if (!ahead.add(read, read.size())) {
@@ -86,7 +89,7 @@ public final class StreamSource implements JobSource {
                 }
             }
             if (!isAtLineStart) {
-                end.confirmLastRecord();
+                guard.confirmLastRecord();
             }
             isCountFinal = true;
             ahead.finish(null);

@@ -1,10 +1,9 @@
 package dev.braid.cli.process;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.cli.input.EndGuard;
+import dev.braid.cli.input.InputGuard;
 import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.os.FdInput;
-import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hides whatever is read from a pipe after a stop signal. Ctrl-C also reaches the producer, which often dies in the middle of a line, or
  * prints a message that completes the line. A guarded stream then blocks as if the producer had only paused, until the signal has cancelled
- * the run. No parser sees that text or the false end, so none completes a partial line, record, batch or block. Thread-safe.
+ * the run. No parser sees the false end or hands that text on, so none completes a partial line, record, batch or block. Thread-safe.
  *
  * <p>An input that ends inside a record gets two more checks. A service manager signals processes one by one, so the signal may still be on
  * its way. And {@code SIGQUIT} kills most producers, although it does not stop braid.
@@ -48,7 +47,7 @@ public final class PipeGuard implements AutoCloseable {
         if (sentinel == null) {
             sentinel = new Sentinel();
         }
-        return new GuardedStream(new CheckedStream(descriptor));
+        return new GuardedStream(descriptor);
     }
 
     /** Blocks until the run has finished, and then throws, if a stop signal was sent before this call. */
@@ -94,45 +93,50 @@ public final class PipeGuard implements AutoCloseable {
         }
     }
 
-    /** The buffer lets a parser read a header byte by byte without asking the sentinel each time. Confined to one thread. */
-    private final class GuardedStream extends BufferedInputStream implements EndGuard {
+    /** Confined to the thread that reads it. */
+    private final class GuardedStream extends FilterInputStream implements InputGuard {
 
-        private final CheckedStream pipe;
+        private final FdInput pipe;
+        private boolean hasBlocked;
 
-        GuardedStream(CheckedStream pipe) {
+        GuardedStream(FdInput pipe) {
             super(pipe);
             this.pipe = pipe;
         }
 
         @Override
+        public int read() throws IOException {
+            hasBlocked = hasBlocked || !pipe.isReadable();
+            return checkEnd(pipe.read());
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            hasBlocked = hasBlocked || !pipe.isReadable();
+            return checkEnd(pipe.read(bytes, from, length));
+        }
+
+        private int checkEnd(int result) throws IOException {
+            if (result < 0) {
+                requireNoStop();
+            }
+            return result;
+        }
+
+        @Override
+        public void confirmReads() throws IOException {
+            requireNoStop();
+        }
+
+        @Override
         public void confirmLastRecord() throws IOException {
-            if (pipe.hasBlocked) { // otherwise, the input was complete before it was read
+            if (hasBlocked) { // otherwise, the input was complete before it was read
                 signal.awaitLateSignal();
                 requireNoStop();
             }
             if (hasQuit()) {
                 throw new TruncatedInputException();
             }
-        }
-    }
-
-    /** Asks the sentinel after each read. Only the buffer reads this stream, and never a single byte. */
-    private final class CheckedStream extends FilterInputStream {
-
-        private final FdInput descriptor;
-        private boolean hasBlocked;
-
-        CheckedStream(FdInput descriptor) {
-            super(descriptor);
-            this.descriptor = descriptor;
-        }
-
-        @Override
-        public int read(byte[] bytes, int from, int length) throws IOException {
-            hasBlocked = hasBlocked || !descriptor.isReadable();
-            int count = descriptor.read(bytes, from, length);
-            requireNoStop();
-            return count;
         }
     }
 }

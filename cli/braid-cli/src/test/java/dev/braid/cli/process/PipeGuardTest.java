@@ -6,7 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.cli.input.EndGuard;
+import dev.braid.cli.input.InputGuard;
 import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.os.FdOutput;
@@ -73,7 +73,7 @@ class PipeGuardTest {
 
         assertThat(List.of(writeAndRead('a'), writeAndRead('b'), writeAndRead('c'))).containsExactly('a', 'b', 'c');
         readEnd();
-        EndGuard.of(in).confirmLastRecord();
+        InputGuard.of(in).confirmLastRecord();
 
         assertThat(elapsed).isEqualTo(ofSeconds(2));
     }
@@ -97,7 +97,7 @@ class PipeGuardTest {
         }
         readEnd();
 
-        assertThatThrownBy(EndGuard.of(in)::confirmLastRecord).isInstanceOf(TruncatedInputException.class);
+        assertThatThrownBy(InputGuard.of(in)::confirmLastRecord).isInstanceOf(TruncatedInputException.class);
     }
 
     @Test
@@ -105,7 +105,7 @@ class PipeGuardTest {
         writeAndRead('a');
         readEnd();
 
-        EndGuard.of(in).confirmLastRecord();
+        InputGuard.of(in).confirmLastRecord();
 
         assertThat(elapsed).isZero();
     }
@@ -116,7 +116,7 @@ class PipeGuardTest {
         readEnd();
         assertThat(elapsed).as("the wait for an input that ends with a whole record").isZero();
 
-        EndGuard.of(in).confirmLastRecord();
+        InputGuard.of(in).confirmLastRecord();
 
         assertThat(elapsed).isEqualTo(ofMillis(100));
     }
@@ -133,7 +133,7 @@ class PipeGuardTest {
             }
         };
 
-        assertThatThrownBy(EndGuard.of(in)::confirmLastRecord).isInstanceOf(InterruptedIOException.class);
+        assertThatThrownBy(InputGuard.of(in)::confirmLastRecord).isInstanceOf(InterruptedIOException.class);
     }
 
     private void stopRun() {
@@ -154,7 +154,9 @@ class PipeGuardTest {
 
     private char writeAndRead(char c) throws IOException {
         new FdOutput(writeEnd).write(c);
-        return (char) in.read();
+        int read = in.read();
+        InputGuard.of(in).confirmReads();
+        return (char) read;
     }
 
     private void writeToBlockedReader() throws Exception {
