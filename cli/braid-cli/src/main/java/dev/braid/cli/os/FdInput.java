@@ -86,13 +86,6 @@ public final class FdInput extends InputStream {
         }
     }
 
-    /** Returns whether a read would return without blocking. */
-    public boolean isReadable() {
-        try (Arena arena = Arena.ofConfined()) {
-            return new Libc(arena).isReadable(fd, arena.allocate(8, 4));
-        }
-    }
-
     /** Returns whether this is a regular file rather than a directory, a device or a pipe. */
     public boolean isRegular() {
         return Files.isRegularFile(path());

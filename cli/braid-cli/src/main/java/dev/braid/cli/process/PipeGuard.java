@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,14 @@ public final class PipeGuard implements AutoCloseable {
     /** Set by the launcher, because the JVM replaces the inherited disposition. The producer has presumably inherited it too. */
     private static final String IGNORES_QUIT = "braid.ignoresQuit";
 
+    /**
+     * Reads that take this long in total have blocked. Calling {@code poll} would be exact, but Linux then wakes the pipe's reader on every
+     * write, which slows down a producer that flushes each line by about 7%.
+     */
+    private static final long BLOCKED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private final SharedSignal signal;
+    private final LongSupplier nanoTime;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     @GuardedBy("this")
@@ -35,8 +44,9 @@ public final class PipeGuard implements AutoCloseable {
     @GuardedBy("this")
     private boolean hadQuit;
 
-    public PipeGuard(SharedSignal signal) {
+    public PipeGuard(SharedSignal signal, LongSupplier nanoTime) {
         this.signal = signal;
+        this.nanoTime = nanoTime;
     }
 
     /** Returns the stream to read instead of {@code in}. Only a regular file needs no guard, because some shells use sockets as pipes. */
@@ -47,7 +57,7 @@ public final class PipeGuard implements AutoCloseable {
         if (sentinel == null) {
             sentinel = new Sentinel();
         }
-        return new GuardedStream(descriptor);
+        return new GuardedStream(in);
     }
 
     /** Blocks until the run has finished, and then throws, if a stop signal was sent before this call. */
@@ -96,27 +106,26 @@ public final class PipeGuard implements AutoCloseable {
     /** Confined to the thread that reads it. */
     private final class GuardedStream extends FilterInputStream implements InputGuard {
 
-        private final FdInput pipe;
-        private boolean hasBlocked;
+        private long readNanos;
 
-        GuardedStream(FdInput pipe) {
-            super(pipe);
-            this.pipe = pipe;
+        GuardedStream(InputStream in) {
+            super(in);
         }
 
         @Override
         public int read() throws IOException {
-            hasBlocked = hasBlocked || !pipe.isReadable();
-            return checkEnd(pipe.read());
+            long start = nanoTime.getAsLong();
+            return afterRead(start, in.read());
         }
 
         @Override
         public int read(byte[] bytes, int from, int length) throws IOException {
-            hasBlocked = hasBlocked || !pipe.isReadable();
-            return checkEnd(pipe.read(bytes, from, length));
+            long start = nanoTime.getAsLong();
+            return afterRead(start, in.read(bytes, from, length));
         }
 
-        private int checkEnd(int result) throws IOException {
+        private int afterRead(long start, int result) throws IOException {
+            readNanos += nanoTime.getAsLong() - start;
             if (result < 0) {
                 requireNoStop();
             }
@@ -130,7 +139,7 @@ public final class PipeGuard implements AutoCloseable {
 
         @Override
         public void confirmLastRecord() throws IOException {
-            if (hasBlocked) { // otherwise, the input was complete before it was read
+            if (readNanos >= BLOCKED_NANOS) { // otherwise, the input was complete before it was read
                 signal.awaitLateSignal();
                 requireNoStop();
             }

@@ -15,9 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +28,8 @@ class PipeGuardTest {
 
     private final Workspace workspace = new Workspace();
     private Duration elapsed = ZERO;
+    private Duration timePerRead = ZERO;
+    private long readerNanos;
     private Runnable onPause = () -> {};
 
     private final SharedSignal signal = new SharedSignal(() -> false, new SharedSignal.Clock() {
@@ -40,7 +40,7 @@ class PipeGuardTest {
         }
     });
 
-    private final PipeGuard guard = new PipeGuard(signal);
+    private final PipeGuard guard = new PipeGuard(signal, () -> readerNanos += timePerRead.toNanos());
     private InputStream in = InputStream.nullInputStream();
     private int writeEnd;
 
@@ -102,6 +102,7 @@ class PipeGuardTest {
 
     @Test
     void an_unterminated_record_is_not_delayed_if_no_read_has_blocked() throws IOException {
+        timePerRead = ofMillis(1);
         writeAndRead('a');
         readEnd();
 
@@ -111,8 +112,10 @@ class PipeGuardTest {
     }
 
     @Test
-    void an_unterminated_record_runs_after_100_ms_if_a_read_has_blocked() throws Exception {
-        writeToBlockedReader();
+    void an_unterminated_record_runs_after_100_ms_if_a_read_has_blocked() throws IOException {
+        timePerRead = ofSeconds(1);
+        writeAndRead('a');
+        timePerRead = ZERO;
         readEnd();
         assertThat(elapsed).as("the wait for an input that ends with a whole record").isZero();
 
@@ -122,8 +125,9 @@ class PipeGuardTest {
     }
 
     @Test
-    void an_unterminated_record_is_hidden_if_the_signal_reaches_the_producer_first() throws Exception {
-        writeToBlockedReader();
+    void an_unterminated_record_is_hidden_if_the_signal_reaches_the_producer_first() throws IOException {
+        writeAndRead('a');
+        timePerRead = ofSeconds(1);
         readEnd();
         onPause = () -> {
             if (elapsed.equals(ofMillis(100))) {
@@ -157,17 +161,6 @@ class PipeGuardTest {
         int read = in.read();
         InputGuard.of(in).confirmReads();
         return (char) read;
-    }
-
-    private void writeToBlockedReader() throws Exception {
-        var read = new FutureTask<>(in::read);
-        Thread reader = Thread.ofPlatform().start(read);
-        while (Arrays.stream(reader.getStackTrace()).noneMatch(frame -> frame.toString().contains("FdInput.read("))) {
-            assertThat(read).isNotDone();
-            LockSupport.parkNanos(1_000_000);
-        }
-        new FdOutput(writeEnd).write('a');
-        assertThat(read.get()).isEqualTo('a');
     }
 
     private void readEnd() throws IOException {
