@@ -107,6 +107,9 @@ public enum RunOption {
     UNORDERED(Section.OUTPUT, flag("--unordered", "print each job's output as soon as the job finishes")),
     LINE_BUFFER(Section.OUTPUT, flag("--line-buffer", "print each line of output immediately, from all attempts")
             .withAliases("--line-buffered", "--linebuffer", "--linebuffered", "--lb")),
+    KEEP_ORDER(Section.OUTPUT, flag("--keep-order", "with --line-buffer, print only the oldest job's lines immediately")
+            .withDetails("the other jobs' lines wait for their turn. Without --line-buffer, or with -u or --unordered, it has no effect")
+            .withAliases("--keeporder")),
     UNGROUP(Section.OUTPUT, flag("-u --ungroup", "print all output immediately, even partial lines")),
     TAG(Section.OUTPUT, flag("--tag", "prefix each output line with the input and a tab")),
     TAG_STRING(Section.OUTPUT, option("--tagstring", text("TEXT", "'{/.}'"), "like --tag, but with TEXT as the tag")
@@ -146,8 +149,8 @@ public enum RunOption {
 
     ENV(Section.OTHER, option("--env", text("NAME", "PATH"), "ignored, because jobs inherit all exported variables and functions")
             .withDetails("it is rejected with --cluster, because jobs then inherit the member's environment")),
-    IGNORED(Section.OTHER, flag("--gnu --keep-order --will-cite", "ignored, for compatibility with GNU parallel")
-            .withAliases("-r", "--no-run-if-empty", "--norunifempty", "--bar", "--eta", "--group", "--keeporder", "--silent", "--willcite",
+    IGNORED(Section.OTHER, flag("--gnu --will-cite", "ignored, for compatibility with GNU parallel")
+            .withAliases("-r", "--no-run-if-empty", "--norunifempty", "--bar", "--eta", "--group", "--silent", "--willcite",
                     "--no-notice", "--nonotice", "--nn", "--plain", "--cleanup")),
     HELP(Section.OTHER, SubcommandOptions.HELP.withDetails("-h shows only the common options"));
 

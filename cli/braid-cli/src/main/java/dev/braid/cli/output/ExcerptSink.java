@@ -3,7 +3,6 @@ package dev.braid.cli.output;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -36,12 +35,7 @@ public final class ExcerptSink implements Sink {
     /** Returns the last lines of a stored output. */
     public static List<String> lastLines(Spool spool) throws IOException {
         ExcerptSink excerpt = new ExcerptSink((bytes, length) -> {});
-        byte[] buffer = new byte[8192];
-        try (InputStream in = spool.open()) {
-            for (int count; (count = in.read(buffer)) >= 0; ) {
-                excerpt.accept(buffer, count);
-            }
-        }
+        spool.replay(excerpt);
         return excerpt.lastLines();
     }
 

@@ -4,6 +4,7 @@ import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.text.Bytes;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,6 +113,25 @@ public final class Spool implements Sink, AutoCloseable {
         }
         try (InputStream in = open()) {
             in.transferTo(out);
+        }
+    }
+
+    /** Writes the whole output to {@code out}, with {@code tag} before each line, and terminates the last line. */
+    public void writeLinesTo(OutputStream out, byte[] tag) throws IOException {
+        OutputStream buffered = new BufferedOutputStream(out, 8192);
+        TaggedOutput tagged = new TaggedOutput(buffered, tag);
+        writeTo(tagged);
+        tagged.endLine();
+        buffered.flush();
+    }
+
+    /** Passes the whole output to another sink. */
+    public void replay(Sink sink) throws IOException {
+        byte[] buffer = new byte[8192];
+        try (InputStream in = open()) {
+            for (int count; (count = in.read(buffer)) >= 0; ) {
+                sink.accept(buffer, count);
+            }
         }
     }
 

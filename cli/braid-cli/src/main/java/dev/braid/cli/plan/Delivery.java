@@ -8,6 +8,13 @@ public enum Delivery {
     UNORDERED,
     /** Each line is printed as soon as it is complete. */
     LINES,
+    /** Like {@link #LINES} for the oldest job. The other jobs' lines are held until it is their turn. */
+    ORDERED_LINES,
     /** Output is printed as soon as it arrives, so a line may contain text from several jobs. */
-    PIECES
+    PIECES;
+
+    /** Returns whether a job's output waits for the jobs before it. */
+    public boolean isOrdered() {
+        return this == ORDERED || this == ORDERED_LINES;
+    }
 }

@@ -33,8 +33,11 @@ final class OutputParser {
         if (args.has(RunOption.UNGROUP) && !isTagged()) {
             return Delivery.PIECES;
         }
-        if (args.has(RunOption.LINE_BUFFER) || args.has(RunOption.UNGROUP)) {
+        if (args.has(RunOption.UNGROUP)) {
             return Delivery.LINES;
+        }
+        if (args.has(RunOption.LINE_BUFFER)) {
+            return args.has(RunOption.KEEP_ORDER) && !args.has(RunOption.UNORDERED) ? Delivery.ORDERED_LINES : Delivery.LINES;
         }
         return args.has(RunOption.UNORDERED) ? Delivery.UNORDERED : Delivery.ORDERED;
     }

@@ -92,6 +92,11 @@ public final class StoringReport implements Report {
     }
 
     @Override
+    public void onOldest(long number) {
+        report.onOldest(number);
+    }
+
+    @Override
     public void skipped(Job job) {
         report.skipped(job);
     }

@@ -4,12 +4,10 @@ import dev.braid.cli.input.Job;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
-import dev.braid.cli.output.TaggedOutput;
 import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.JobOutput;
 import dev.braid.cli.task.JobResult;
 import dev.braid.view.internal.terminal.Style;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -76,13 +74,9 @@ public final class TextReport implements Report {
             byte[] tag = tags.of(result.job(), result.slot());
             if (tag.length == 0) {
                 from.writeTo(to);
-                return;
+            } else {
+                from.writeLinesTo(to, tag);
             }
-            OutputStream buffered = new BufferedOutputStream(to, 8192);
-            TaggedOutput tagged = new TaggedOutput(buffered, tag);
-            from.writeTo(tagged);
-            tagged.endLine();
-            buffered.flush();
         }
     }
 }

@@ -10,7 +10,6 @@ import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.output.Screen;
-import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.JobRate;
@@ -195,7 +194,7 @@ final class FanOutRun {
     }
 
     private boolean isOrdered() {
-        return options.output().delivery() == Delivery.ORDERED;
+        return options.output().delivery().isOrdered();
     }
 
     /** Returns the halt limit, which records whether the {@code --halt} condition was met. */
@@ -241,6 +240,9 @@ final class FanOutRun {
                 jobs.onTaken();
                 if (isOrdered()) {
                     queue.add(job.number());
+                    if (queue.first() == job.number()) {
+                        report.onOldest(job.number());
+                    }
                 }
                 claimed.put(job.number(), job);
                 inputs.put(job.number(), job.standardInput());
@@ -395,6 +397,10 @@ final class FanOutRun {
             files.logPrinted(result);
         }
         queue.remove(result.job().number());
+        Long next = queue.higher(result.job().number());
+        if (next != null && isOrdered()) {
+            report.onOldest(next);
+        }
     }
 
     /** Marks a job as cancelled because the run stopped before the job could be retried. */

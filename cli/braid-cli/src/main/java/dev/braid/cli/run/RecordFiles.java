@@ -263,7 +263,7 @@ final class RecordFiles implements AutoCloseable {
     /** Returns whether running a job again would duplicate output. */
     private boolean hasPrintedLive(JobResult result) {
         return switch (options.output().delivery()) {
-            case LINES, PIECES -> result.outputBytes() > 0;
+            case LINES, ORDERED_LINES, PIECES -> result.outputBytes() > 0;
             case ORDERED, UNORDERED -> false;
         };
     }

@@ -31,6 +31,7 @@ import dev.braid.cli.process.SharedSignal;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.report.JsonReport;
 import dev.braid.cli.report.LineReport;
+import dev.braid.cli.report.OrderedLineReport;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
@@ -237,6 +238,7 @@ public final class RunCommand {
         }
         return switch (options.output().delivery()) {
             case LINES -> LineReport.ofLines(screen, scratch, tags, style);
+            case ORDERED_LINES -> new OrderedLineReport(screen, scratch, tags, style);
             case PIECES -> LineReport.ofPieces(screen, style);
             case ORDERED, UNORDERED -> new TextReport(screen, scratch, tags, style, files::isLeftForResume);
         };

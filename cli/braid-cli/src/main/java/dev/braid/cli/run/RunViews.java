@@ -60,7 +60,7 @@ final class RunViews implements AutoCloseable {
                 new ProgressLine(console.style(), console.terminalVariables().glyphs()),
                 _ -> form == ProgressForm.PRINTED ? "braid run: " : "",
                 System::nanoTime);
-        if (delivery == Delivery.ORDERED) {
+        if (delivery.isOrdered()) {
             terminal.watchOrder();
         }
         progress = Optional.of(terminal);
