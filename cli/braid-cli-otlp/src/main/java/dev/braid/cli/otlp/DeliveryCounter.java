@@ -29,7 +29,7 @@ final class DeliveryCounter {
     private final AtomicLong received = new AtomicLong();
 
     /** The address of the receiver; written when the exporter is configured. */
-    private volatile String endpoint = "";
+    private volatile Endpoint endpoint = new Endpoint("");
 
     /** The exporter's most recent exception; written by the exporting thread. */
     private final AtomicReference<@Nullable Throwable> lastException = new AtomicReference<>();
@@ -47,7 +47,7 @@ final class DeliveryCounter {
     }
 
     void setEndpoint(String address) {
-        endpoint = address;
+        endpoint = new Endpoint(address);
     }
 
     void countCreated() {
@@ -71,7 +71,12 @@ final class DeliveryCounter {
         long all = created.get();
         long missing = all - received.get();
         return missing <= 0 ? Optional.empty() : Optional.of(String.format(
-                Locale.ROOT, "%,d of %,d %s were not delivered to %s: %s", missing, all, items, endpoint, reason(flush)));
+                Locale.ROOT, "%,d of %,d %s were not delivered to %s: %s%s", missing, all, items, endpoint, reason(flush), advice()));
+    }
+
+    /** A receiver that has accepted an export is not a gRPC server, whatever its port. */
+    private String advice() {
+        return endpoint.hasGrpcPort() && received.get() == 0 ? "; gRPC is not supported, so " + Endpoint.HTTP_PORT_ADVICE : "";
     }
 
     void setLoggedReason(String reason) {

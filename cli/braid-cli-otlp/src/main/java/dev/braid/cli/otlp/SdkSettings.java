@@ -7,8 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,9 @@ final class SdkSettings {
             PROTOCOL, HTTP,
             "otel.bsp.max.queue.size", QUEUE,
             "otel.blrp.max.queue.size", QUEUE);
+
+    /** A plus sign in a header's value, unless it separates an authentication scheme from its token, where it can only mean a space. */
+    private static final Pattern LITERAL_PLUS = Pattern.compile("(?i)(?<!^(?:Basic|Bearer))\\+");
 
     private static final String PROPAGATORS = "otel.propagators";
     private static final String TRACE_CONTEXT = "tracecontext";
@@ -91,6 +97,7 @@ final class SdkSettings {
         settings.unsetBlank(variables);
         settings.configureSpans();
         settings.configureLogs();
+        settings.configureHeaders();
         settings.configurePropagators();
         settings.configureSampler();
         settings.changes.put(METRICS, NONE); // the command has no metrics
@@ -119,6 +126,7 @@ final class SdkSettings {
             throw new ConfigurationException(unsupportedProtocol(protocol));
         }
         changes.put("otel.exporter.otlp.traces.protocol", HTTP);
+        requireValidEndpoint("traces");
     }
 
     private void configureLogs() {
@@ -131,6 +139,19 @@ final class SdkSettings {
         }
         changes.put(LOGS, isWanted && isHttp(protocol) ? OTLP : NONE);
         changes.put("otel.exporter.otlp.logs.protocol", HTTP);
+        if (isWanted && isHttp(protocol)) {
+            requireValidEndpoint("logs");
+        }
+    }
+
+    private void requireValidEndpoint(String signal) {
+        String special = "otel.exporter.otlp." + signal + ".endpoint";
+        String name = isSet(special) ? special : GENERAL_ENDPOINT;
+        var endpoint = new Endpoint(config.getString(name, ""));
+        Optional<String> problem = endpoint.problem();
+        if (isSet(name) && problem.isPresent()) {
+            throw new ConfigurationException(variable(name) + "=" + endpoint + ": " + problem.get());
+        }
     }
 
     /** Returns the name of the property that selects the protocol for {@code traces} or {@code logs}. */
@@ -147,7 +168,18 @@ final class SdkSettings {
     private String unsupportedProtocol(String protocol) {
         boolean isGrpc = "grpc".equals(config.getString(protocol));
         return describe(protocol) + ": only the " + HTTP + " protocol is supported; set " + variable(protocol) + "=" + HTTP
-                + (isGrpc ? ", and use the HTTP port in the endpoint, usually 4318" : "");
+                + (isGrpc ? ", and " + Endpoint.HTTP_PORT_ADVICE : "");
+    }
+
+    /** Escapes plus signs, which the SDK would decode as spaces. The specification allows only percent-encoding. */
+    private void configureHeaders() {
+        for (String name : List.of("otel.exporter.otlp.headers", "otel.exporter.otlp.traces.headers", "otel.exporter.otlp.logs.headers")) {
+            if (config.getString(name, "").contains("+")) {
+                changes.put(name, config.getMap(name).entrySet().stream()
+                        .map(header -> header.getKey() + "=" + LITERAL_PLUS.matcher(header.getValue()).replaceAll("%2B"))
+                        .collect(Collectors.joining(",")));
+            }
+        }
     }
 
     private void configurePropagators() {

@@ -59,6 +59,29 @@ class DeliveryCounterTest {
         assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": unknown error");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http://me:hunter2@x/v1/traces | http://***@x/v1/traces: timed out after 5 s
+            https://hunter2@x:4318/t      | https://***@x:4318/t: timed out after 5 s
+            http://x:43170/v1/traces      | http://x:43170/v1/traces: timed out after 5 s
+            http://x:4317/v1/traces       | http://x:4317/v1/traces: timed out after 5 s; gRPC is not supported, so use the HTTP port in \
+            the endpoint, usually 4318
+            """)
+    void the_message_hides_credentials_and_points_out_the_gRPC_port(String endpoint, String message) {
+        spans.setEndpoint(endpoint);
+        spans.countCreated();
+
+        assertThat(spans.describeLoss(FlushResult.TIMED_OUT)).contains("1 of 1 spans were not delivered to " + message);
+    }
+
+    @Test
+    void a_receiver_that_accepts_HTTP_on_the_gRPC_port_causes_no_advice() {
+        createTwoAndExportOne(CompletableResultCode.ofSuccess());
+        spans.setEndpoint("http://x:4317/v1/traces");
+
+        assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": the queue was full");
+    }
+
     private void createTwoAndExportOne(CompletableResultCode result) {
         spans.setEndpoint("http://x/v1/traces");
         spans.countCreated();

@@ -71,6 +71,33 @@ class SdkSettingsTest {
                 .hasMessage("OTEL_TRACES_EXPORTER=zipkin: only the otlp exporter is supported; set OTEL_TRACES_EXPORTER=otlp");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OTEL_EXPORTER_OTLP_ENDPOINT        | http://otel_collector:4318      | http://otel_collector:4318
+            OTEL_EXPORTER_OTLP_TRACES_ENDPOINT | https://me:hunter2@a_b.test/t   | https://***@a_b.test/t
+            OTEL_EXPORTER_OTLP_LOGS_ENDPOINT   | http://otel_collector/v1/logs   | http://otel_collector/v1/logs
+            """)
+    void a_host_name_with_an_underscore_is_rejected_with_advice_that_the_user_can_follow(String variable, String url, String shown) {
+        assertThatThrownBy(() -> changes(variable + "=" + url)).hasMessage(variable + "=" + shown
+                + ": a host name with an underscore is not supported; use the IP address, or an alias without an underscore");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "http://me:hun/ter2@x:1", "http://me:hun ter2@x:1", "http://me:hun@ter2@x:1", "http://me:hun#ter2@x:1", "http://me:1?hunter2@x:1",
+        "http://me:hun_ter2@x:1?", "ftp://me:hunter2@x:1", "me:hunter2@x:1",
+    })
+    void an_invalid_endpoint_is_rejected_without_its_password(String url) {
+        assertThatThrownBy(() -> changes("OTEL_EXPORTER_OTLP_ENDPOINT=" + url))
+                .hasMessageMatching("OTEL_EXPORTER_OTLP_ENDPOINT=(\\w+://)?\\*\\*\\*@x:1\\??: not a valid endpoint; use a URL such as .*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" HTTP://x:1/ ", "https://m_e:p_w@x/a_b", "http://[::1]:4318", "http://x/ü"})
+    void unusual_but_valid_endpoints_are_accepted(String url) {
+        assertThat(changes("OTEL_EXPORTER_OTLP_ENDPOINT=" + url)).containsEntry("otel.traces.exporter", "otlp");
+    }
+
     private Map<String, @Nullable String> changes(String variable) {
         String[] parts = variable.split("=", 2);
         Map<String, String> settings = new HashMap<>(SdkSettings.DEFAULTS);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import dev.braid.fixtures.members.FreeAddresses;
 import dev.braid.fixtures.otlp.OtlpReceiver;
@@ -22,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -483,6 +485,35 @@ class TracedCommandIT {
         assertThat(result.out()).isEqualTo("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n");
         assertThat(result.err())
                 .isEqualTo("braid run: 11 of 11 spans were not delivered to " + endpoint + "/v1/traces: could not connect\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OTEL_EXPORTER_OTLP_HEADERS        | /v1/traces | Bearer%20ab+cd/e==  | Bearer ab+cd/e==
+            OTEL_EXPORTER_OTLP_TRACES_HEADERS | /v1/traces | +a%2Bb++            | +a+b++
+            OTEL_EXPORTER_OTLP_LOGS_HEADERS   | /v1/logs   | Basic ab+cd         | Basic ab+cd
+            OTEL_EXPORTER_OTLP_HEADERS        | /v1/logs   | Bearer+ab+cd        | Bearer ab+cd
+            """)
+    void a_plus_sign_in_a_token_arrives_unchanged(String variable, String path, String given, String expected) throws Exception {
+        Map<String, String> received = new ConcurrentHashMap<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            Headers headers = exchange.getRequestHeaders();
+            received.put(exchange.getRequestURI().getPath(), headers.getFirst("Authorization") + "," + headers.getFirst("a+b"));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+
+            SHELL.run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", endpoint, variable, "a+b=c, Authorization=" + given), "braid run false ::: a");
+
+            assertThat(received).containsEntry(path, expected + ",c");
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
