@@ -85,7 +85,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             Background processes that outlive their job are terminated after the --grace period. Use setsid to keep
                             one running. When braid terminates a job, it also terminates what the job started with setsid, unless
                             braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts. SIGQUIT
-                            is ignored."""),
+                            is ignored, unless it truncates a piped input (see Truncated input)."""),
                     new Heading("Cluster"),
                     Definitions.ofOptions(Section.CLUSTER.options()),
                     new Heading("Output"),
@@ -130,6 +130,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             new Definition("127", "COMMAND was not found"),
                             new Definition("129", "the terminal was closed"),
                             new Definition("130", "interrupted by Ctrl-C, which terminates the jobs; a second Ctrl-C kills them"),
+                            new Definition("131", "a piped input ended inside a record after Ctrl-\\ (SIGQUIT)"),
                             new Definition("141", "the reader closed the output, as | head does"),
                             new Definition("143", "terminated by SIGTERM"))));
 

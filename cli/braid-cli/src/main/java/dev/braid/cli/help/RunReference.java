@@ -90,7 +90,16 @@ final class RunReference {
                     may have removed it."""),
             new Paragraph("""
                     Without -n or -L, braid checks the first 100 lines with blanks, and warns only if each word names a file. Neither
-                    check applies with -0, -d, -I, ::: or columns."""));
+                    check applies with -0, -d, -I, ::: or columns."""),
+            new Heading("Truncated input"),
+            new Paragraph("""
+                    Once a stop signal has reached braid's process group, nothing more from a pipe is run or logged. A service manager
+                    may signal the producer first, so if the input ends inside a record, braid waits 100 ms for a signal before it runs
+                    that record. There is no wait if the input was complete when braid started."""),
+            new Paragraph("""
+                    If the input ends inside a record after SIGQUIT has reached the group, the earlier jobs finish, but the last job is
+                    not run. Use --resume with the complete input to continue. A record is a line, a CSV row, or a record of --pipe.
+                    With --recstart, the last record always counts as incomplete, because nothing marks its end."""));
 
     private static final List<Part> JSON_LINES = List.of(
             new Heading("JSON Lines"),
@@ -277,9 +286,10 @@ final class RunReference {
                             the parent context. A job receives the first two for its own span, or for the run's if it has none, and
                             BAGGAGE unchanged. Without tracing, all three pass through""")),
             new Paragraph("""
-                    Other SDK variables, such as OTEL_EXPORTER_OTLP_HEADERS, work as usual, and blank ones count as unset. Braid
-                    exports no metrics, and ignores OTEL_METRICS_EXPORTER and OTEL_CONFIG_FILE. A sampler or propagator that is not
-                    bundled, such as xray, falls back to the default, with a warning if that changes the trace."""),
+                    Credentials in an endpoint's URL are not sent, so put them in OTEL_EXPORTER_OTLP_HEADERS, with %20 for a space.
+                    Other SDK variables work as usual, and blank ones count as unset. Braid exports no metrics, and ignores
+                    OTEL_METRICS_EXPORTER and OTEL_CONFIG_FILE. A sampler or propagator that is not bundled, such as xray, falls back to
+                    the default, with a warning if that changes the trace."""),
             new Paragraph("""
                     The export queues hold 16,384 entries by default. Standard output stays open until the final flush, and a signal
                     during the flush terminates braid as usual. There is no trace if COMMAND is missing or not executable."""),
