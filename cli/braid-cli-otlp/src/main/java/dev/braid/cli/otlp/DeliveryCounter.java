@@ -74,9 +74,9 @@ final class DeliveryCounter {
                 Locale.ROOT, "%,d of %,d %s were not delivered to %s: %s%s", missing, all, items, endpoint, reason(flush), advice()));
     }
 
-    /** A receiver that has accepted an export is not a gRPC server, whatever its port. */
     private String advice() {
-        return endpoint.hasGrpcPort() && received.get() == 0 ? "; gRPC is not supported, so " + Endpoint.HTTP_PORT_ADVICE : "";
+        boolean speaksHttp = received.get() > 0 || loggedReason.contains("HTTP status code");
+        return endpoint.hasGrpcPort() && !speaksHttp ? "; gRPC is not supported, so " + Endpoint.HTTP_PORT_ADVICE : "";
     }
 
     void setLoggedReason(String reason) {

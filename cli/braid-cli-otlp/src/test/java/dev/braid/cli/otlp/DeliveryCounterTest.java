@@ -82,6 +82,15 @@ class DeliveryCounterTest {
         assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": the queue was full");
     }
 
+    @Test
+    void an_HTTP_error_on_the_gRPC_port_causes_no_advice() {
+        createTwoAndExportOne(CompletableResultCode.ofFailure());
+        spans.setEndpoint("http://x:4317/v1/traces");
+        spans.setLoggedReason("Server responded with HTTP status code 401.");
+
+        assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(" 401.");
+    }
+
     private void createTwoAndExportOne(CompletableResultCode result) {
         spans.setEndpoint("http://x/v1/traces");
         spans.countCreated();
