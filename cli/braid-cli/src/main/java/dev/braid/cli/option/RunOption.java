@@ -107,8 +107,9 @@ public enum RunOption {
     UNORDERED(Section.OUTPUT, flag("--unordered", "print each job's output as soon as the job finishes")),
     LINE_BUFFER(Section.OUTPUT, flag("--line-buffer", "print each line of output immediately, from all attempts")
             .withAliases("--line-buffered", "--linebuffer", "--linebuffered", "--lb")),
-    KEEP_ORDER(Section.OUTPUT, flag("--keep-order", "with --line-buffer, print only the oldest job's lines immediately")
-            .withDetails("the other jobs' lines wait for their turn. Without --line-buffer, or with -u or --unordered, it has no effect")
+    KEEP_ORDER(Section.OUTPUT, flag("--keep-order", "with --line-buffer, keep the output in input order")
+            .withDetails("the oldest job prints its lines immediately, and the others wait their turn. It has no effect without "
+                    + "--line-buffer, or with -u or --unordered")
             .withAliases("--keeporder")),
     UNGROUP(Section.OUTPUT, flag("-u --ungroup", "print all output immediately, even partial lines")),
     TAG(Section.OUTPUT, flag("--tag", "prefix each output line with the input and a tab")),

@@ -59,7 +59,7 @@ public final class OrderedLineReport implements Report {
 
     private record Attempt(int slot, Spool out, Spool err) {}
 
-    /** The output of all attempts of a job. A job that finishes before its turn is printed like any other ordered result. */
+    /** The output of all attempts of a job. */
     private final class HeldOutput implements JobOutput {
 
         private final Job job;
@@ -74,6 +74,7 @@ public final class OrderedLineReport implements Report {
         @GuardedBy("this")
         private boolean isRunning;
 
+        /** Whether the result is being printed, or saved beside the job log. Releasing it then would print it twice. */
         @GuardedBy("this")
         private boolean isPrinted;
 
@@ -88,7 +89,7 @@ public final class OrderedLineReport implements Report {
         }
 
         synchronized void releaseIfOldest() {
-            if (job.number() != oldest || !isRunning || live != null) {
+            if (job.number() != oldest || live != null || isPrinted) {
                 return;
             }
             JobOutput target = lines.open(job, held.getLast().slot());
@@ -99,6 +100,9 @@ public final class OrderedLineReport implements Report {
                     attempt.out().replay(target.out());
                     attempt.err().replay(target.err());
                 });
+            }
+            if (!isRunning) {
+                target.finish();
             }
             discardHeld();
         }
@@ -139,6 +143,7 @@ public final class OrderedLineReport implements Report {
 
         @Override
         public synchronized void printOutput(JobResult result, Screen target) {
+            isPrinted = true;
             held.forEach(attempt -> target.write((out, _) -> attempt.out().writeLinesTo(out, tags.of(job, attempt.slot()))));
         }
 
@@ -150,7 +155,6 @@ public final class OrderedLineReport implements Report {
             } else if (FailureText.isWanted(result)) {
                 target.printError(failures.format(result, List.of()));
             }
-            isPrinted = true;
         }
 
         /** Keeps unprinted output, because this is also called before a retry. */

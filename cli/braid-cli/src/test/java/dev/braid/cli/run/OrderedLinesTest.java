@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.os.Signal;
 import dev.braid.cli.run.Command.Result;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ class OrderedLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "--joblog=DIR/log", "--results=DIR/results"})
     void the_oldest_job_prints_its_lines_as_they_come_while_the_others_wait(String options) throws UsageException {
-        Command command = new Command().createWhenPrinted(directory.resolve("a1"), "a1\n").createWhenPrinted(directory.resolve("b1"), "b1\n");
+        Command command =
+                new Command().createWhenPrinted(directory.resolve("a1"), "a1\n").createWhenPrinted(directory.resolve("b1"), "b1\n");
 
         Result result = run(command, options,
                 "echo a1; await a1; await b; await c; echo a2",
@@ -43,7 +45,8 @@ class OrderedLinesTest {
         var lines = new SequenceInputStream(Command.lines("a\n"), Command.linesAfter(first, "b\n"));
 
         Result result = new Command().in(lines).createWhenPrinted(first, "a\n").createWhenPrinted(directory.resolve("b"), "b\n").run(
-                "--line-buffer", "--keep-order", "--wd", directory.toString(), "echo {}; until [ {} = a ] || [ -e b ]; do sleep 0.01; done");
+                "--line-buffer", "--keep-order", "--wd", directory.toString(),
+                "echo {}; until [ {} = a ] || [ -e b ]; do sleep 0.01; done");
 
         assertThat(result).isEqualTo(new Result(0, "a\nb\n", ""));
     }
@@ -73,6 +76,20 @@ class OrderedLinesTest {
     }
 
     @Test
+    void a_job_that_is_waiting_for_a_retry_prints_its_lines_when_its_turn_comes() throws UsageException {
+        Path turn = directory.resolve("turn");
+        Command command = new Command().createWhenPrinted(turn, "first\n").signaled(signal -> {
+            Command.awaitLines(0, turn);
+            signal.accept(Signal.INT);
+        });
+
+        Result result = command.runLine("--line-buffer --keep-order -j 2 --retries 2 --backoff 1h --wd " + directory + " :::"
+                + " 'until [ -s pid ] && [ ! -e /proc/$(cat pid) ]; do sleep 0.01; done; echo a' 'printf first; echo $$ >pid; exit 1'");
+
+        assertThat(result.out()).isEqualTo("a\nfirst\n");
+    }
+
+    @Test
     void a_failure_prints_the_lines_of_the_cancelled_jobs_in_order() throws UsageException {
         Result result = run(new Command(), "",
                 "echo a; : >a; await never",
@@ -86,7 +103,9 @@ class OrderedLinesTest {
 
     @Test
     void a_job_that_finishes_before_its_turn_is_logged_and_its_lines_are_saved() throws Exception {
-        Result result = run(new Command(), "--joblog=DIR/log", "until grep -q ^2 log; do sleep 0.01; done; cp log.waiting/2.out saved", "echo b");
+        Result result = run(new Command(), "--joblog=DIR/log",
+                "until grep -q ^2 log; do sleep 0.01; done; cp log.waiting/2.out saved",
+                "echo b");
 
         assertThat(result).isEqualTo(new Result(0, "b\n", ""));
         assertThat(Files.readString(directory.resolve("saved"))).isEqualTo("b\n");
