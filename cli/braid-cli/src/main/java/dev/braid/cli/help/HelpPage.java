@@ -85,7 +85,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             Background processes that outlive their job are terminated after the --grace period. Use setsid to keep
                             one running. When braid terminates a job, it also terminates what the job started with setsid, unless
                             braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts. SIGQUIT
-                            is ignored, unless it truncates a piped input (see Truncated input)."""),
+                            is ignored, unless a piped input then ends inside a record (see Truncated input)."""),
                     new Heading("Cluster"),
                     Definitions.ofOptions(Section.CLUSTER.options()),
                     new Heading("Output"),

@@ -93,13 +93,14 @@ final class RunReference {
                     check applies with -0, -d, -I, ::: or columns."""),
             new Heading("Truncated input"),
             new Paragraph("""
-                    Once a stop signal has reached braid's process group, nothing more from a pipe is run or logged. A service manager
-                    may signal the producer first, so if the input ends inside a record, braid waits 100 ms for a signal before it runs
-                    that record. There is no wait if the input was complete when braid started."""),
+                    Once a stop signal has reached braid's process group, nothing that braid reads from a pipe afterward is run or logged.
+                    A service manager may signal the producer first. So if the input ends in the middle of a line, a CSV row or a --pipe
+                    record, braid waits 100 ms for a signal before running it, unless the producer had exited before braid started. With
+                    --recstart, the last record always counts as incomplete, because nothing marks its end."""),
             new Paragraph("""
-                    If the input ends inside a record after SIGQUIT has reached the group, the earlier jobs finish, but the last job is
-                    not run. Use --resume with the complete input to continue. A record is a line, a CSV row, or a record of --pipe.
-                    With --recstart, the last record always counts as incomplete, because nothing marks its end."""));
+                    If the input ends like that after SIGQUIT has reached the group, the jobs that need the incomplete record are not run,
+                    and the earlier ones finish. To continue, use --resume with the complete input. Braid misses a SIGQUIT that arrives
+                    while it is still starting."""));
 
     private static final List<Part> JSON_LINES = List.of(
             new Heading("JSON Lines"),

@@ -61,6 +61,7 @@ final class CsvStream extends ChunkStream {
             if (count < 0) {
                 requireClosedQuotes(current);
                 if (isEmptyRecord && undecided.size() > 0) {
+                    guard.confirmLastRecord();
                     keep((byte) '\n', CsvSyntax.Kind.RECORD_END);
                 }
                 break;

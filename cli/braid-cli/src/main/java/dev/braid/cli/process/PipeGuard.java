@@ -108,6 +108,9 @@ public final class PipeGuard implements AutoCloseable {
 
         private long readNanos;
 
+        /** One read can yield thousands of small blocks, and asking the sentinel for each would slow down a resumed run. */
+        private boolean isConfirmed;
+
         GuardedStream(InputStream in) {
             super(in);
         }
@@ -126,15 +129,19 @@ public final class PipeGuard implements AutoCloseable {
 
         private int afterRead(long start, int result) throws IOException {
             readNanos += nanoTime.getAsLong() - start;
+            isConfirmed = false;
             if (result < 0) {
-                requireNoStop();
+                confirmReads();
             }
             return result;
         }
 
         @Override
         public void confirmReads() throws IOException {
-            requireNoStop();
+            if (!isConfirmed) {
+                requireNoStop();
+                isConfirmed = true;
+            }
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -296,7 +297,8 @@ class ShutdownIT {
     }
 
     static List<Piped> partialRecords() {
-        return PIPED.stream().filter(Piped::stopsInsideRecord).toList();
+        var blankSoFar = new Piped("produce | launch --csv -C , sh job", "a,1\n,^2\n");
+        return Stream.concat(PIPED.stream().filter(Piped::stopsInsideRecord), Stream.of(blankSoFar)).toList();
     }
 
     @ParameterizedTest
@@ -309,8 +311,7 @@ class ShutdownIT {
                 """);
 
         assertThat(result.out()).as(result.err()).isEqualTo("status 131, started 1, logged 1\n");
-        assertThat(result.err()).contains("braid run: the input ended inside a record after SIGQUIT, so the last job was not run: 1 done")
-                .as("bash reports a process that dies of the signal, which would dump core").doesNotContain("braid run -j");
+        assertThat(result.err()).contains("braid run: SIGQUIT may have truncated the input, so its last record was not run: 1 done");
         assertResumingCompletesTheWork();
     }
 
@@ -348,11 +349,24 @@ class ShutdownIT {
         assertThat(result.out()).as(result.err()).isEqualTo("131 a b\n");
     }
 
+    /** A shell reports 131 in both cases, so an outer run provides the process group and reports how the inner run exited. */
+    @Test
+    void braid_does_not_die_of_SIGQUIT_because_that_would_dump_core() throws Exception {
+        Files.writeString(directory.resolve("inner"), """
+                ulimit -c 0
+                exec braid run touch < <(printf 'ran\\nb'; until [ -e ran ]; do sleep 0.01; done; kill -QUIT 0)
+                """);
+
+        Result result = run("braid run --jsonl bash ::: inner");
+
+        assertThat(result.out()).as(result.err()).contains("\"exit\":131,");
+    }
+
     @Test
     void a_dry_run_prints_no_partial_record_after_SIGQUIT() throws Exception {
         Result result = run(new Piped("produce | launch --dry-run 1 >log", "a\nb^"), "kill -QUIT -$group; wait $group; echo $?; cat log");
 
-        assertThat(result.out()).as(result.err()).startsWith("131\n1 a\n").doesNotContain("\n1 b\n");
+        assertThat(result.out()).as(result.err()).isEqualTo("131\n1 a\n");
     }
 
     @ParameterizedTest
