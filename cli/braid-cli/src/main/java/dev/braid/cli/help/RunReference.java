@@ -96,7 +96,8 @@ final class RunReference {
                     Once a stop signal has reached braid's process group, nothing that braid reads from a pipe afterward is run or logged.
                     A service manager may signal the producer first. So if the input ends in the middle of a line, a CSV row or a --pipe
                     record, braid waits 100 ms for a signal before running it, unless the producer had exited before braid started. With
-                    --recstart, the last record always counts as incomplete, because nothing marks its end."""),
+                    --recstart, the last record always counts as incomplete, because nothing marks its end. It is not delayed, however, if
+                    it ends with a newline or the --recend text, and the producer exits right after writing it."""),
             new Paragraph("""
                     If the input ends like that after SIGQUIT has reached the group, the jobs that need the incomplete record are not run,
                     and the earlier ones finish. To continue, use --resume with the complete input. Braid misses a SIGQUIT that arrives

@@ -95,6 +95,11 @@ public final class BlockCutter {
         return lastRecordEnd < textStart + text.length();
     }
 
+    /** Returns whether records have a start marker, and the text ends as a record would. */
+    boolean isPlausibleEnd() {
+        return !boundary.start().isEmpty() && text.endsWith(boundary.end().isEmpty() ? "\n" : boundary.end());
+    }
+
     private int cut() {
         int length = (int) (lastRecordEnd - blockStart);
         blockStart = lastRecordEnd;

@@ -62,7 +62,9 @@ public final class BlockSource implements JobSource {
         while (buffer.length() < EAGER_BYTES || ahead.awaitRoom()) {
             int read = in.read(chunk, 0, Math.min(chunk.length, cutter.room()));
             if (read < 0) {
-                if (cutter.isInsideRecord()) {
+                if (cutter.isPlausibleEnd()) {
+                    guard.confirmPlausibleLastRecord();
+                } else if (cutter.isInsideRecord()) {
                     guard.confirmLastRecord();
                 }
                 isCountFinal = buffer.length() == 0 || add(buffer, buffer.length());

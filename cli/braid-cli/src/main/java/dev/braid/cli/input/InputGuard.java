@@ -5,7 +5,7 @@ import java.io.InputStream;
 
 /**
  * A stream whose producer may be stopped by a signal. Only the parser knows where records end, and only the stream knows whether a signal
- * was sent, so the parser asks the stream before it hands anything to the consumer. Both methods may block, like a read.
+ * was sent, so the parser asks the stream before it hands anything to the consumer. All methods may block, like a read.
  */
 public interface InputGuard {
 
@@ -15,6 +15,9 @@ public interface InputGuard {
 
         @Override
         public void confirmLastRecord() {}
+
+        @Override
+        public void confirmPlausibleLastRecord() {}
     };
 
     static InputGuard of(InputStream in) {
@@ -30,4 +33,7 @@ public interface InputGuard {
      * @throws TruncatedInputException if the record must not run, but the earlier ones may
      */
     void confirmLastRecord() throws IOException;
+
+    /** Like {@link #confirmLastRecord}, for a record that looks complete, although only the start of another record could prove it. */
+    void confirmPlausibleLastRecord() throws IOException;
 }

@@ -107,6 +107,7 @@ public final class PipeGuard implements AutoCloseable {
     private final class GuardedStream extends FilterInputStream implements InputGuard {
 
         private long readNanos;
+        private long lastReadNanos;
 
         /** One read can yield thousands of small blocks, and asking the sentinel for each would slow down a resumed run. */
         private boolean isConfirmed;
@@ -128,7 +129,8 @@ public final class PipeGuard implements AutoCloseable {
         }
 
         private int afterRead(long start, int result) throws IOException {
-            readNanos += nanoTime.getAsLong() - start;
+            lastReadNanos = nanoTime.getAsLong() - start;
+            readNanos += lastReadNanos;
             isConfirmed = false;
             if (result < 0) {
                 confirmReads();
@@ -146,7 +148,16 @@ public final class PipeGuard implements AutoCloseable {
 
         @Override
         public void confirmLastRecord() throws IOException {
-            if (readNanos >= BLOCKED_NANOS) { // otherwise, the input was complete before it was read
+            confirmEnd(readNanos); // if no read has blocked, the input was complete before it was read
+        }
+
+        @Override
+        public void confirmPlausibleLastRecord() throws IOException {
+            confirmEnd(lastReadNanos); // a producer that is killed between two lines is usually idle, so the last read has blocked
+        }
+
+        private void confirmEnd(long blockedNanos) throws IOException {
+            if (blockedNanos >= BLOCKED_NANOS) {
                 signal.awaitLateSignal();
                 requireNoStop();
             }

@@ -6,11 +6,20 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.input.BlockCutter;
+import dev.braid.cli.input.BlockSource;
+import dev.braid.cli.input.Header;
+import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputGuard;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.PagePool;
+import dev.braid.cli.input.RecordBoundary;
 import dev.braid.cli.input.TruncatedInputException;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.os.FdOutput;
+import dev.braid.cli.os.MemoryLimits;
 import dev.braid.cli.os.Signal;
+import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -21,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the guard with a real pipe and a real sentinel. The clock and the signal handler are simulated. */
@@ -138,6 +148,27 @@ class PipeGuardTest {
         };
 
         assertThatThrownBy(InputGuard.of(in)::confirmLastRecord).isInstanceOf(InterruptedIOException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'>a|x|', '', 0, 0", "'>a|x;', ;, 0, 0", "'>a|x', '', 0, 100", "'>a|x|', ;, 0, 100", "'>a|x|', '', 1000, 100"})
+    void a_record_with_a_start_marker_is_delayed_only_if_it_looks_incomplete_or_the_producer_was_idle(
+            String text, String recordEnd, int idleMillis, int delayMillis) throws IOException {
+        timePerRead = ofSeconds(1);
+        writeAndRead('a');
+        timePerRead = ofMillis(idleMillis);
+        new FdOutput(writeEnd).write(Bytes.of(text.replace('|', '\n')).toArray());
+        closeWriteEnd();
+        var cutter = new BlockCutter(100, 0, new RecordBoundary(recordEnd, ">"));
+
+        try (var blocks = new Input(new BlockSource(in, cutter, Header.NONE, new PagePool(MemoryLimits.ofLinux(), Bytes.of("/tmp"))))) {
+            Job block = blocks.next();
+
+            assertThat(block.standardInput().size()).isEqualTo(text.length());
+            assertThat(elapsed).isEqualTo(ofMillis(delayMillis));
+            block.standardInput().release();
+            assertThat(blocks.hasNext()).isFalse();
+        }
     }
 
     private void stopRun() {
