@@ -18,6 +18,7 @@ class FullHeapTest {
     @ParameterizedTest
     @EnumSource(FullHeap.class)
     void P4_a_run_that_exhausts_the_heap_throws_OutOfMemoryError(FullHeap what) throws IOException, InterruptedException {
-        assertThat(SmallJvm.run(List.of(), FullHeap.class, what.name())).isEqualTo("OutOfMemoryError\n");
+        // The GC overhead limit depends on timing, and can reject an allocation even after the run has freed the heap.
+        assertThat(SmallJvm.run(List.of("-XX:-UseGCOverheadLimit"), FullHeap.class, what.name())).isEqualTo("OutOfMemoryError\n");
     }
 }
