@@ -32,6 +32,39 @@ class ClassInitializationTest {
                 .isEmpty();
     }
 
+    @Test
+    void P2_a_failure_in_the_very_first_call_initializes_no_context_class(@TempDir Path directory) throws Exception {
+        Path log = directory.resolve("init.log");
+
+        assertThat(SmallJvm.run(List.of("-Xlog:class+init:file=" + log), FirstCallFails.class, "")).isEqualTo("failed\n");
+
+        assertThat(Files.readAllLines(log).stream().dropWhile(line -> !line.matches(".*Initializing .*TaskFailure.*")).skip(1))
+                .isNotEmpty()
+                .filteredOn(line -> line.contains("Initializing 'dev/braid/internal/context/") && !line.contains("(no method)"))
+                .isEmpty();
+    }
+
+    static final class FirstCallFails {
+
+        private FirstCallFails() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            try {
+                FanOut.limit(1).forEach(List.of(1), _ -> {
+                    throw new TaskFailure();
+                });
+            } catch (TaskFailure _) {
+                System.out.print("failed\n");
+            }
+        }
+    }
+
+    /** The initialization of this class marks the failure in the log. */
+    private static final class TaskFailure extends Exception {
+
+        private static final long serialVersionUID = 1;
+    }
+
     /** Makes one call that succeeds, and one that fails. */
     static final class Program {
 

@@ -2,6 +2,7 @@ package dev.braid.internal.context;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import java.lang.invoke.MethodHandles;
@@ -30,6 +31,7 @@ abstract class ContextState {
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
+        FullHeap.initialize(ContextEnd.class); // the first use may be to cancel a run when the heap is full
     }
 
     private final @Nullable ContextState parent;
