@@ -6,6 +6,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -22,14 +23,17 @@ import java.util.Set;
 
 /**
  * Loads a second copy of Braid that calls {@link Allocations#beforeAllocation()} before each allocation, and before each JDK call that may
- * allocate. The test classes in this package are also reloaded, without instrumentation, so that they use that copy.
+ * allocate. The copy also calls {@link CallSites} before each non-capturing lambda and each VarHandle call. The test classes in this
+ * package are also reloaded, without instrumentation, so that they use that copy.
  */
 final class AllocationLoader extends ClassLoader {
 
     private static final String BRAID_PREFIX = "dev.braid.";
     private static final String TEST_PACKAGE = AllocationLoader.class.getPackageName() + ".";
     private static final ClassDesc ALLOCATIONS = ClassDesc.of(Allocations.class.getName());
+    private static final ClassDesc CALL_SITES = ClassDesc.of(CallSites.class.getName());
     private static final MethodTypeDesc NO_ARGUMENTS_VOID = MethodTypeDesc.of(ConstantDescs.CD_void);
+    private static final MethodTypeDesc STRING_VOID = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
 
     /** Calls into these packages either do not allocate, or handle a full heap themselves, as {@code Flow} subscribers must. */
     private static final List<String> EXEMPT_PACKAGES =
@@ -58,7 +62,7 @@ final class AllocationLoader extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(BRAID_PREFIX) || name.equals(Allocations.class.getName())) {
+        if (!name.startsWith(BRAID_PREFIX) || name.equals(Allocations.class.getName()) || name.equals(CallSites.class.getName())) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -73,14 +77,14 @@ final class AllocationLoader extends ClassLoader {
                 throw new ClassNotFoundException(name);
             }
             byte[] bytes = in.readAllBytes();
-            byte[] code = name.startsWith(TEST_PACKAGE) ? bytes : instrument(bytes);
+            byte[] code = name.startsWith(TEST_PACKAGE) ? bytes : instrument(name, bytes);
             return defineClass(name, code, 0, code.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }
     }
 
-    private byte[] instrument(byte[] bytes) {
+    private byte[] instrument(String className, byte[] bytes) {
         return classFile.transformClass(
                 classFile.parse(bytes),
                 ClassTransform.transformingMethodBodies(
@@ -88,8 +92,20 @@ final class AllocationLoader extends ClassLoader {
                             if (allocates(element)) {
                                 code.invokestatic(ALLOCATIONS, "beforeAllocation", NO_ARGUMENTS_VOID);
                             }
+                            insertLinking(code, className, element);
                             code.with(element);
                         }));
+    }
+
+    /** Within a class, the JVM links all VarHandle calls with the same name and descriptor together. */
+    private static void insertLinking(CodeBuilder code, String className, CodeElement element) {
+        if (element instanceof InvokeDynamicInstruction dynamic && dynamic.typeSymbol().parameterCount() == 0) {
+            code.ldc(className + dynamic.bootstrapArgs()).invokestatic(CALL_SITES, "beforeLambda", STRING_VOID);
+        } else if (element instanceof InvokeInstruction call
+                && call.opcode() == Opcode.INVOKEVIRTUAL
+                && call.owner().matches(ConstantDescs.CD_VarHandle)) {
+            code.ldc(className + " " + call.name() + call.type()).invokestatic(CALL_SITES, "beforeVarHandle", STRING_VOID);
+        }
     }
 
     private static boolean allocates(CodeElement element) {

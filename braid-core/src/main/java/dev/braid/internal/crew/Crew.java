@@ -550,9 +550,16 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         closeIfDone();
     }
 
-    /** Removes the calling thread from the active count. */
+    /**
+     * Removes the calling thread from the active count. Uses the CAS that {@link #activate} has already linked. Linking {@code getAndAdd}
+     * here could run out of memory, and the crew would then never close.
+     */
     private void deactivate() {
-        if (active((long) STATE.getAndAdd(this, -ONE_ACTIVE)) == 1) {
+        long now;
+        do {
+            now = state;
+        } while (!STATE.compareAndSet(this, now, now - ONE_ACTIVE));
+        if (active(now) == 1) {
             work.onIdle();
         }
     }

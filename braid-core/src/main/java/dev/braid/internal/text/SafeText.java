@@ -1,9 +1,14 @@
 package dev.braid.internal.text;
 
-import java.util.function.Function;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Obtains strings and causes from user objects, whose methods may throw, so that building a message never fails. */
+/**
+ * Obtains strings and causes from user objects, whose methods may throw, so that building a message never fails.
+ *
+ * <p>The methods share no helper that takes a method reference. They may first run on a full heap, and a method reference that fails to
+ * link can stay unusable until the JVM exits.
+ */
 public final class SafeText {
 
     /** The maximum length of a string that {@link #brief} returns. */
@@ -16,8 +21,11 @@ public final class SafeText {
         if (object == null) {
             return "null";
         }
-        String text = callSafely(object, Object::toString);
-        return text == null ? object.getClass().getName() : text;
+        try {
+            return Objects.requireNonNullElse(object.toString(), object.getClass().getName());
+        } catch (Throwable t) {
+            return object.getClass().getName();
+        }
     }
 
     /** Returns the first line of {@link #of}, shortened to {@value #BRIEF} characters, for messages that describe several objects. */
@@ -39,25 +47,28 @@ public final class SafeText {
 
     /** Returns the message; null if there is none or {@code getMessage()} throws. */
     public static @Nullable String message(Throwable thrown) {
-        return callSafely(thrown, Throwable::getMessage);
+        try {
+            return thrown.getMessage();
+        } catch (Throwable t) {
+            return null;
+        }
     }
 
     /** Returns the cause; null if there is none or {@code getCause()} throws. */
     public static @Nullable Throwable cause(Throwable thrown) {
-        return callSafely(thrown, Throwable::getCause);
+        try {
+            return thrown.getCause();
+        } catch (Throwable t) {
+            return null;
+        }
     }
 
     /** Returns the stack trace; empty if {@code getStackTrace()} throws or returns null. */
     public static StackTraceElement[] stack(Throwable thrown) {
-        StackTraceElement[] stack = callSafely(thrown, Throwable::getStackTrace);
-        return stack == null ? new StackTraceElement[0] : stack;
-    }
-
-    private static <O, R> @Nullable R callSafely(O object, Function<? super O, ? extends @Nullable R> method) {
         try {
-            return method.apply(object);
+            return Objects.requireNonNullElse(thrown.getStackTrace(), new StackTraceElement[0]);
         } catch (Throwable t) {
-            return null;
+            return new StackTraceElement[0];
         }
     }
 }

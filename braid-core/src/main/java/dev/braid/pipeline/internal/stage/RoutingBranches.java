@@ -233,8 +233,13 @@ final class RoutingBranches implements Branches {
     @Override
     public void throwPending() throws Exception {
         Throwable thrown = inputFailure == null ? task.failure() : inputFailure;
-        if (thrown != null && branches.stream().anyMatch(LanePull::hasEnded)) {
-            throw StageFailures.sneakyThrow(thrown);
+        if (thrown == null) {
+            return;
+        }
+        for (LanePull branch : branches) { // no method reference, which would fail forever if it was first linked on a full heap
+            if (branch.hasEnded()) {
+                throw StageFailures.sneakyThrow(thrown);
+            }
         }
     }
 }
