@@ -1,5 +1,6 @@
 package dev.braid.benchmarks;
 
+import dev.braid.benchmarks.measure.Plan;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.RowRunner;
 import dev.braid.benchmarks.measure.Sample;
@@ -31,16 +32,13 @@ final class RowProcess {
 
     private RowProcess() {}
 
-    /** How much to measure: the workload size, the number of processes per row, and the warmup and measured rounds per process. */
-    record Plan(Size size, int processes, int warmUps, int rounds) {}
-
     /** Measures {@code row} in a new process and passes each sample to {@code to}. Round numbers start at {@code first}. */
-    static void run(Row row, Plan plan, int first, Optional<Path> go, Consumer<Sample> to)
+    static void run(Row row, Size size, Plan plan, int first, Optional<Path> go, Consumer<Sample> to)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Allocate and pre-touch the whole heap at startup. Otherwise, the first candidate would pay for growing the heap.
-        String heap = plan.size() == Size.FULL ? "4g" : "1g";
+        String heap = size == Size.FULL ? "4g" : "1g";
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);
         command.add("--add-opens=java.base/java.lang=ALL-UNNAMED"); // needed by rows that run in virtual time
@@ -48,7 +46,7 @@ final class RowProcess {
         go.ifPresent(program -> command.add("-D" + GoProcess.PROGRAM + "=" + program));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RowProcess.class.getName()));
         command.addAll(List.of(
-                plan.size().name(), row.id(), "" + plan.warmUps(), "" + first, "" + plan.rounds()));
+                size.name(), row.id(), "" + plan.warmUps(), "" + first, "" + plan.rounds()));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -1,5 +1,6 @@
 package dev.braid.benchmarks;
 
+import dev.braid.benchmarks.measure.Plan;
 import dev.braid.benchmarks.measure.Result;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.Sample;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +35,7 @@ public final class SideBySide {
 
     private static final String WARMUPS_OPTION = "warm-ups";
 
-    private static final RowProcess.Plan FULL = new RowProcess.Plan(Size.FULL, 1, 1, 3);
-    private static final RowProcess.Plan QUICK = new RowProcess.Plan(Size.QUICK, 1, 0, 1);
+    private static final Plan QUICK = new Plan(1, 0, 1);
 
     private static final Options OPTIONS = new Options()
             .addOption(null, "quick", false, "little work and one round, as a test; writes no files")
@@ -51,11 +52,13 @@ public final class SideBySide {
             .addOption(null, "list", false, "print all rows")
             .addOption("h", "help", false, "print this help");
 
-    private final RowProcess.Plan plan;
+    private final Size size;
+    private final Plan plan;
     private final List<Section> sections;
     private final Map<String, List<Sample>> samples = new HashMap<>();
 
-    private SideBySide(RowProcess.Plan plan, List<Section> sections) {
+    private SideBySide(Size size, Plan plan, List<Section> sections) {
+        this.size = size;
         this.plan = plan;
         this.sections = sections;
     }
@@ -71,7 +74,8 @@ public final class SideBySide {
             CommandLine line = new DefaultParser().parse(OPTIONS, args);
             if (line.hasOption("help")) {
                 HelpFormatter.builder().setShowSince(false).get().printHelp(
-                        "side-by-side [options] [ROW…]", "Measures Braid and its peers in the given rows, or in all.", OPTIONS, "", false);
+                        "side-by-side [options] [ROW…]", "Measures Braid and its peers in the given rows, or in all.", OPTIONS,
+                        "By default, each page uses its own number of processes and rounds.", false);
             } else if (line.hasOption("list")) {
                 rows(pages(line), Size.FULL).forEach(row -> System.out.printf("%-24s %s%n", row.id(), row.title()));
             } else if (line.hasOption("summary")) {
@@ -86,22 +90,23 @@ public final class SideBySide {
     }
 
     private static void run(CommandLine line) throws Exception {
-        RowProcess.Plan defaults = line.hasOption("quick") ? QUICK : FULL;
-        var plan = new RowProcess.Plan(
-                defaults.size(),
-                atLeast(1, line, "processes", defaults.processes()),
-                atLeast(0, line, WARMUPS_OPTION, defaults.warmUps()),
-                atLeast(1, line, "rounds", defaults.rounds()));
+        Size size = line.hasOption("quick") ? Size.QUICK : Size.FULL;
         List<Page> pages = pages(line);
-        List<String> ids = checkIds(line.getArgList(), rows(pages, plan.size()).map(Row::id).toList());
+        Map<Page, Plan> plans = new EnumMap<>(Page.class);
+        for (Page page : pages) {
+            plans.put(page, plan(line, size == Size.QUICK ? QUICK : page.plan()));
+        }
+        List<String> ids = checkIds(line.getArgList(), rows(pages, size).map(Row::id).toList());
         Path home = home();
         Optional<GoProgram.Binary> go = GoProgram.build(home.resolve("src/main/go"), home.resolve("target"));
         Machine machine = Machine.here(go.map(GoProgram.Binary::version));
         // A results page must come from one complete run, so quick and partial runs do not write the page.
         boolean writesResults = !line.hasOption("quick") && ids.isEmpty();
         boolean complete = true;
-        for (Page page : pages) {
-            var command = new SideBySide(plan, select(page.sections(plan.size()), ids));
+        for (Map.Entry<Page, Plan> entry : plans.entrySet()) {
+            Page page = entry.getKey();
+            Plan plan = entry.getValue();
+            var command = new SideBySide(size, plan, select(page.sections(size), ids));
             boolean measured = command.measure(go.map(GoProgram.Binary::program));
             List<ResultsPage.Part> parts = command.print();
             if (!measured) {
@@ -119,6 +124,13 @@ public final class SideBySide {
         }
     }
 
+    private static Plan plan(CommandLine line, Plan defaults) throws ParseException {
+        return new Plan(
+                atLeast(1, line, "processes", defaults.processes()),
+                atLeast(0, line, WARMUPS_OPTION, defaults.warmUps()),
+                atLeast(1, line, "rounds", defaults.rounds()));
+    }
+
     private static Path home() {
         return Path.of(System.getProperty(RowProcess.HOME, "testing/braid-benchmarks"));
     }
@@ -131,14 +143,13 @@ public final class SideBySide {
         return new Summary(results(home).resolve("README.md"), results(home));
     }
 
-    private static void write(Page page, Path results, Machine machine, RowProcess.Plan plan, List<ResultsPage.Part> parts)
-            throws IOException {
+    private static void write(Page page, Path results, Machine machine, Plan plan, List<ResultsPage.Part> parts) throws IOException {
         Files.createDirectories(results);
         for (ResultsPage.Part part : parts) {
             Plot.write(part, results);
         }
         Path file = results.resolve(page.file());
-        new ResultsPage(file).write(page.id(), machine, plan.processes() * plan.rounds(), parts);
+        new ResultsPage(file).write(page.id(), machine, plan, parts);
         System.out.println("written: " + file);
     }
 
@@ -195,7 +206,7 @@ public final class SideBySide {
                 System.err.printf("process %d of %d: %s%n", process + 1, plan.processes(), row.title());
                 List<Sample> rowSamples = samples.computeIfAbsent(row.id(), _ -> new ArrayList<>());
                 try {
-                    RowProcess.run(row, plan, process * plan.rounds(), go, rowSamples::add);
+                    RowProcess.run(row, size, plan, process * plan.rounds(), go, rowSamples::add);
                 } catch (IOException e) {
                     System.err.println("side-by-side: " + e.getMessage());
                     complete = false;

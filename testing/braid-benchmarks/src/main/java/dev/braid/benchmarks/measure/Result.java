@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** All samples of a row, and their statistics. */
 public record Result(Row row, List<Sample> samples) {
@@ -21,7 +22,7 @@ public record Result(Row row, List<Sample> samples) {
         return quantile(valuesOf(candidate), 0.5);
     }
 
-    /** Returns the given quartile of a candidate's samples: 1 for the lower quartile, or 3 for the upper. */
+    /** Returns the given quartile of a candidate's samples, from 0 for the minimum to 4 for the maximum. */
     public double quartile(String candidate, int number) {
         return quantile(valuesOf(candidate), number / 4.0);
     }
@@ -29,6 +30,13 @@ public record Result(Row row, List<Sample> samples) {
     /** Returns the number of rounds. */
     public int rounds() {
         return (int) samples.stream().mapToInt(Sample::round).distinct().count();
+    }
+
+    /** Splits this result into one for each JVM that measured it. */
+    public List<Result> byProcess(Plan plan) {
+        return samples.stream().collect(Collectors.groupingBy(sample -> sample.round() / plan.rounds())).values().stream()
+                .map(ofProcess -> new Result(row, ofProcess))
+                .toList();
     }
 
     /** Returns the median of the per-round ratios between two candidates' values, or NaN if either candidate was not measured. */

@@ -7,6 +7,9 @@ import java.util.List;
 /** Uses the manual's recipe for long CPU-bound tasks in a server: each task waits for a shared permit before it computes. */
 public final class BraidSharingCores implements Peer {
 
+    /** The name shown in result tables. */
+    public static final String NAME = Braid.NAME + ", shared permits";
+
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
 
     private final FanOut waiting = FanOut.limit(CPUS).withPermits(Permits.of(CPUS));
@@ -17,7 +20,7 @@ public final class BraidSharingCores implements Peer {
 
     @Override
     public String name() {
-        return Braid.NAME + ", shared permits";
+        return NAME;
     }
 
     @Override

@@ -14,6 +14,11 @@ final class Numbers {
         return String.format(Locale.ROOT, format, value);
     }
 
+    /** Returns the number that {@link #value} prints. */
+    static double rounded(double value) {
+        return Double.parseDouble(value(value).replace(",", ""));
+    }
+
     static String ratio(double ratio) {
         return !Double.isFinite(ratio) ? "–" : String.format(Locale.ROOT, ratio < 0.1 ? "%.4f" : "%.3f", ratio);
     }

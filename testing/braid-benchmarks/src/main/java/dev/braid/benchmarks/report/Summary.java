@@ -80,7 +80,8 @@ public record Summary(Path file, Path results) {
     }
 
     private static String comparison(ResultsPage.Line peer) {
-        return "**%s** %s".formatted(BigDecimal.valueOf(peer.ratio()).round(new MathContext(2)).toPlainString(), peer.candidate());
+        String ratio = BigDecimal.valueOf(peer.ratio()).round(new MathContext(2)).toPlainString();
+        return "**%s%s** %s".formatted(ratio, peer.tie() ? Ratios.TIE : "", peer.candidate());
     }
 
     private ResultsPage page(Page page) {

@@ -12,20 +12,19 @@ public final class TextTable {
     /** Formats each candidate's values, with the candidates sorted by median. */
     public static String of(Result result) {
         var text = new StringBuilder();
-        text.append("%s: %s, median of %d rounds%n"
-                .formatted(result.row().title(), result.row().unit(), result.rounds()));
+        text.append("%s: %s, median and %s of %d rounds%n"
+                .formatted(result.row().title(), result.row().unit(), Spread.name(result), result.rounds()));
         for (String candidate : result.candidates()) {
-            text.append("  %-30s %10s   %8s … %-8s  Braid / this: %s%n"
+            text.append("  %-30s %10s   %-19s  Braid / this: %s%n"
                     .formatted(
                             candidate,
                             Numbers.value(result.median(candidate)),
-                            Numbers.value(result.quartile(candidate, 1)),
-                            Numbers.value(result.quartile(candidate, 3)),
-                            Numbers.ratio(result.ratio(Braid.NAME, candidate))));
+                            Spread.of(result, candidate).text(),
+                            Ratios.overall(result, Braid.NAME, candidate)));
         }
         for (Baseline baseline : result.row().baselines()) {
             for (String variant : baseline.variants()) {
-                text.append("  %s / %s: %s%n".formatted(variant, baseline.name(), Numbers.ratio(result.ratio(variant, baseline.name()))));
+                text.append("  %s / %s: %s%n".formatted(variant, baseline.name(), Ratios.overall(result, variant, baseline.name())));
             }
         }
         return text.toString();

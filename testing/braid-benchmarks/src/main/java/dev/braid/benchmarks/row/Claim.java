@@ -59,6 +59,7 @@ public record Claim(String row, String work, String usualPeer) {
             new Claim("deadlines-late", "The same, slowest call", Deadlines.FUTURE_GET),
             new Claim("allocation", "Allocation with 10 blocking tasks", InvokeAll.NAME),
             new Claim("first-call", "First call in a new JVM", InvokeAll.NAME),
+            new Claim("first-call-aot", "First call, with an AOT cache for both", InvokeAll.NAME),
             new Claim("rendezvous-1-1", "Unbuffered channel (`Exchanger` supports only one pair of threads)", QueuePipes.SYNCHRONOUS.name()),
             new Claim("buffer-100-1-1", "Channel, buffer of 100", QueuePipes.ARRAY.name()),
             new Claim("buffer-100-4-4", "The same, 4 senders and 4 receivers", QueuePipes.ARRAY.name()),

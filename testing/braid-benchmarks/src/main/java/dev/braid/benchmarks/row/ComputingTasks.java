@@ -1,6 +1,7 @@
 package dev.braid.benchmarks.row;
 
 import dev.braid.FanOut;
+import dev.braid.benchmarks.measure.Baseline;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.Turns;
@@ -47,7 +48,8 @@ final class ComputingTasks {
                     return Stream.of(new Braid(FanOut.perCore()), new BraidSharingCores())
                             .map(peer -> measurement.in(TimeUnit.MILLISECONDS, peer))
                             .toList();
-                });
+                },
+                List.of(new Baseline(Braid.NAME, List.of(BraidSharingCores.NAME))));
     }
 
     private static Row row(String id, int tasks, double micros, String duration) {

@@ -1,15 +1,19 @@
 package dev.braid.benchmarks.row;
 
+import dev.braid.benchmarks.measure.Plan;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A page of results, whose comparisons are all measured in one run on one machine. */
+/**
+ * A page of results, whose comparisons are all measured in one run on one machine. Pages whose ratios vary between JVMs, or that need a
+ * long warmup, have a plan of their own.
+ */
 public enum Page {
-    PROTECTED_CALLS("protected-calls", Sections::protectedCalls),
+    PROTECTED_CALLS("protected-calls", Sections::protectedCalls, new Plan(5, 4, 3)),
     FAN_OUT("fan-out", Sections::fanOut),
-    LATENCY("latency", Sections::latency),
+    LATENCY("latency", Sections::latency, new Plan(4, 12, 13)),
     FAILURES("failures", Sections::failures),
     OVERHEAD("overhead", Sections::overhead),
     CHANNELS("channels", Sections::channels),
@@ -22,16 +26,23 @@ public enum Page {
     LIMITS("limits", Sections::limits),
     CLUSTERS("clusters", Sections::clusters),
     MEMBERS("members", Sections::members),
-    JDBC("jdbc", Sections::jdbc),
+    JDBC("jdbc", Sections::jdbc, new Plan(3, 2, 2)),
     SPRING("spring", Sections::spring);
 
     private final String id;
     @SuppressWarnings("ImmutableEnumChecker") // always a stateless method reference
     private final Function<Size, List<Section>> sections;
+    @SuppressWarnings("ImmutableEnumChecker") // a record of integers
+    private final Plan plan;
 
     Page(String id, Function<Size, List<Section>> sections) {
+        this(id, sections, new Plan(1, 1, 3));
+    }
+
+    Page(String id, Function<Size, List<Section>> sections, Plan plan) {
         this.id = id;
         this.sections = sections;
+        this.plan = plan;
     }
 
     /**
@@ -59,6 +70,11 @@ public enum Page {
     /** Returns the name of this page's file in the results directory. */
     public String file() {
         return id + ".md";
+    }
+
+    /** Returns how often this page's rows are measured, unless the command line says otherwise. */
+    public Plan plan() {
+        return plan;
     }
 
     /** Returns this page's sections in display order. */

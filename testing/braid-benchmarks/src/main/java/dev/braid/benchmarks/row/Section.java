@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param title the heading on the page
  * @param text explains the rows to the reader
- * @param chart present only if the manual shows a chart of the rows
+ * @param chart present only if the page shows a chart of the rows
  */
 public record Section(String title, String text, List<Row> rows, Optional<Chart> chart) {
 
