@@ -12,6 +12,7 @@ import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,8 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks a module's public API against two lists in its test resources. The current list must match exactly, so that every change is
- * reviewed. The list of the same name in {@code compatibility} comes from an earlier version, and the API must still contain every entry in
- * that list.
+ * reviewed. The list of the same name in {@code compatibility} only ever grows, and the API must still contain every entry in that list.
  */
 public final class PublicApi {
 
@@ -40,21 +40,31 @@ public final class PublicApi {
     }
 
     /**
-     * Checks {@code lines} against both lists named {@code fileName}. With {@code -Dbraid.api.update=true}, the current list is rewritten
-     * first.
+     * Checks {@code lines} against both lists named {@code fileName}. With {@code -Dbraid.api.update=true}, both lists are updated first.
      */
     public static void assertListed(String fileName, List<String> lines) throws IOException {
         Path current = RESOURCES.resolve(fileName);
         Path frozen = RESOURCES.resolve("compatibility").resolve(fileName);
         if (Boolean.getBoolean("braid.api.update")) {
-            Files.write(current, lines);
+            update(current, frozen, lines);
         }
+        assertListed(current, frozen, lines);
+    }
 
-        assertThat(lines).as("users rely on every line of %s, so restore the missing API", frozen).containsAll(Files.readAllLines(frozen));
-        assertThat(lines)
-                .as("the public API has changed; if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true"
-                        + " and review the diff of %s", current)
-                .containsExactlyElementsOf(Files.readAllLines(current));
+    /** Rewrites the current list, and appends the new lines to the frozen list. */
+    static void update(Path current, Path frozen, List<String> lines) throws IOException {
+        Files.write(current, lines);
+        List<String> known = Files.readAllLines(frozen);
+        Files.write(frozen, lines.stream().filter(line -> !known.contains(line)).toList(), StandardOpenOption.APPEND);
+    }
+
+    static void assertListed(Path current, Path frozen, List<String> lines) throws IOException {
+        List<String> known = Files.readAllLines(frozen);
+        String remedy = "if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true and review the diff";
+
+        assertThat(lines).as("users rely on every line of %s, so restore the missing API", frozen).containsAll(known);
+        assertThat(lines).as("the public API has changed; %s of %s", remedy, current).containsExactlyElementsOf(Files.readAllLines(current));
+        assertThat(known).as("the public API has grown; %s of %s", remedy, frozen).containsAll(lines);
     }
 
     /** Returns the class path directory that {@code anchor} was loaded from. */
