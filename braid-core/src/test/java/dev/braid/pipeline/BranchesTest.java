@@ -307,14 +307,6 @@ class BranchesTest {
         assertThat(pipeline.count()).isEqualTo(10);
     }
 
-    @Test
-    void a_run_does_not_accumulate_the_branches_of_finished_inner_pipelines() throws Exception {
-        assertThat(Pipeline.range(0, 50_000)
-                        .flatMap(x -> Pipeline.of(x).broadcast(2, branches -> branches.get(0).zip(branches.get(1), Long::sum)))
-                        .count())
-                .isEqualTo(50_000); // retaining state for each inner pipeline would make the run progressively slower
-    }
-
     /** Both branches of the inner split read from the same outer branch. This must not count as using the outer branch twice. */
     @Test
     void a_branch_may_be_split_again() throws Exception {

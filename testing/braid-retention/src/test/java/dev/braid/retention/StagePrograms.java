@@ -141,6 +141,8 @@ final class StagePrograms {
         return List.of(
                 stage("broadcast", in -> in.<Object>broadcast(all -> all, first -> first.take(1))),
                 stage("broadcast into a graph", in -> in.broadcast(2, both -> both.get(0).merge(both.get(1)))),
+                stage("broadcast in each inner pipeline of flatMap", in -> in.flatMap(element ->
+                        Pipeline.of(element).broadcast(2, both -> both.get(0).zip(both.get(1), (left, _) -> left)))),
                 stage("balance", in -> in.balance(3, branch -> branch)),
                 stage("partition", in -> in.partition(element -> element.hashCode() % 3 == 0, (some, others) -> some.merge(others))),
                 stage("groupBy few keys", in -> in.groupBy(element -> element.hashCode() % 2, 2, (_, group) -> group.take(100))),
