@@ -14,7 +14,7 @@
  *
  * <p>If a member cannot deserialize an element, the task moves to another member, and fails if no member is left. As with any serialized
  * record, a reference to an {@code Optional} from within its own value arrives as null. A {@code Path} is sent as text, so a JVM needs a
- * UTF-8 locale to receive non-ASCII names.
+ * UTF-8 locale to receive non-ASCII names. The text has slashes as separators, so a relative path from Windows also works on Linux.
  *
  * <p>Prefer records if members may run different versions of your code. Record components can be added or removed, whereas almost any
  * change breaks an ordinary class without a {@code serialVersionUID}. A member that lacks the function's classes, or uses another version
