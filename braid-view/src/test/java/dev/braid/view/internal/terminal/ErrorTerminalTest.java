@@ -1,0 +1,64 @@
+package dev.braid.view.internal.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.jvm.ChildJvm;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what a child process finds out about its standard error. */
+@Tag("slow")
+class ErrorTerminalTest {
+
+    /** Writes to the given file whether standard error is a terminal, as an interrupted thread on a system without {@code /proc} sees it. */
+    static final class WithoutProc {
+
+        public static void main(String[] args) throws IOException {
+            Thread.currentThread().interrupt();
+            boolean isTerminal = ErrorTerminal.isTerminal(Path.of(args[0] + ".missing"));
+            Files.writeString(Path.of(args[0]), "terminal=" + isTerminal + " interrupted=" + Thread.interrupted());
+        }
+    }
+
+    static final class Printer {
+
+        public static void main(String[] args) {
+            ErrorTerminal.ofProcess().print("Zoë");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "2>/dev/null, false", ">/dev/null, true", "</dev/null, true"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the terminal comes from util-linux's script")
+    void without_proc_only_the_redirection_of_standard_error_counts(String redirection, String expected, @TempDir Path directory)
+            throws Exception {
+        Path answer = directory.resolve("answer");
+        List<String> java = ChildJvm.shortLived().command(WithoutProc.class, answer.toString()).command();
+        var script = new ProcessBuilder("script", "-qec", "'" + String.join("' '", java) + "' " + redirection, "/dev/null");
+        script.environment().put("SHELL", "/bin/sh");
+
+        Process process = script.redirectErrorStream(true).start();
+        String screen = process.inputReader().readAllAsString();
+
+        assertThat(process.waitFor()).as(screen).isZero();
+        assertThat(answer).hasContent("terminal=" + expected + " interrupted=true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IBM850, IBM850", "UTF-8, UTF-8", "US-ASCII, UTF-8"})
+    void text_is_written_in_the_encoding_of_standard_error_unless_that_is_ASCII(String property, Charset expected) throws Exception {
+        Process process = ChildJvm.shortLived().options("-Dstderr.encoding=" + property).command(Printer.class).start();
+
+        assertThat(process.getInputStream().readAllBytes()).endsWith("Zoë\n".getBytes(expected));
+        assertThat(process.waitFor()).isZero();
+    }
+}
