@@ -12,8 +12,8 @@ public final class TextTable {
     /** Formats each candidate's values, with the candidates sorted by median. */
     public static String of(Result result) {
         var text = new StringBuilder();
-        text.append("%s: %s, median and %s of %d rounds%n"
-                .formatted(result.row().title(), result.row().unit(), Spread.name(result), result.rounds()));
+        text.append("%s: %s, median of %d rounds, %s%n"
+                .formatted(result.row().title(), result.row().unit(), result.rounds(), Spread.name(result)));
         for (String candidate : result.candidates()) {
             text.append("  %-30s %10s   %-19s  Braid / this: %s%n"
                     .formatted(
