@@ -31,7 +31,8 @@ import java.util.List;
  * {@code reset}.
  *
  * <p>If {@code CI} is set, {@code TERM} is {@code dumb}, or {@code stty} cannot report the size, plain lines are printed instead. They
- * appear every 5 seconds, slowing to one per minute in long runs. Without a terminal, nothing is printed unless {@code CI} is set.
+ * appear every 5 seconds, slowing to one per minute in long runs. Without a terminal, nothing is printed unless {@code CI} is set. On
+ * Windows, Braid can only check that standard input and output are a terminal, so the lines also go to a redirected standard error.
  *
  * <p>The time remaining is estimated from finished tasks. It is shown as unknown once the estimate has been exceeded, or if no task
  * finishes for three times as long as usual. A stalled run shows the task that it is waiting for.
