@@ -63,7 +63,8 @@ public final class PublicApi {
         String remedy = "if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true and review the diff";
 
         assertThat(lines).as("users rely on every line of %s, so restore the missing API", frozen).containsAll(known);
-        assertThat(lines).as("the public API has changed; %s of %s", remedy, current).containsExactlyElementsOf(Files.readAllLines(current));
+        assertThat(lines).as("the public API has changed; %s of %s", remedy, current)
+                .containsExactlyElementsOf(Files.readAllLines(current));
         assertThat(known).as("the public API has grown; %s of %s", remedy, frozen).containsAll(lines);
     }
 

@@ -223,7 +223,7 @@ public final class SideBySide {
                     .map(row -> new Result(row, samples.getOrDefault(row.id(), List.of())))
                     .toList();
             for (Result result : results) {
-                System.out.println(TextTable.of(result));
+                System.out.println(TextTable.of(result, plan));
             }
             parts.add(new ResultsPage.Part(section, results));
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ErrorTerminalTest {
 
-    /** Writes to the given file whether standard error is a terminal, as an interrupted thread on a system without {@code /proc} sees it. */
+    /** Checks standard error in an interrupted thread, as if there were no {@code /proc}, and writes the answer to the given file. */
     static final class WithoutProc {
 
         public static void main(String[] args) throws IOException {

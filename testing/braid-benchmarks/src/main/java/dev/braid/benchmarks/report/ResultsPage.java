@@ -64,13 +64,13 @@ public record ResultsPage(Path file) {
         columns.add(new Column(result.row().unit(), candidate -> Numbers.value(result.median(candidate))));
         columns.add(new Column(Spread.name(result), candidate -> Spread.of(result, candidate).text()));
         if (result.candidates().contains(Braid.NAME)) {
-            columns.add(new Column(RATIO, candidate -> Ratios.overall(result, Braid.NAME, candidate)));
+            columns.add(new Column(RATIO, candidate -> Ratios.overall(result, plan, Braid.NAME, candidate)));
             columns.add(new Column("range over %d JVMs".formatted(plan.processes()),
                     candidate -> Ratios.perProcess(result, plan, Braid.NAME, candidate)));
         }
         for (Baseline baseline : result.row().baselines()) {
-            columns.add(new Column("this / " + baseline.name(),
-                    candidate -> baseline.variants().contains(candidate) ? Ratios.overall(result, candidate, baseline.name()) : ""));
+            columns.add(new Column("this / " + baseline.name(), candidate ->
+                    baseline.variants().contains(candidate) ? Ratios.overall(result, plan, candidate, baseline.name()) : ""));
         }
         columns.removeIf(column -> result.candidates().stream().map(column.cell()).allMatch(String::isEmpty));
         return columns;

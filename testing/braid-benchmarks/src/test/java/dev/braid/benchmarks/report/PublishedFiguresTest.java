@@ -1,8 +1,10 @@
 package dev.braid.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.braid.benchmarks.measure.Plan;
 import dev.braid.benchmarks.row.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,11 +19,47 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PublishedFiguresTest {
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LATENCY") // README quotes no figure from that page
+    @EnumSource
     void the_pages_were_measured_on_the_CPU_that_the_readme_names(Page page) throws IOException {
         String cpu = find("../../README.md", "figures come from two (.+) cores");
 
         assertThat(find("results/" + page.file(), "\n\\d{4}-\\d\\d-\\d\\d\\. (.+), 2 cores")).contains(cpu);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void each_page_was_measured_with_its_own_rounds(Page page) throws IOException {
+        Plan plan = page.plan();
+
+        assertThat(find("results/" + page.file(), "--page \\S+ (.+)`"))
+                .isEqualTo("--processes " + plan.processes() + " --warm-ups " + plan.warmUps() + " --rounds " + plan.rounds());
+    }
+
+    @Test
+    void the_readme_quotes_the_measured_range_of_the_protected_call() throws IOException {
+        String page = "results/" + Page.PROTECTED_CALLS.file();
+        String line = "(?s)\\Q| retries and free permits | µs per call |\\E.*?with Resilience4j \\|[^\n]*";
+
+        assertThat(number("../../README.md", "ranged from (\\S+) to"))
+                .isCloseTo(number(page, line + " (\\S+) … \\S+ \\|\n"), within(0.006));
+        assertThat(number("../../README.md", "ranged from \\S+ to ([0-9.]+)"))
+                .isCloseTo(number(page, line + " … (\\S+) \\|\n"), within(0.006));
+    }
+
+    @Test
+    void the_documented_cost_of_shared_permits_is_the_measured_cost() throws IOException {
+        double ratio = number("results/" + Page.FAN_OUT.file(), "\\| Braid, shared permits \\|.* (\\S+) \\|\n");
+
+        assertThat(number("../../docs/recipes.md", "about (\\d+)% longer")).isCloseTo(100 * (ratio - 1), within(5.0));
+    }
+
+    @Test
+    void the_documented_times_of_the_first_call_are_the_measured_times() throws IOException {
+        String manual = "../../docs/benchmarks.md";
+
+        assertThat(number(manual, "takes (\\d+) ms, or")).isCloseTo(median(Page.OVERHEAD, "the first call", "**Braid**"), within(0.5));
+        assertThat(number(manual, "or (\\d+) ms with an"))
+                .isCloseTo(median(Page.OVERHEAD, "the first call with an AOT cache", "**Braid**"), within(0.5));
     }
 
     @Test

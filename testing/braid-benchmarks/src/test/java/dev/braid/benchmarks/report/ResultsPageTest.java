@@ -101,6 +101,18 @@ class ResultsPageTest {
     }
 
     @Test
+    void overlapping_spreads_are_no_tie_if_many_JVMs_agree_on_the_winner() throws IOException {
+        double[] drifting = IntStream.range(10, 25).asDoubleStream().toArray();
+        double[] alwaysSlower = DoubleStream.of(drifting).map(value -> 1.25 * value).toArray();
+        double[] fasterInOneJvm = DoubleStream.of(drifting).map(value -> value < 13 ? value - 1 : 1.25 * value).toArray();
+
+        write(result(row(), samples(Braid.NAME, drifting), samples("slower", alwaysSlower), samples("mixed", fasterInOneJvm)));
+
+        assertThat(page.file()).content().contains(
+                "| slower | 21.3 | 16.9 … 25.6 | 0.800 |  |\n", "| mixed | 21.3 | 16.9 … 25.6 | 0.800 (tie) | 0.800 … 1.100 |\n");
+    }
+
+    @Test
     void a_table_can_be_read_back_from_the_written_page() throws IOException {
         Result result = write(10, 100);
 

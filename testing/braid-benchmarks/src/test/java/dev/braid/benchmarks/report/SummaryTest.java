@@ -30,7 +30,7 @@ class SummaryTest {
 
     @Test
     void the_ratio_to_the_best_peer_is_never_below_the_ratio_to_the_usual_peer() throws IOException {
-        Pattern ratios = Pattern.compile("\\*\\*(?<usual>[0-9.]+)\\*\\* [^|\n]+\\| \\*\\*(?<best>[0-9.]+)\\*\\*");
+        Pattern ratios = Pattern.compile("\\*\\*(?<usual>[0-9.]+)[^|\n]+\\| \\*\\*(?<best>[0-9.]+)");
 
         assertThat(ratios.matcher(new Summary(OVERVIEW, RESULTS).text()).results()).isNotEmpty().allSatisfy(row ->
                 assertThat(Double.valueOf(row.group("best"))).as(row.group()).isGreaterThanOrEqualTo(Double.valueOf(row.group("usual"))));
@@ -41,7 +41,7 @@ class SummaryTest {
     void each_ratio_quoted_in_the_docs_appears_in_the_overview_with_the_same_workload_and_peer(String page) throws IOException {
         List<String> overview = Files.readString(OVERVIEW).replace("`", "").lines().toList();
         String text = Files.readString(Path.of("../..", page)).replace("`", "");
-        Pattern tableRow = Pattern.compile("\\| (?<workload>.+) \\| (?<peer>.+) \\| (?<ratio>[0-9.]+) \\|");
+        Pattern tableRow = Pattern.compile("\\| (?<workload>.+) \\| (?<peer>.+) \\| (?<ratio>[0-9.]+( \\(tie\\))?) \\|");
 
         assertThat(tableRow.matcher(text).results()).hasSizeGreaterThanOrEqualTo(4).allSatisfy(row -> assertThat(overview)
                 .filteredOn(line -> line.contains(row.group("workload")))
@@ -50,7 +50,7 @@ class SummaryTest {
 
     @Test
     void a_ratio_of_exactly_one_keeps_its_decimal_place() throws IOException {
-        assertThat(new Summary(OVERVIEW, RESULTS).text()).doesNotContain("**1**");
+        assertThat(new Summary(OVERVIEW, RESULTS).text()).doesNotContain("**1**", "**1 ");
     }
 
     @Test
