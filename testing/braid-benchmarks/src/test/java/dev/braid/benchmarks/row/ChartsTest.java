@@ -14,13 +14,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ChartsTest {
 
-    private static final Pattern CHART_LINK = Pattern.compile("results/([\\w-]+\\.svg)");
+    private static final Pattern CHART_LINK = Pattern.compile("]\\(([\\w-]+\\.svg)\\)");
 
     @ParameterizedTest
     @EnumSource
-    void only_the_charts_that_the_manual_shows_are_generated_and_stored(Size size) throws IOException {
-        String manual = Files.readString(Path.of("../../docs/benchmarks.md"));
-        List<String> shown = CHART_LINK.matcher(manual).results().map(link -> link.group(1)).toList();
+    void only_the_charts_that_the_result_pages_show_are_generated_and_stored(Size size) throws IOException {
+        var pages = new StringBuilder();
+        for (Page page : Page.values()) {
+            pages.append(Files.readString(Path.of("results", page.file())));
+        }
+        List<String> shown = CHART_LINK.matcher(pages).results().map(link -> link.group(1)).toList();
 
         assertThat(sectionsWithChart(size).map(section -> section.chart().orElseThrow().file())).containsExactlyInAnyOrderElementsOf(shown);
         try (Stream<Path> stored = Files.list(Path.of("results"))) {
