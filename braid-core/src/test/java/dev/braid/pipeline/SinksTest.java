@@ -149,7 +149,7 @@ class SinksTest {
     @Test
     void a_parallel_reduction_throws_the_failure_of_its_function_or_source() {
         assertThatThrownBy(() -> upTo(10_000).reduce(FanOut.limit(4), (a, b) -> {
-            if (b == 7_000) {
+            if (a == 7_000 || b == 7_000) { // task sizes depend on timing, so this element may come first in its task
                 throw new IOException("disk on fire");
             }
             return Math.max(a, b);
