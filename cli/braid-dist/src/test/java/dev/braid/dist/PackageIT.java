@@ -174,7 +174,7 @@ class PackageIT {
     @Test
     void the_tarball_includes_the_documentation_for_the_command() {
         assertThat(List.of("command.md", "command-scripts.md", "migrating/xargs-and-gnu-parallel.md", "observability/command-tracing.md",
-                        "upgrading.md"))
+                        "CHANGELOG.md"))
                 .allSatisfy(page -> assertThat(directory.resolve("braid/share/doc/braid").resolve(page)).isRegularFile());
     }
 
