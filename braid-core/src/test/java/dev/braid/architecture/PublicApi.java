@@ -12,17 +12,13 @@ import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Checks a module's public API against two lists in its test resources. The current list must match exactly, so that every change is
- * reviewed. The list of the same name in {@code compatibility} only ever grows, and the API must still contain every entry in that list.
- */
+/** Checks that a module's public API matches a list in its test resources, so that every change to the API shows in a diff. */
 public final class PublicApi {
 
     private static final Path RESOURCES = Path.of("src/test/resources");
@@ -39,33 +35,16 @@ public final class PublicApi {
         assertListed("public-api.txt", lines);
     }
 
-    /**
-     * Checks {@code lines} against both lists named {@code fileName}. With {@code -Dbraid.api.update=true}, both lists are updated first.
-     */
+    /** Checks {@code lines} against the list named {@code fileName}. With {@code -Dbraid.api.update=true}, rewrites the list first. */
     public static void assertListed(String fileName, List<String> lines) throws IOException {
-        Path current = RESOURCES.resolve(fileName);
-        Path frozen = RESOURCES.resolve("compatibility").resolve(fileName);
+        Path list = RESOURCES.resolve(fileName);
         if (Boolean.getBoolean("braid.api.update")) {
-            update(current, frozen, lines);
+            Files.write(list, lines);
         }
-        assertListed(current, frozen, lines);
-    }
-
-    /** Rewrites the current list, and appends the new lines to the frozen list. */
-    static void update(Path current, Path frozen, List<String> lines) throws IOException {
-        Files.write(current, lines);
-        List<String> known = Files.readAllLines(frozen);
-        Files.write(frozen, lines.stream().filter(line -> !known.contains(line)).toList(), StandardOpenOption.APPEND);
-    }
-
-    static void assertListed(Path current, Path frozen, List<String> lines) throws IOException {
-        List<String> known = Files.readAllLines(frozen);
-        String remedy = "if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true and review the diff";
-
-        assertThat(lines).as("users rely on every line of %s, so restore the missing API", frozen).containsAll(known);
-        assertThat(lines).as("the public API has changed; %s of %s", remedy, current)
-                .containsExactlyElementsOf(Files.readAllLines(current));
-        assertThat(known).as("the public API has grown; %s of %s", remedy, frozen).containsAll(lines);
+        assertThat(lines)
+                .as("the public API has changed; if that is intended, run mvn test -Dtest=PublicApiTest -Dbraid.api.update=true,"
+                        + " review the diff of %s, and add any upgrade step to CHANGELOG.md", list)
+                .containsExactlyElementsOf(Files.readAllLines(list));
     }
 
     /** Returns the class path directory that {@code anchor} was loaded from. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test
 class PublicApiTest {
 
     @Test
-    fun public_types_and_members_match_the_stored_lists() {
+    fun public_types_and_members_match_the_stored_list() {
         val classFiles = PublicApi.classFiles(AnswerParts::class.java).asSequence().map { it.readBytes().inputStream() }
 
         val lines = classFiles.loadApiFromJvmClasses().filterOutNonPublic().dump(StringBuilder()).trim().split("\n\n").flatMap(::describe)
@@ -24,7 +24,7 @@ class PublicApiTest {
         PublicApi.assertListed("public-api.txt", lines)
     }
 
-    /** Adds the class name to each member's line, so that moving a function to another file counts as an incompatible change. */
+    /** Adds the class name to each member's line, so that a diff shows which class a function was added to or removed from. */
     private fun describe(classDump: String): List<String> {
         val header = classDump.substringBefore(" {")
         val className = header.substringAfter("class ").substringBefore(" ")

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
 
     @Test
-    void public_types_and_members_match_the_stored_lists() throws IOException {
+    void public_types_and_members_match_the_stored_list() throws IOException {
         PublicApi.assertTypesListed(MicrometerMetrics.class);
     }
 
     @Test
-    void metrics_and_observations_match_the_stored_lists() throws Exception {
+    void metrics_and_observations_match_the_stored_list() throws Exception {
         var list = new MetricList();
 
         addMeters(list);

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
 
     @Test
-    void public_types_and_members_match_the_stored_lists() throws IOException {
+    void public_types_and_members_match_the_stored_list() throws IOException {
         PublicApi.assertTypesListed(Tracing.class);
     }
 
     @Test
-    void metrics_match_the_stored_lists() throws Exception {
+    void metrics_match_the_stored_list() throws Exception {
         var reader = InMemoryMetricReader.create();
         var metrics = Metrics.of(SdkMeterProvider.builder().registerMetricReader(reader).build());
         var list = new MetricList();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
 
     @Test
-    void public_types_and_members_match_the_stored_lists() throws IOException {
+    void public_types_and_members_match_the_stored_list() throws IOException {
         PublicApi.assertTypesListed(MdcObserver.class);
     }
 }

@@ -30,12 +30,12 @@ class PublicApiTest {
     private static final Pattern PROPERTY_NAME = Pattern.compile("braid(\\.[\\w-]+)+");
 
     @Test
-    void public_types_and_members_match_the_stored_lists() throws IOException {
+    void public_types_and_members_match_the_stored_list() throws IOException {
         PublicApi.assertTypesListed(FanOutCustomizer.class);
     }
 
     @Test
-    void property_names_match_the_stored_lists() throws IOException {
+    void property_names_match_the_stored_list() throws IOException {
         PublicApi.assertListed("public-properties.txt", List.copyOf(declaredProperties()));
     }
 
