@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * report(Outcomes.failures(outcomes));
  * }</pre>
  *
- * <p>A cancelled task is neither a success nor a failure. The returned lists and maps are unmodifiable and preserve the order of the
- * outcomes. A returned map compares keys in the same way as the input map, as described in {@link FanOut#map(Map, TaskFunction)}.
+ * <p>The successes and the failures together cover all outcomes, because a cancelled task is listed among the failures, with its
+ * cancellation cause. To tell the two kinds apart, match on {@link Outcome.Failure} and {@link Outcome.Cancelled}.
+ *
+ * <p>The returned lists and maps are unmodifiable and preserve the order of the outcomes. A returned map compares keys in the same way as
+ * the input map, as described in {@link FanOut#map(Map, TaskFunction)}.
  */
 public final class Outcomes {
 
@@ -39,46 +43,46 @@ public final class Outcomes {
     /** Returns the values of the tasks that succeeded. */
     public static <R extends @Nullable Object> List<R> successes(Collection<? extends Outcome<? extends R>> outcomes) {
         Objects.requireNonNull(outcomes, "outcomes");
-        return outcomes.stream().filter(outcome -> isInstance(Outcome.Success.class, outcome)).<R>map(Outcome::getOrThrow).toList();
+        return outcomes.stream().filter(Outcomes::isSuccess).<R>map(Outcome::getOrThrow).toList();
     }
 
     /** Returns the values of the tasks that succeeded, with their original keys. */
     public static <K, R extends @Nullable Object> Map<K, R> successes(Map<? extends K, ? extends Outcome<? extends R>> outcomes) {
-        return select(outcomes, Outcome.Success.class, Outcome::getOrThrow);
+        return select(outcomes, Outcomes::isSuccess, Outcome::getOrThrow);
     }
 
-    /** Returns the exceptions of the tasks that failed. Cancelled tasks are omitted. */
+    /** Returns the exceptions of the tasks that failed or were cancelled. */
     public static List<Throwable> failures(Collection<? extends Outcome<?>> outcomes) {
         Objects.requireNonNull(outcomes, "outcomes");
-        return outcomes.stream().filter(outcome -> isInstance(Outcome.Failure.class, outcome)).map(Outcomes::exception).toList();
+        return outcomes.stream().filter(outcome -> !isSuccess(outcome)).map(Outcomes::exception).toList();
     }
 
-    /** Returns the exceptions of the tasks that failed, keyed by their zero-based index among all outcomes. Cancelled tasks are omitted. */
+    /** Returns the exceptions of the tasks that failed or were cancelled, keyed by their zero-based index among all outcomes. */
     public static Map<Integer, Throwable> failuresByIndex(Collection<? extends Outcome<?>> outcomes) {
         Map<Integer, Outcome<?>> byIndex = new LinkedHashMap<>();
         Objects.requireNonNull(outcomes, "outcomes").forEach(outcome -> byIndex.put(byIndex.size(), outcome));
         return failures(byIndex);
     }
 
-    /** Returns the exceptions of the tasks that failed, with their original keys. Cancelled tasks are omitted. */
+    /** Returns the exceptions of the tasks that failed or were cancelled, with their original keys. */
     public static <K> Map<K, Throwable> failures(Map<? extends K, ? extends Outcome<?>> outcomes) {
-        return select(outcomes, Outcome.Failure.class, Outcomes::exception);
+        return select(outcomes, outcome -> !isSuccess(outcome), Outcomes::exception);
     }
 
-    private static boolean isInstance(Class<?> kind, Object outcome) {
-        return kind.isInstance(Objects.requireNonNull(outcome, "an outcome is null"));
+    private static boolean isSuccess(Outcome<?> outcome) {
+        return Objects.requireNonNull(outcome, "an outcome is null") instanceof Outcome.Success<?>;
     }
 
-    private static Throwable exception(Outcome<?> failure) {
-        return ((Outcome.Failure<?>) failure).exception();
+    private static Throwable exception(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Cancelled<?> cancelled ? cancelled.cause() : ((Outcome.Failure<?>) outcome).exception();
     }
 
-    /** Selects the outcomes of the given kind, applies {@code value} to each, and returns the results under their original keys. */
+    /** Selects the outcomes that match {@code filter}, applies {@code value} to each, and returns the results under their original keys. */
     private static <K, O, V extends @Nullable Object> Map<K, V> select(
-            Map<? extends K, ? extends O> outcomes, Class<?> kind, Function<? super O, ? extends V> value) {
+            Map<? extends K, ? extends O> outcomes, Predicate<? super O> filter, Function<? super O, ? extends V> value) {
         List<Map.Entry<K, V>> selected = new ArrayList<>();
         Objects.requireNonNull(outcomes, "outcomes").forEach((key, outcome) -> {
-            if (isInstance(kind, outcome)) {
+            if (filter.test(outcome)) {
                 selected.add(new SimpleImmutableEntry<>(key, value.apply(outcome)));
             }
         });
