@@ -149,10 +149,10 @@ public interface Observer {
 
         /**
          * Like {@link #elementFailed}, but called when an element's {@linkplain OfTask#exhausted retries are exhausted} and its rejected
-         * result is passed downstream. The default implementation delegates to {@code elementFailed}.
+         * result is passed downstream because of {@link Retry#returningLastResult}. The default implementation delegates to
+         * {@code elementFailed}.
          *
-         * <p>The element is reported a second time if a later stage throws while processing that result. With
-         * {@link Retry#failWhenExhausted}, the element fails only once.
+         * <p>The element is reported a second time if a later stage throws while processing that result.
          */
         default void elementExhausted(String stage, RetriesExhaustedException reason) {
             elementFailed(stage, reason);
@@ -257,8 +257,8 @@ public interface Observer {
 
         /**
          * Called just before {@link #ended} if {@link Retry#onResult} rejected a result but no retry was possible, so the task returns that
-         * result. The task's outcome is a success, even though the policy considers the result unacceptable. With
-         * {@link Retry#failWhenExhausted}, the task fails instead and this method is not called.
+         * result because of {@link Retry#returningLastResult}. The task's outcome is a success, even though the policy considers the result
+         * unacceptable. Without that option, the task fails instead and this method is not called.
          *
          * <p>This method is called if the retry budget or the deadline prevents a retry, or if a policy with
          * {@linkplain Permits#adaptive adaptive permits} has no retries left. Other policies return the result of the last permitted

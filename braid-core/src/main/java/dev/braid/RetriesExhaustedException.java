@@ -3,8 +3,8 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. This exception is thrown if the rule uses
- * {@link Retry#failWhenExhausted}. Otherwise the task returns that result, and only {@linkplain Observer.OfTask#exhausted observers}
+ * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. With
+ * {@link Retry#returningLastResult}, the task returns that result instead, and only {@linkplain Observer.OfTask#exhausted observers}
  * receive this exception, provided that the result was tested.
  *
  * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows the status of an {@code HttpResponse}, but

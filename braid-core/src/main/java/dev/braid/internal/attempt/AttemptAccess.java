@@ -13,6 +13,7 @@ import java.util.function.Function;
 public final class AttemptAccess {
 
     public static final InternalAccess<Function<Retry, RetryRule>> RETRY = new InternalAccess<>(Retry.class);
+    public static final InternalAccess<Function<RetryRule, Retry>> RETRY_OF_RULE = new InternalAccess<>(Retry.class);
     public static final InternalAccess<Function<Hedge, HedgeDelay>> HEDGE = new InternalAccess<>(Hedge.class);
     public static final InternalAccess<Function<Permits, PermitRequest>> PERMITS = new InternalAccess<>(Permits.class);
     public static final InternalAccess<Function<Rate, RateRequest>> RATE = new InternalAccess<>(Rate.class);

@@ -58,7 +58,7 @@ public final class PermitsLayer extends WorkerFunction {
     /** Returns whether a policy has an adaptive pool that must learn which results the policy's retry rule rejects. */
     static boolean needsVerdictOnResults(AttemptOptions options) {
         return options.retry() != null
-                && AttemptAccess.RETRY.get().apply(options.retry()).results() != null
+                && AttemptAccess.RETRY.get().apply(options.retry()).testsResults()
                 && options.shared().permits().stream().map(AttemptAccess.PERMITS.get()).anyMatch(request -> request.pool().isAdaptive());
     }
 }

@@ -158,6 +158,7 @@ final class FanOutRun {
         return Retry.times(Integer.MAX_VALUE)
                 .unless(Exception.class)
                 .onResult(attempt -> resultOf(attempt).filter(this::awaitRetry).isPresent())
+                .returningLastResult()
                 .delayFrom(Object.class, attempt -> resultOf(attempt).map(attemptCounter::backoff));
     }
 

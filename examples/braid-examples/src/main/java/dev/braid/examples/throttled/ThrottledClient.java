@@ -32,7 +32,6 @@ public final class ThrottledClient {
             .onCause(IOException.class)
             .onTimeout()
             .onResult(result -> result instanceof HttpResponse<?> response && BUSY.contains(response.statusCode()))
-            .failWhenExhausted()
             .delayFrom(HttpResponse.class, response -> response.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
 
     private final FanOut base;
