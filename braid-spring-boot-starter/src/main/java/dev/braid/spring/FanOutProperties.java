@@ -12,7 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeout Timeout for a whole call, after which its tasks are cancelled.
  * @param margin How long before the request's deadline a call times out, leaving time to send a response.
  * @param taskTimeout Timeout for each attempt of a task.
- * @param discardingLateResults Whether an attempt that returns after its timeout or cancellation counts as timed out or cancelled.
+ * @param keepingLateResults Whether an attempt that returns after its timeout or cancellation succeeds, even with its interrupt pending.
+ * @param discardingLateResults Whether an attempt that returns after its timeout or cancellation counts as timed out or cancelled, even if
+ *     it has dealt with the cancellation.
  * @param retry How failed tasks are retried.
  * @param hedge When to start a second attempt while a slow one is still running.
  * @param permits Names of pools under braid.permits. Each attempt takes one permit from each pool. For a per-task cost, declare a Permits
@@ -34,6 +36,7 @@ record FanOutProperties(
         @Nullable Duration timeout,
         @Nullable Duration margin,
         @Nullable Duration taskTimeout,
+        @DefaultValue("false") boolean keepingLateResults,
         @DefaultValue("false") boolean discardingLateResults,
         @Nullable RetryProperties retry,
         @Nullable HedgeProperties hedge,

@@ -5,6 +5,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The source of a hedged task's two attempts: the first can be claimed at once, the second after {@link #releaseSecond()}. */
-public final class HedgeSource implements Source {
+public final class HedgeSource implements Source, AttemptSource {
 
     // The states are FIRST_READY → FIRST_ALONE → SECOND_READY → CLOSED. Any state can also move directly to CLOSED.
     private static final int FIRST_READY = 0;
@@ -51,9 +52,9 @@ public final class HedgeSource implements Source {
         return taskIndex;
     }
 
-    /** Returns the worker of the hedged task that {@code attempt} belongs to, or {@code attempt} itself if the task is not hedged. */
-    public static TaskWorker taskOf(TaskWorker attempt) {
-        return attempt.run().source() instanceof HedgeSource source && source.hedged != null ? source.hedged : attempt;
+    @Override
+    public @Nullable TaskWorker hedgedTask() {
+        return hedged;
     }
 
     void setTimerFactory(Supplier<Timer> schedule) {

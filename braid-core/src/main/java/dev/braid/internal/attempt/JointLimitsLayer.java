@@ -47,7 +47,7 @@ public final class JointLimitsLayer extends WorkerFunction {
             worker.setQueued(false);
             worker.setTokens(acquisition.tokens());
             worker.enter(acquisition.functionContext());
-            Object result = function.apply(task);
+            Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
             succeeded = true;
             return result;
         } finally {

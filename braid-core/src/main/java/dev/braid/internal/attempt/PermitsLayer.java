@@ -45,7 +45,7 @@ public final class PermitsLayer extends WorkerFunction {
         ContextSupplier outer = worker.innermostContext();
         worker.enter(held);
         try {
-            Object result = function.apply(task);
+            Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
             held.setSucceeded();
             return result;
         } finally {

@@ -43,7 +43,7 @@ public final class RateLayer extends WorkerFunction {
             if (tokens.settlementContext() != null) {
                 worker.enter(tokens.settlementContext());
             }
-            result = function.apply(task);
+            result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
         } catch (Throwable thrown) {
             tokens.onThrew();
             throw thrown;

@@ -85,11 +85,28 @@ final class TimedAttempt extends CancellableTask implements ExpiringAttempt {
         return Exceptions.taskTimeout(new TimeoutMessage(worker.run().labelOf(worker, epoch, index), timeout), timeout);
     }
 
-    private record TimeoutMessage(TaskLabel task, Duration timeout) implements DeferredMessage {
+    private static final class TimeoutMessage implements DeferredMessage {
+
+        private final TaskLabel task;
+        private final Duration timeout;
+
+        /** Whether the attempt's result was discarded; written by the attempt's thread. */
+        private volatile boolean hasDiscarded;
+
+        TimeoutMessage(TaskLabel task, Duration timeout) {
+            this.task = task;
+            this.timeout = timeout;
+        }
 
         @Override
         public String text() {
-            return "task " + task + " exceeded its timeout of " + Durations.text(Durations.nanos(timeout));
+            String text = "task " + task + " exceeded its timeout of " + Durations.text(Durations.nanos(timeout));
+            return hasDiscarded ? text + RESULT_DISCARDED : text;
+        }
+
+        @Override
+        public void onResultDiscarded() {
+            hasDiscarded = true;
         }
 
         @Override

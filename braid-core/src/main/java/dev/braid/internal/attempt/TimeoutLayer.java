@@ -6,6 +6,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import dev.braid.internal.text.Durations;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * effect.
  *
  * <p>Braid interrupts a timed-out attempt just like a cancelled one, and cancellation is normally not a failure (guarantee P6). A timeout
- * nevertheless counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result. The reason is that
- * {@code map} cannot succeed with a result missing, and a trace without an error would be misleading.
+ * nevertheless counts as a failure, with a {@code TaskTimeoutException}, unless the attempt returns a result that is kept. The reason is
+ * that {@code map} cannot succeed with a result missing, and a trace without an error would be misleading.
  *
  * <p>When an attempt throws, this layer reads the clock to decide whether the attempt has timed out. A client that was given the remaining
  * time may give up before Braid's timer fires. The client's exception is then the timeout's <em>original failure</em>, which retry rules
@@ -45,7 +46,7 @@ public final class TimeoutLayer extends WorkerFunction {
         Object result;
         try {
             attempt.begin();
-            result = function.apply(task);
+            result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
         } catch (Throwable thrown) {
             throw Exceptions.<Exception>sneakyThrow(failure(worker, attempt, thrown));
         }
@@ -61,6 +62,9 @@ public final class TimeoutLayer extends WorkerFunction {
         ContextNode cancelled = thrown instanceof Error ? attempt.finish() : attempt.finishByClock();
         if (cancelled == null) {
             return thrown;
+        }
+        if (worker.wasCancelledInShield()) {
+            AttemptSource.taskOf(worker).forbidRetry();
         }
         Throwable cause = Objects.requireNonNull(cancelled.ownCause());
         if (!isOwnTimeout(worker, cause) || (thrown instanceof Error && !wasCancelled)) {

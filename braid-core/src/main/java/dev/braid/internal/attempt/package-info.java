@@ -1,11 +1,11 @@
 /**
  * The policies that wrap a task's function: retries, hedging, permits, rate limits and timeouts. Each is a small layer class. From
  * outermost to innermost, they are {@code RetryLayer}, {@code HedgeLayer}, a layer for shared limits ({@code PermitsLayer},
- * {@code RateLayer} or {@code JointLimitsLayer}), and {@code TimeoutLayer}.
+ * {@code RateLayer} or {@code JointLimitsLayer}), {@code TimeoutLayer}, and the {@code LateCheck} of the {@code run} package.
  *
  * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how the layers nest, and the
- * {@linkplain dev.braid##nesting-order API documentation} gives the reasons. A run that needs no layers calls the function directly. All
- * layers wait on the task's own thread, using a {@code Waiter}, so cancelling the task also aborts the wait.
+ * {@linkplain dev.braid##nesting-order API documentation} gives the reasons. All layers wait
+ * on the task's own thread, using a {@code Waiter}, so cancelling the task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower attempt. {@code Backoff},
  * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which {@code AttemptAccess} unwraps.

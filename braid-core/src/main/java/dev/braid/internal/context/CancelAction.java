@@ -52,10 +52,10 @@ public final class CancelAction extends CancelListener implements Context.Regist
         try {
             // Unlike shield.run, this installs the registering thread's propagated state even if the cancelling thread has state of its
             // own.
-            new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
+            Cleanup.runUnrecorded(() -> new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
                 ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(cause)));
                 return true;
-            }));
+            })));
         } catch (Throwable t) {
             BraidLog.log(Level.WARNING, "an onCancel action failed", t);
         }

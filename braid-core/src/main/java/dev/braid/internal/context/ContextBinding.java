@@ -31,11 +31,14 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     }
 
     <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> function) throws X, InterruptedException {
-        Shieldable shieldedTask = context.isShielding() && task != null && task.shield() ? task : null;
+        RunningTask shieldedTask = context.isShielding() && task != null && task.shield() ? task : null;
         Shieldable shieldedBlock = context.isShielding() && block != null && block.shield() ? block : null;
         // Defer an external interrupt. Braid's own interrupts are already deferred.
         interruptTaken = context.isShielding() && Thread.interrupted();
         try {
+            if (shieldedTask != null) {
+                shieldedTask.onShieldEntered();
+            }
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
             if (context.isShielding() && task != null) {
@@ -54,6 +57,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
             }
             if (shieldedTask != null) {
                 shieldedTask.unshield();
+                shieldedTask.onShieldLeft();
             }
         }
     }

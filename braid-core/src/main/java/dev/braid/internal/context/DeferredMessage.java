@@ -6,6 +6,9 @@ package dev.braid.internal.context;
  */
 public interface DeferredMessage {
 
+    /** Ends the message of a timeout that has caused a result to be discarded. */
+    String RESULT_DISCARDED = "; a result that was returned late has been discarded (use keepingLateResults() to keep it)";
+
     /** Returns a message with fixed text. */
     static DeferredMessage of(String text) {
         return () -> text;
@@ -22,4 +25,7 @@ public interface DeferredMessage {
      * after those tasks have finished.
      */
     default void resolveNames() {}
+
+    /** Makes the message end with {@link #RESULT_DISCARDED}, if it describes the timeout of an attempt or the deadline of a run. */
+    default void onResultDiscarded() {}
 }

@@ -410,6 +410,14 @@ public abstract class Worker {
         return isCancelled(now) && (now & PHASE) != SHIELDED_CANCELLED;
     }
 
+    /** Returns whether the current task was interrupted, and has cleared its interrupt status since. Called by the worker's own thread. */
+    protected final boolean hasConsumedInterrupt() {
+        for (long spin = 0; (state & PHASE) == INTERRUPTING; ) {
+            spin = Spinner.backOff(spin);
+        }
+        return hasTakenInterrupt(epoch());
+    }
+
     private static boolean isCancelled(long state) {
         long phase = state & PHASE;
         return phase == INTERRUPTING || phase == INTERRUPTED || phase == SHIELDED_CANCELLED;

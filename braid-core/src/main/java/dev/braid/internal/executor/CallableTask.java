@@ -51,6 +51,10 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     @Override
     void succeed(@Nullable Object value) {
         if (!future.succeed(value)) {
+            LateResults shared = sharedLateResults();
+            if (shared != null) {
+                shared.onDelivered(value);
+            }
             discardHandler().discard(value);
         }
     }

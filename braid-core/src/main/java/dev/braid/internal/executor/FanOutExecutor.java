@@ -54,7 +54,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
 
     @Override
     protected <V extends @Nullable Object> RunnableFuture<V> newTaskFor(Callable<V> callable) {
-        return new TaskFuture<>(callable, callable);
+        return new TaskFuture<>(callable, callable, policy);
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         return new TaskFuture<>(runnable, () -> {
             runnable.run();
             return value;
-        });
+        }, policy);
     }
 
     @Override

@@ -33,7 +33,7 @@ final class Invocation<V extends @Nullable Object> {
     private final List<Future<V>> futures;
     private final BlockingQueue<Future<V>> ended = new LinkedBlockingQueue<>();
 
-    /** Shared by all tasks, because one may return late what another returns in time. Null unless the policy discards late results. */
+    /** Shared by all tasks, because one may return late what another returns in time. Null if none can need discarding. */
     private final @Nullable LateResults late;
 
     /** The time at which the call times out, if it has a timeout. */
@@ -67,7 +67,7 @@ final class Invocation<V extends @Nullable Object> {
         final @Nullable LateResults lateResults = late;
 
         InvokedFuture(Callable<V> task) {
-            super(task, task);
+            super(task, task, policy);
         }
 
         /**
@@ -178,6 +178,9 @@ final class Invocation<V extends @Nullable Object> {
     private void cancelAllExcept(@Nullable Future<V> except) {
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {
+                if (late != null && future.resultNow() != returned) {
+                    late.onDelivered(future.resultNow());
+                }
                 policy.discardHandler().except(result -> ResultIds.areSame(result, returned)).discard(future.resultNow());
             }
         }

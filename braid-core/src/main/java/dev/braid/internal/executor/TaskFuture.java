@@ -1,9 +1,14 @@
 package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.DeferredMessage;
+import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.InterruptWatchdog;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.LateCheck;
+import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.text.SafeText;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,8 +34,12 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     /** The thread that is running this future as a plain {@code FutureTask}, or null; written by that thread. */
     private volatile @Nullable Thread runner;
 
-    TaskFuture(Object submitted, Callable<V> function) {
+    /** The policy of the executor that created this future. */
+    private final TaskPolicy creator;
+
+    TaskFuture(Object submitted, Callable<V> function, TaskPolicy creator) {
         super(function);
+        this.creator = creator;
         this.submitted = submitted;
         this.function = function;
     }
@@ -55,7 +64,7 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
 
     /** Completes the future with {@code value}; returns false if the future was cancelled. */
     final boolean succeed(V value) {
-        set(value);
+        super.set(value);
         return !isCancelled();
     }
 
@@ -73,6 +82,30 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
         runner = Thread.currentThread();
         super.run();
         runner = null;
+    }
+
+    /** Applies the policy's rules for results when this runs as a plain future, because the command around it cannot see the result. */
+    @Override
+    protected void set(V value) {
+        TaskWorker worker = TaskWorker.current();
+        if (worker != null && LateCheck.isRejected(creator.lateResults(), worker)) {
+            creator.discardHandler().discard(value);
+            LateCheck.explainInCause(worker);
+            setException(failureOf(worker.context()));
+        } else if (!succeed(value)) {
+            creator.discardHandler().discard(value);
+        }
+    }
+
+    /** Returns the exception that {@code submit} would report for a late result in this cancelled context. */
+    private static Throwable failureOf(ContextNode cancelled) {
+        Throwable cause = cancelled.cause().orElseThrow();
+        DeferredMessage message = Exceptions.deferredMessageOf(cause);
+        if (message == null) {
+            return Exceptions.cancelledBy("cancelled: " + SafeText.of(cause), cause);
+        }
+        message.resolveNames();
+        return cause;
     }
 
     @Override

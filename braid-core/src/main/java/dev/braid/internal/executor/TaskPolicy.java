@@ -5,12 +5,16 @@ import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.flight.Flight;
+import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ElementOptions;
+import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.plan.RunOptions;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
+import dev.braid.internal.run.LateAttempts;
+import dev.braid.internal.run.LateCheck;
 import dev.braid.internal.run.LateResults;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
@@ -18,6 +22,7 @@ import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.text.Durations;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,11 +100,9 @@ final class TaskPolicy {
     /** Calls {@code function} for {@code task}, in a nested run if the policy requires one. Called on {@code worker}'s thread. */
     <V extends @Nullable Object> V call(TaskWorker worker, SubmittedTask task, Callable<V> function) throws Exception {
         if (taskPlan == null) {
-            return function.call();
+            return task instanceof CallableTask callable ? callInSharedRun(worker, callable, function) : function.call();
         }
-        // Commands are not hedged. A CompletableFuture calls its function only once, so a second attempt could win immediately without
-        // doing any work.
-        RunPlan plan = task instanceof CommandTask ? taskPlan.with(taskPlan.attempts().sequential()) : taskPlan;
+        RunPlan plan = task instanceof CommandTask command ? taskPlan.with(attemptsOf(command)) : taskPlan;
         boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {
             return run(plan.with(task.discardHandler()), worker.context(), task, function);
@@ -110,18 +113,48 @@ final class TaskPolicy {
         }
     }
 
+    @SuppressWarnings({"unchecked", "NullAway"}) // the wrappers return what the function returns
+    private <V extends @Nullable Object> V callInSharedRun(TaskWorker worker, CallableTask task, Callable<V> function) throws Exception {
+        LateResults late = enterLateResults(policy, task);
+        if (late == null) {
+            V result = function.call();
+            LateCheck.check(lateResults(), worker, result);
+            return result;
+        }
+        try {
+            return (V) LateAttempts.<Object, @Nullable Object>track(LateCheck.wrap(lateResults(), _ -> function.call()), late).apply(task);
+        } finally {
+            late.leave();
+        }
+    }
+
+    private static @Nullable LateResults enterLateResults(RunPlan plan, SubmittedTask task) {
+        LateResults shared = task instanceof CallableTask callable ? callable.sharedLateResults() : null;
+        return shared == null ? LateResults.of(plan) : shared.enter();
+    }
+
+    /**
+     * Returns the attempt options of a command. A {@code CompletableFuture} calls its function only once, so a hedge could win without
+     * doing any work. For the same reason, retrying a future that has returned late would only waste a backoff and a token.
+     */
+    private AttemptOptions attemptsOf(CommandTask command) {
+        AttemptOptions sequential = policy.attempts().sequential();
+        return command.argument() instanceof Future && lateResults() == LateResultRule.DISCARD_INTERRUPTED
+                ? sequential.with(LateResultRule.KEEP)
+                : sequential;
+    }
+
     private static <V extends @Nullable Object> V run(RunPlan plan, ContextNode parent, SubmittedTask task, Callable<V> function)
             throws InterruptedException {
         TaskFunction<SubmittedTask, V, Exception> attempt = _ -> function.call();
         var source = new ListSource(List.of(task));
-        LateResults shared = task instanceof CallableTask callable ? callable.sharedLateResults() : null;
-        UndeliveredResults results = UndeliveredResults.of(plan, shared == null ? LateResults.of(plan) : shared.enter());
+        UndeliveredResults results = UndeliveredResults.of(plan, enterLateResults(plan, task));
         try {
             var layered = AttemptLayers.<SubmittedTask, V>wrapAll(attempt, plan, ContextSnapshot.capture(plan), parent, results);
             var fanIn = new SingleResultFanIn<V>();
             var run = LocalRun.<SubmittedTask, V, V>of(plan, "executor", parent, source, layered, fanIn);
             run.startAndFinish();
-            // A task that returns despite a shutdown has succeeded (P6), as it would have without a nested run.
+            // A result that has passed the late check survives a shutdown (P6), as it would without a nested run.
             boolean keepsResult = fanIn.hasResult() && run.context().isCancelled() && !run.context().isCancelledByDeadline();
             V result = keepsResult ? fanIn.result() : run.resultWithoutCallSite();
             results.release();
@@ -129,6 +162,10 @@ final class TaskPolicy {
         } finally {
             results.discardRest();
         }
+    }
+
+    LateResultRule lateResults() {
+        return policy.attempts().lateResults();
     }
 
     DiscardHandler discardHandler() {

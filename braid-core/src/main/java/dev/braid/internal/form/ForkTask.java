@@ -217,7 +217,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
 
     @SuppressWarnings({"unchecked", "NullAway"}) // the value was stored as an R
     private R value(String method) {
-        if (!scope.results().deliver(end)) {
+        if (!scope.deliver(end)) {
             throw new IllegalStateException("Fork." + method + " of " + this + ": the scope " + scope.whyDiscarded()
                     + ", so this result was discarded (see FanOut.handlingDiscarded); retrieve it inside the scope's block");
         }

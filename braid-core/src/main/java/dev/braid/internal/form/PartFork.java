@@ -4,11 +4,13 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.Fork;
 import dev.braid.Outcome;
 import dev.braid.Parts;
+import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitLoans;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,12 +75,11 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         return ended != null;
     }
 
-    /** Runs all {@code attempts} of the part's fork, in the calling task. */
-    @Nullable Object run(ForkTask<?, ?> fork, ScopeRun.ForkFunction attempts) throws Exception {
+    /** Runs all {@code attempts} of the part's fork, on the thread of {@code worker}. */
+    @Nullable Object run(TaskWorker worker, Object fork, TaskFunction<Object, @Nullable Object, Exception> attempts) throws Exception {
         if (cancellable == null) {
-            return attempts.apply(fork);
+            return attempts instanceof WorkerFunction layer ? layer.apply(worker, fork) : attempts.apply(fork);
         }
-        TaskWorker worker = TaskWorker.requireCurrent();
         cancellable.enter(worker);
         try {
             if (cancelledAlone != null) {
@@ -99,7 +100,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     void cancelIfOptional(Throwable cause) {
         if (cancellable != null && ended == null) {
             cancelledAlone = cause;
-            cancellable.cancel(cause);
+            TaskWorker.cancelOnPurpose(() -> cancellable.cancel(cause));
         }
     }
 

@@ -3,11 +3,14 @@ package dev.braid.internal.form;
 import dev.braid.Parts;
 import dev.braid.PartsFunction;
 import dev.braid.TaskCallable;
+import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitLoans;
 import dev.braid.internal.plan.FailureOptions;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
+import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,13 +39,22 @@ public final class PartsRun implements Parts {
                 .with(FailureOptions.PARTIAL_ON_DEADLINE)
                 .with(TaskNames.VERBATIM)
                 .withCostsOf(fork -> PartFork.of((ForkTask<?, ?>) fork).borrower());
-        var scope = new ScopeRun<Exception>("parts", plan, attempts -> fork -> PartFork.of(fork).run(fork, attempts));
+        var scope = new ScopeRun<Exception>("parts", plan, PartsRun::asParts);
         var run = new PartsRun(scope);
         try {
             return scope.<R>call(_ -> run.<R>runBlock(block));
         } finally {
             run.parts().forEach(PartFork::completeContext);
         }
+    }
+
+    private static WorkerFunction asParts(TaskFunction<Object, @Nullable Object, Exception> attempts) {
+        return new WorkerFunction() {
+            @Override
+            public @Nullable Object apply(TaskWorker worker, Object fork) throws Exception {
+                return PartFork.of((ForkTask<?, ?>) fork).run(worker, fork, attempts);
+            }
+        };
     }
 
     private <R extends @Nullable Object> R runBlock(PartsFunction<? extends R, ?> block) throws Exception {

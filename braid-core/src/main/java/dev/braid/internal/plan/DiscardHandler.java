@@ -1,7 +1,7 @@
 package dev.braid.internal.plan;
 
-import dev.braid.Context;
 import dev.braid.TaskConsumer;
+import dev.braid.internal.context.Cleanup;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -99,7 +99,10 @@ public final class DiscardHandler {
             return;
         }
         try {
-            Context.shielded().run(() -> action.accept(value));
+            Cleanup.run(() -> {
+                action.accept(value);
+                return value;
+            });
         } catch (Throwable thrown) {
             BraidLog.log(Level.WARNING, "a handler for " + objects + " failed", thrown);
             if (thrown instanceof InterruptedException) {

@@ -121,17 +121,20 @@ public abstract class CancellableTask implements ContextSupplier {
         return contextIfCreated();
     }
 
+    @Override
+    public final boolean hasOwnCause() {
+        return context instanceof OwnContext own && own.ownCause() != null;
+    }
+
     /** Returns the task's own context, or null if it has not been created. */
     public final @Nullable ContextNode contextIfCreated() {
         return context instanceof OwnContext own ? own : null;
     }
 
-    /** Cancels this task, unless it has finished. */
-    public final void cancel(Throwable cause) {
+    /** Cancels this task. Returns false if it has finished or was cancelled already. */
+    public final boolean cancel(Throwable cause) {
         ContextNode own = ownContext();
-        if (own != null) {
-            own.cancel(cause);
-        }
+        return own != null && own.cancel(cause);
     }
 
     protected final boolean hasStarted() {

@@ -1,9 +1,12 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.plan.RunPlan;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Queue;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LateResults implements LateResultOwner {
 
+    /** Bounds the memory of a scope that runs for as long as its application. */
+    private static final int MAX_RETRIEVED_IDS = 65_536;
+
     private enum Fate { RETURNED_IN_TIME, HELD }
 
     private final DiscardHandler handler;
@@ -29,6 +35,10 @@ public final class LateResults implements LateResultOwner {
 
     /** The late results since the last {@link #discardObjects}, which thus need not scan all results. */
     private final Queue<Object> recent = new ConcurrentLinkedQueue<>();
+
+    /** The IDs that a scope's block has retrieved and that are still remembered, oldest first. */
+    @GuardedBy("this")
+    private final Deque<Object> retrievedIds = new ArrayDeque<>(0);
 
     /** Counts the creator and the tasks that have {@linkplain #enter entered}, until they {@linkplain #leave leave}. */
     private final AtomicInteger users = new AtomicInteger(1);
@@ -42,7 +52,7 @@ public final class LateResults implements LateResultOwner {
 
     /** Returns an instance for one call, or null if the call has no late results to discard. */
     public static @Nullable LateResults of(RunPlan plan) {
-        return plan.attempts().discardsLate() && plan.discardHandler() != DiscardHandler.NONE ? new LateResults(plan) : null;
+        return plan.discardsLateResults() ? new LateResults(plan) : null;
     }
 
     public void markAsRace() {
@@ -75,8 +85,19 @@ public final class LateResults implements LateResultOwner {
         return ResultIds.isComparedByValue(result) && !TaskWorker.requireCurrent().run().streamsResults();
     }
 
+    /** Called before a result that was returned in time is delivered or discarded. Either way, it may then return to a pool. */
     public void onDelivered(@Nullable Object result) {
         objects.remove(result, Fate.RETURNED_IN_TIME);
+    }
+
+    /** Called when a result is retrieved from its fork. */
+    public synchronized void onRetrieved(Object result) {
+        if (ResultIds.isComparedByValue(result) && handler.handles(result)) {
+            retrievedIds.add(result);
+            if (retrievedIds.size() > MAX_RETRIEVED_IDS) {
+                ids.remove(retrievedIds.remove(), Fate.RETURNED_IN_TIME);
+            }
+        }
     }
 
     /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */

@@ -14,6 +14,7 @@ import dev.braid.internal.crew.Work;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.text.Durations;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,10 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private final Source source;
     private final TaskEndListener ends;
     private final TaskFunction<? super T, ? extends R, ?> function;
+
+    /** Whether this runner does the work of a {@link LateCheck} itself, which saves a stack frame for tasks that have no other layer. */
+    private final boolean checksLateResults;
+
     private final FanIn<R, ?> fanIn;
     private final boolean isRace; // cached to save a virtual call per task
     private final TaskListener listener;
@@ -55,6 +60,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     /** Whether the number of tasks was known from the start. */
     private final boolean sized;
 
+    @SuppressWarnings({"unchecked", "NullAway"}) // a LateCheck takes and returns the same types as its function
     TaskRunner(
             Owner run,
             RunTermination termination,
@@ -67,7 +73,10 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         this.termination = termination;
         this.source = run.source();
         this.ends = TaskEndListener.of(source);
-        this.function = function;
+        TaskFunction<?, ?, ?> unchecked =
+                function instanceof LateCheck check && check.rule == LateResultRule.DISCARD_INTERRUPTED ? check.function : function;
+        this.function = (TaskFunction<? super T, ? extends R, ?>) unchecked;
+        this.checksLateResults = unchecked != function;
         this.fanIn = fanIn;
         this.isRace = fanIn.isRace();
         this.listener = listener;
@@ -136,6 +145,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             R value;
             try {
                 value = function instanceof WorkerFunction layer ? (R) layer.apply(worker, claimed) : function.apply((T) claimed);
+                if (checksLateResults && context.ownCause() != null) {
+                    LateCheck.check(LateResultRule.DISCARD_INTERRUPTED, worker, value);
+                }
             } catch (Throwable thrown) {
                 onThrew(worker, task, index, thrown);
                 return;

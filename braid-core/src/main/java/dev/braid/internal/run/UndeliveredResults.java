@@ -37,7 +37,7 @@ public final class UndeliveredResults {
 
     private final DiscardHandler handler;
 
-    /** Null unless the policy discards late results. */
+    /** Null if the policy keeps late results. */
     private final @Nullable LateResults late;
 
     /**
@@ -183,6 +183,9 @@ public final class UndeliveredResults {
             }
             discarded = rest;
             undelivered = new IdentityHashMap<>();
+        }
+        if (late != null) {
+            rest.forEach(late::onDelivered); // the other tasks of an invokeAll may still be running
         }
         rest.forEach(handler::discard);
     }

@@ -1,7 +1,7 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.Context;
 import dev.braid.TaskCallable;
+import dev.braid.internal.context.Cleanup;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class ShieldedBlock implements TaskCallable<@Nullable Object, Excep
         ShieldedBlock shielded = null;
         try {
             shielded = new ShieldedBlock(block);
-            Context.shielded().call(shielded);
+            Cleanup.run(shielded);
         } catch (OutOfMemoryError full) {
             if (shielded != null && shielded.started) {
                 throw full; // thrown by the block itself

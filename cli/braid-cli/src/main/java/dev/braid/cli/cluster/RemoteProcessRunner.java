@@ -282,7 +282,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /** Sends a request and returns the member's reply, even if the current context was cancelled in the meantime. */
     private ProcessReply call(ProcessRequest request, Optional<Integer> affinity, CallObserver observer)
             throws InterruptedException, IOException {
-        FanOut policy = FanOut.limit(1).withName(RUN_NAME).withGrace(NO_WARNING).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withName(RUN_NAME).keepingLateResults().withGrace(NO_WARNING).withObserver(observer);
         policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
         try {
             RemoteFanOut remote = affinity.isEmpty() ? onCluster(policy) : onCluster(policy).withAffinity(_ -> affinity.get());

@@ -1,0 +1,19 @@
+package dev.braid.internal.context;
+
+import java.io.Serial;
+
+/** A suppressed exception that only carries information about the exception that it is attached to. */
+public class Note extends Throwable {
+
+    private static final long serialVersionUID = 1;
+
+    public Note(String text) {
+        super(text, null, false, true);
+    }
+
+    /** Records nothing, because the exception that has this note shows where the failure happened. */
+    @Override
+    public final synchronized Throwable fillInStackTrace() {
+        return this;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.braid.internal.run;
+
+/** The events in one attempt that determine its {@link AttemptEnding}. Used only by the attempt's thread. */
+public final class AttemptHistory {
+
+    final long epoch;
+
+    private boolean hasEffects;
+    private boolean isShieldInTime;
+    private boolean wasCancelledInShield;
+    private boolean isSettled;
+
+    AttemptHistory(long epoch) {
+        this.epoch = epoch;
+    }
+
+    void onShieldEntered(boolean isCancelled) {
+        hasEffects = true;
+        isShieldInTime = !isCancelled; // a later shield may store or clean up after work that was cut short
+    }
+
+    void onShieldLeft(boolean isCancelled) {
+        wasCancelledInShield |= isShieldInTime && isCancelled;
+    }
+
+    /** Records that the attempt has committed a write to a database. */
+    public void onCommitted() {
+        hasEffects = true;
+    }
+
+    /** Records that the attempt's work is complete although it has been cancelled, so that a pending interrupt means nothing. */
+    public void onSettled() {
+        isSettled = true;
+    }
+
+    public boolean wasCancelledInShield() {
+        return wasCancelledInShield;
+    }
+
+    AttemptEnding ending(boolean hasPendingInterrupt) {
+        if (wasCancelledInShield) {
+            return AttemptEnding.CANCELLED_IN_SHIELD;
+        }
+        if (isSettled || !hasPendingInterrupt) {
+            return AttemptEnding.SETTLED;
+        }
+        return hasEffects ? AttemptEnding.INTERRUPTED_WITH_EFFECTS : AttemptEnding.INTERRUPTED;
+    }
+}

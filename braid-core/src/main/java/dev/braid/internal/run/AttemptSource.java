@@ -1,0 +1,16 @@
+package dev.braid.internal.run;
+
+import org.jspecify.annotations.Nullable;
+
+/** The source of a nested run whose tasks are the concurrent attempts of one hedged task. */
+public interface AttemptSource {
+
+    /** Returns the worker of the hedged task; null in tests of the source. */
+    @Nullable TaskWorker hedgedTask();
+
+    /** Returns the worker of the hedged task that {@code attempt} belongs to, or {@code attempt} itself if the task is not hedged. */
+    static TaskWorker taskOf(TaskWorker attempt) {
+        TaskWorker hedged = attempt.run().source() instanceof AttemptSource source ? source.hedgedTask() : null;
+        return hedged == null ? attempt : hedged;
+    }
+}

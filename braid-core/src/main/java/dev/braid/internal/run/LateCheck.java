@@ -1,0 +1,93 @@
+package dev.braid.internal.run;
+
+import dev.braid.TaskFunction;
+import dev.braid.TaskTimeoutException;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.DeferredMessage;
+import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.LateResultRule;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Throws in place of a late result that the policy does not keep, so that the layers around it see an ordinary timeout or cancellation.
+ *
+ * <p>By default, only a pending interrupt makes a result suspect: a call that an interrupt cuts short without an exception leaves the
+ * status set, whereas a task that catches {@code InterruptedException} has cleared it. An interrupt that is still on its way counts as
+ * pending. Otherwise, the outcome of a task that polls its context would depend on a race with the cancelling thread. Rejecting every late
+ * result instead would lose fallbacks.
+ */
+public final class LateCheck extends WorkerFunction {
+
+    final LateResultRule rule;
+    final TaskFunction<Object, @Nullable Object, Exception> function;
+
+    private LateCheck(LateResultRule rule, TaskFunction<Object, @Nullable Object, Exception> function) {
+        this.rule = rule;
+        this.function = function;
+    }
+
+    /** Returns a function that applies {@code rule} to the results of {@code function}. */
+    public static TaskFunction<Object, @Nullable Object, Exception> wrap(
+            LateResultRule rule, TaskFunction<Object, @Nullable Object, Exception> function) {
+        return rule == LateResultRule.KEEP ? function : new LateCheck(rule, function);
+    }
+
+    @Override
+    public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
+        Object result = function.apply(task);
+        check(rule, worker, result);
+        return result;
+    }
+
+    /** Throws if {@code rule} rejects the result that the attempt on {@code worker} has just returned. */
+    public static void check(LateResultRule rule, TaskWorker worker, @Nullable Object result) {
+        if (isRejected(rule, worker)) {
+            reject(worker, result);
+        }
+    }
+
+    /** Returns whether {@code rule} rejects what the attempt on {@code worker} has just returned. If so, its context is cancelled. */
+    public static boolean isRejected(LateResultRule rule, TaskWorker worker) {
+        // Under DISCARD_ALL, the clock decides, as in P6. The default rule is cheaper, because a timeout cuts nothing short until it fires.
+        boolean mayBeLate = rule == LateResultRule.DISCARD_ALL || (rule != LateResultRule.KEEP && worker.hasCancellation());
+        return mayBeLate && worker.context().isCancelled() && isRejected(rule, worker, worker.ending());
+    }
+
+    /** Returns whether {@code rule} rejects a late result with this ending. Forbids a retry that would repeat finished work. */
+    public static boolean isRejected(LateResultRule rule, TaskWorker worker, AttemptEnding ending) {
+        boolean forbidsRetry = switch (rule) {
+            case DISCARD_INTERRUPTED -> ending == AttemptEnding.CANCELLED_IN_SHIELD || ending == AttemptEnding.INTERRUPTED_WITH_EFFECTS;
+            case DISCARD_ALL -> ending == AttemptEnding.CANCELLED_IN_SHIELD;
+            case KEEP -> false;
+        };
+        if (forbidsRetry) {
+            AttemptSource.taskOf(worker).forbidRetry();
+        }
+        return rule == LateResultRule.DISCARD_ALL || (rule != LateResultRule.KEEP && ending.mayBeCutShort());
+    }
+
+    /** Has {@code result} discarded, and throws if the attempt's context is cancelled. */
+    public static void reject(TaskWorker worker, @Nullable Object result) {
+        LateAttempts.of(AttemptSource.taskOf(worker)).ifPresent(late -> late.add(result));
+        if (worker.context().isCancelled()) {
+            explainInCause(worker);
+            worker.context().throwIfCancelledWithoutYield();
+        }
+    }
+
+    /** Names the remedy in the message of the timeout, if keeping the result would have helped. */
+    public static void explainInCause(TaskWorker worker) {
+        EnclosingRun run = AttemptSource.taskOf(worker).run();
+        ContextNode ofRun = run.context();
+        Throwable cause = worker.context().ownCause();
+        DeferredMessage message = null;
+        if (cause instanceof TaskTimeoutException && cause != ofRun.ownCause()) {
+            message = Exceptions.deferredMessageOf(cause);
+        } else if (ofRun.isCancelledByDeadline() && run.plan().failures().partialOnDeadline()) {
+            message = Exceptions.deferredMessageOf(ofRun.ownCause());
+        }
+        if (message != null) {
+            message.onResultDiscarded();
+        }
+    }
+}
