@@ -68,8 +68,8 @@ import org.jspecify.annotations.Nullable;
  * member itself cancels the tasks when its lease expires, after 10 seconds without contact with the caller.
  *
  * <p>A member starts no more of the call's tasks once the cancellation arrives, and <b>elements that were sent but not started are
- * lost</b>, even with {@link FanOut#handlingUnstarted}. An element that was taken from an iterator just as the run was cancelled may be
- * lost too.
+ * lost</b>, even with {@link FanOut#handlingUnstarted}. An element that was taken from an iterator but not sent is available from
+ * {@link FanOut#unstarted} if the call throws.
  *
  * <p>A task on an unreachable member {@linkplain dev.braid.engine##cancellation can outlive the call}, for example if the task ignores
  * cancellation.

@@ -85,12 +85,27 @@ public final class KeyedSource implements Source, TaskEndListener {
         public @Nullable Throwable failure() {
             return failure;
         }
+
+        /** Records that this task has not succeeded in a run that is stopping, so that later tasks with its key would be out of order. */
+        public void blockKey() {
+            if (slots != null) {
+                slots.isBlocked = true;
+            }
+        }
+
+        /** Returns whether this task's key is {@linkplain #blockKey blocked}, or could not be computed. */
+        public boolean isKeyBlocked() {
+            return failure != null || (slots != null && slots.isBlocked);
+        }
     }
 
     /** The slots of one key. */
     private static final class KeySlots extends IntrusiveList.Node<KeySlots> {
 
         private final Object key;
+
+        /** Whether the key is blocked; written by a task's thread before it hands over its slot. */
+        private volatile boolean isBlocked;
 
         // Both fields are accessed only while holding the source's lock.
         private int taken;
@@ -330,7 +345,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         boolean handedOver = promote(slots);
         if (handedOver) {
             promoteAll(slots);
-        } else if (slots.taken == 0) {
+        } else if (slots.taken == 0 && !slots.isBlocked) { // the iterator may still return an element with a blocked key
             idle.add(slots);
         }
         return handedOver;

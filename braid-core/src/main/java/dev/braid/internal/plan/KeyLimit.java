@@ -5,11 +5,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many tasks with equal keys run concurrently.
- *
- * <p>A policy has at most one such limit, because with two (say, per host and per tenant) a task would wait in two queues. A null key is
- * not an error; it exempts the task from the limit. That way, a program that mixes local and remote tasks need not invent keys for the
- * local tasks.
+ * Limits how many tasks with equal keys run concurrently. A policy has at most one such limit, because with two (say, per host and per
+ * tenant) a task would wait in two queues.
  */
 public sealed interface KeyLimit {
 
@@ -18,18 +15,23 @@ public sealed interface KeyLimit {
     int limitOf(Object key);
 
     /** Returns the key of {@code element}; null if the element is exempt from the limit. */
-    default @Nullable Object keyOf(Object element) {
-        Object key = key().apply(element);
-        ArrayKeys.warnIfBytes(key(), key);
-        return key;
-    }
+    @Nullable Object keyOf(Object element);
 
-    /** The same limit for each of the user's keys. */
+    /** The same limit for each of the user's keys, including null. */
     record PerKey(Function<Object, ? extends @Nullable Object> key, int limit) implements KeyLimit {
+
+        private enum Placeholder { NULL }
 
         @Override
         public int limitOf(Object anyKey) {
             return limit;
+        }
+
+        @Override
+        public Object keyOf(Object element) {
+            Object returned = key.apply(element);
+            ArrayKeys.refuse(returned);
+            return returned == null ? Placeholder.NULL : returned;
         }
     }
 
@@ -39,6 +41,11 @@ public sealed interface KeyLimit {
         @Override
         public int limitOf(Object member) {
             return capacity.applyAsInt(member);
+        }
+
+        @Override
+        public @Nullable Object keyOf(Object element) {
+            return key.apply(element);
         }
     }
 }

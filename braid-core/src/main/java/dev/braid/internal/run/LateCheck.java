@@ -55,15 +55,14 @@ public final class LateCheck extends WorkerFunction {
 
     /** Returns whether {@code rule} rejects a late result with this ending. Forbids a retry that would repeat finished work. */
     public static boolean isRejected(LateResultRule rule, TaskWorker worker, AttemptEnding ending) {
-        boolean forbidsRetry = switch (rule) {
-            case DISCARD_INTERRUPTED -> ending == AttemptEnding.CANCELLED_IN_SHIELD || ending == AttemptEnding.INTERRUPTED_WITH_EFFECTS;
-            case DISCARD_ALL -> ending == AttemptEnding.CANCELLED_IN_SHIELD;
-            case KEEP -> false;
-        };
-        if (forbidsRetry) {
+        if (rule == LateResultRule.KEEP) {
+            return false;
+        }
+        boolean discardsAll = rule == LateResultRule.DISCARD_ALL;
+        if (ending == AttemptEnding.CANCELLED_IN_SHIELD || (ending == AttemptEnding.INTERRUPTED_WITH_EFFECTS && !discardsAll)) {
             AttemptSource.taskOf(worker).forbidRetry();
         }
-        return rule == LateResultRule.DISCARD_ALL || (rule != LateResultRule.KEEP && ending.mayBeCutShort());
+        return discardsAll || ending.mayBeCutShort();
     }
 
     /** Has {@code result} discarded, and throws if the attempt's context is cancelled. */

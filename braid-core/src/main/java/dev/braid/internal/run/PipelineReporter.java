@@ -2,6 +2,7 @@ package dev.braid.internal.run;
 
 import dev.braid.internal.context.DeadlineProgress;
 import dev.braid.internal.host.Host;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +14,10 @@ public interface PipelineReporter {
     /** Returns text such as {@code 10 elements read and 9 results delivered}. */
     String describeCounts();
 
-    /** Returns how many elements the finished parallel stages have dropped. Counts only elements whose source cannot be read again. */
+    /** Removes and returns the elements that the finished parallel stages never started, if their source cannot be read again. */
+    List<Object> takeUnstarted();
+
+    /** Returns how many more elements were waiting for permits or a token, but could not be kept. */
     long dropped();
 
     /** Records the current state of the pipeline, just before the pipeline is cancelled by its deadline. Runs no user code. */

@@ -14,6 +14,7 @@ import dev.braid.internal.crew.Work;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.plan.ArrayKeys;
 import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.text.Durations;
 import java.util.Objects;
@@ -139,7 +140,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         Object claimed = Objects.requireNonNull(worker.task(index)); // may be wrapped in a KeyedTask; see KeyedTaskFunction
         Object task = KeyedTask.unwrap(claimed);
         try {
-            if (!tryStart(worker, task, index)) {
+            if (!tryStart(worker, claimed, index)) {
                 return;
             }
             R value;
@@ -150,6 +151,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                 }
             } catch (Throwable thrown) {
                 onThrew(worker, task, index, thrown);
+                blockKeyIfStopping(claimed);
                 return;
             }
             onReturned(worker, task, index, value);
@@ -163,9 +165,14 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         }
     }
 
-    private boolean tryStart(TaskWorker worker, Object task, long index) {
+    private boolean tryStart(TaskWorker worker, Object claimed, long index) {
+        Object task = KeyedTask.unwrap(claimed);
+        if (claimed instanceof KeyedTask keyed) {
+            failIfKeyIsRefused(keyed);
+        }
         if (context.mustStop()) { // the run was cancelled after the task was claimed
-            if (!run.mustStart(task)) {
+            if (!run.mustStart(task) || (claimed instanceof KeyedTask keyed && keyed.isKeyBlocked() && termination.tryWithhold())) {
+                blockKeyIfStopping(claimed);
                 skip(worker, task, index);
                 return false;
             }
@@ -174,6 +181,24 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         listener.taskStarted(worker, task, index);
         worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
         return true;
+    }
+
+    /** Fails the run, because tolerating the failure would silently skip every task. In an executor, each task is a call of its own. */
+    private void failIfKeyIsRefused(KeyedTask keyed) {
+        Throwable failure = keyed.failure();
+        if (failure != null && ArrayKeys.isRefusal(failure) && context.ownCause() == null && callOf(keyed.task()) == context) {
+            termination.fail(failure);
+        }
+    }
+
+    private @Nullable ContextNode callOf(Object task) {
+        return task instanceof ForkedTask fork ? fork.callContext(context) : context;
+    }
+
+    private void blockKeyIfStopping(Object claimed) {
+        if (claimed instanceof KeyedTask keyed && context.ownCause() != null) {
+            keyed.blockKey();
+        }
     }
 
     private void skip(TaskWorker worker, Object task, long index) {
@@ -225,7 +250,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         worker.counts().addFailure();
         Object element = Wrapper.unwrap(task); // unwrap now, because a fork drops its element when it finishes
         boolean isOptional = termination.isOptional(task);
-        ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
+        ContextNode call = callOf(task);
         termination.adoptNotes(failure, call); // do this before calling the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
         worker.counts().addReportedWithoutResult();

@@ -136,9 +136,13 @@ public final class StreamRun {
             if (!started.abort(Exceptions.cancelled(title, why))) {
                 return; // the reader, or an earlier close, has concluded the run
             }
+            if (started.termination().hasWithheld()) {
+                throwFailure(started); // the reader has not seen the failure, which carries the elements that were not started
+            }
             started.termination().logErrors();
             started.termination().forwardToCancelledCaller();
         } catch (Throwable thrown) {
+            FailureNote.handOver(thrown, started.context(), CurrentContext.node());
             tasks.closeAfter(started, thrown);
             throw thrown;
         }

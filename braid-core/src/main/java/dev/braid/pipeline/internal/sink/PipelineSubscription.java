@@ -231,7 +231,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         } else if (before.ended) {
             logUndelivered(thrown);
         } else {
-            lastSignal.send(run.termination().noteDropped(toSignaledFailure(thrown)));
+            lastSignal.send(run.termination().attachUnstarted(toSignaledFailure(thrown)));
         }
         if (thrown != null) {
             throw StageFailures.sneakyThrow(thrown); // rethrow, so that observers see that the run failed

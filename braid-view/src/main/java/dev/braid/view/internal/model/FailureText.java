@@ -48,7 +48,7 @@ public final class FailureText {
         return Stream.of(thrown.getSuppressed())
                 .filter(suppressed -> kind(suppressed).endsWith(".FailureNote"))
                 .map(FailureText::message)
-                .filter(note -> !note.matches("[^;]* dropped [^;]*; use handlingUnstarted .*")) // it does not say what failed
+                .filter(note -> !note.matches("[^;]* (dropped|took) [^;]*;.* use handlingUnstarted.*")) // it does not say what failed
                 .reduce((_, later) -> later)
                 .orElse("");
     }

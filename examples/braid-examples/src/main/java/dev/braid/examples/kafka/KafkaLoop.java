@@ -51,11 +51,14 @@ public final class KafkaLoop {
     private static <K, V, X extends Exception> void poll(
             FanOut base, Consumer<K, V> consumer, BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler,
             List<ConsumerRecord<K, V>> records) throws X, InterruptedException {
-        FanOut perKey = base.withLimit(8).tolerating(0)
-                .withLimitPer((ConsumerRecord<K, V> r) -> r.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : r.key(), 1);
+        FanOut perKey = base.withLimit(8).tolerating(0).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
+            case null -> new Object(); // records without a key have no order, so each gets a key of its own
+            case byte[] bytes -> ByteBuffer.wrap(bytes);
+            case Object key -> key;
+        }, 1);
         while (!stopping.getAsBoolean()) {
             consumer.poll(Duration.ofSeconds(1)).forEach(records::add);
-            perKey.forEach(records, handler); // with an iterator instead of a list, a key could continue after its failure
+            perKey.forEach(records, handler);
             records.clear();
             try {
                 consumer.commitSync();
