@@ -1,5 +1,7 @@
 package dev.braid;
 
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -13,5 +15,10 @@ public final class CancelledException extends CancellationException {
     /** Creates an exception without a cause. */
     public CancelledException(String message) {
         super(message);
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

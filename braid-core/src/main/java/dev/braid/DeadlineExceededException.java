@@ -5,6 +5,7 @@ import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.ExceptionAccess;
 import dev.braid.internal.context.ExceptionAccess.DeadlineAccess;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.Portable;
 import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +120,7 @@ public final class DeadlineExceededException extends RuntimeException {
 
     @Serial
     private Object writeReplace() {
-        return Exceptions.withDetailsOf(this, new DeadlineExceededException(this, null));
+        Throwable portable = Portable.replace(this);
+        return portable != this ? portable : Exceptions.withDetailsOf(this, new DeadlineExceededException(this, null));
     }
 }

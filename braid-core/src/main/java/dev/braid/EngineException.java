@@ -1,5 +1,7 @@
 package dev.braid;
 
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,5 +25,10 @@ public final class EngineException extends RuntimeException {
     /** Creates an exception with the given message and cause. */
     public EngineException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

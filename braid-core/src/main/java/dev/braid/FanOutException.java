@@ -1,6 +1,8 @@
 package dev.braid;
 
 import dev.braid.internal.context.ExceptionAccess;
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import java.util.Objects;
 
 /**
@@ -23,5 +25,10 @@ public final class FanOutException extends RuntimeException {
     @Override
     public synchronized Throwable getCause() {
         return Objects.requireNonNull(super.getCause());
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

@@ -1,5 +1,7 @@
 package dev.braid;
 
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -14,5 +16,10 @@ public final class QueueFullException extends RejectedExecutionException {
     /** Creates an exception whose message identifies the pool. */
     public QueueFullException(String message) {
         super(message);
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

@@ -1,5 +1,7 @@
 package dev.braid;
 
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,5 +37,10 @@ public final class RetriesExhaustedException extends RuntimeException {
     /** Returns the number of attempts, excluding hedges. */
     public int attempts() {
         return attempts;
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

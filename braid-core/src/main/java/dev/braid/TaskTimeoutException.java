@@ -3,6 +3,7 @@ package dev.braid;
 import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.ExceptionAccess;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.Portable;
 import java.io.Serial;
 import java.time.Duration;
 import java.util.Objects;
@@ -75,6 +76,10 @@ public final class TaskTimeoutException extends RuntimeException {
 
     @Serial
     private Object writeReplace() {
+        Throwable portable = Portable.replace(this);
+        if (portable != this) {
+            return portable;
+        }
         var copy = new TaskTimeoutException(getMessage(), null, timeout);
         copy.originalFailure = originalFailure;
         return Exceptions.withDetailsOf(this, copy);

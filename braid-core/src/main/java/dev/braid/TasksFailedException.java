@@ -1,6 +1,8 @@
 package dev.braid;
 
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.context.Portable;
+import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,5 +26,10 @@ public final class TasksFailedException extends RuntimeException {
     /** Returns the exceptions of all failed tasks, in input order. */
     public List<Throwable> failures() {
         return List.copyOf(failures);
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Portable.replace(this);
     }
 }

@@ -94,6 +94,7 @@ public final class Failures {
             }
             if (before.length < MAX_SUPPRESSED) {
                 thrown.addSuppressed(other);
+                Portable.onSuppressed(thrown, other);
             }
             return thrown.getSuppressed().length > before.length; // also false if suppression is disabled
         }

@@ -1,13 +1,14 @@
 package dev.braid.internal.context;
 
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /** A suppressed exception that only carries information about the exception that it is attached to. */
 public class Note extends Throwable {
 
     private static final long serialVersionUID = 1;
 
-    public Note(String text) {
+    public Note(@Nullable String text) {
         super(text, null, false, true);
     }
 
@@ -15,5 +16,10 @@ public class Note extends Throwable {
     @Override
     public final synchronized Throwable fillInStackTrace() {
         return this;
+    }
+
+    @Serial
+    protected final Object writeReplace() {
+        return Portable.replace(this);
     }
 }

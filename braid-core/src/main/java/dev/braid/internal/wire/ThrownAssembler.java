@@ -1,5 +1,6 @@
 package dev.braid.internal.wire;
 
+import dev.braid.internal.context.Note;
 import dev.braid.internal.text.SafeText;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -121,12 +122,12 @@ final class ThrownAssembler {
      * Identifies the original exception that a stand-in replaces. This note is attached as a suppressed exception, so that the stand-in can
      * keep the original message.
      */
-    private static final class ReplacementNote extends Throwable {
+    private static final class ReplacementNote extends Note {
 
         private static final long serialVersionUID = 1;
 
         ReplacementNote(String message) {
-            super(message, null, false, false);
+            super(message);
         }
     }
 }
