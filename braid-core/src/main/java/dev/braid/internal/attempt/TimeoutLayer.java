@@ -63,13 +63,13 @@ public final class TimeoutLayer extends WorkerFunction {
         if (cancelled == null) {
             return thrown;
         }
-        if (worker.wasCancelledInShield()) {
-            AttemptSource.taskOf(worker).forbidRetry();
-        }
         Throwable cause = Objects.requireNonNull(cancelled.ownCause());
         if (!isOwnTimeout(worker, cause) || (thrown instanceof Error && !wasCancelled)) {
             worker.endAttempt();
             return thrown;
+        }
+        if (worker.wasCancelledInShield()) {
+            AttemptSource.taskOf(worker).forbidRetry();
         }
         worker.forceEndAttempt();
         DeferredMessage message = Exceptions.deferredMessageOf(cause);

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a task's exception readable in a JVM without Braid, such as an RMI or JMX client. Whatever Braid has attached to that exception is
- * serialized as a JDK exception with the same text: a {@link Note}, or an exception of Braid's such as the timeout of an earlier attempt.
- * Braid's exceptions keep their class if they are thrown, and everything keeps its class on the way to a cluster's member or caller.
+ * serialized as a JDK exception with the same text: an {@link ExceptionNote}, or an exception of Braid's such as the timeout of an earlier
+ * attempt. Braid's exceptions keep their class if they are thrown, and everything keeps its class on the way to a cluster's member or
+ * caller.
  */
 public final class Portable {
 
@@ -34,7 +35,7 @@ public final class Portable {
     }
 
     /** Returns the object to serialize in place of {@code note}. */
-    static Throwable replace(Note note) {
+    static Throwable replace(ExceptionNote note) {
         if (IS_FOR_BRAID.isBound()) {
             return note;
         }

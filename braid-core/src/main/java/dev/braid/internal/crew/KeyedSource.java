@@ -86,7 +86,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             return failure;
         }
 
-        /** Records that this task has not succeeded in a run that is stopping, so that later tasks with its key would be out of order. */
+        /** Records that this task has failed in a run that is stopping, so that the later tasks with its key must not run. */
         public void blockKey() {
             if (slots != null) {
                 slots.isBlocked = true;

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the {@linkplain LateCheck rejected} late results of one task's attempts. They reach their owner only when
- * the task finishes or is retried, because the winner of a hedge may return the same result.
+ * Collects the {@linkplain LateCheck rejected} late results of one task's attempts. They reach their owner only when the task finishes or
+ * is retried, because the winner of a hedge may return the same result.
  *
  * @param results the late results, without duplicates; the task's thread uses this list only while no attempt is running
  */

@@ -49,20 +49,16 @@ public final class LateCheck extends WorkerFunction {
     /** Returns whether {@code rule} rejects what the attempt on {@code worker} has just returned. If so, its context is cancelled. */
     public static boolean isRejected(LateResultRule rule, TaskWorker worker) {
         // Under DISCARD_ALL, the clock decides, as in P6. The default rule is cheaper, because a timeout cuts nothing short until it fires.
-        boolean mayBeLate = rule == LateResultRule.DISCARD_ALL || (rule != LateResultRule.KEEP && worker.hasCancellation());
-        return mayBeLate && worker.context().isCancelled() && isRejected(rule, worker, worker.ending());
-    }
-
-    /** Returns whether {@code rule} rejects a late result with this ending. Forbids a retry that would repeat finished work. */
-    public static boolean isRejected(LateResultRule rule, TaskWorker worker, AttemptEnding ending) {
-        if (rule == LateResultRule.KEEP) {
+        boolean isLate = rule == LateResultRule.DISCARD_ALL ? worker.context().isCancelled() : worker.hasCancellation();
+        if (!isLate) {
             return false;
         }
-        boolean discardsAll = rule == LateResultRule.DISCARD_ALL;
-        if (ending == AttemptEnding.CANCELLED_IN_SHIELD || (ending == AttemptEnding.INTERRUPTED_WITH_EFFECTS && !discardsAll)) {
+        AttemptEnding ending = worker.ending();
+        if (ending.forbidsRetry(rule) && worker.context().ownCause() instanceof TaskTimeoutException) {
             AttemptSource.taskOf(worker).forbidRetry();
         }
-        return discardsAll || ending.mayBeCutShort();
+        // Ask the context last. Asking may deliver the cancellation, and a result that is kept must not wait for that (P7).
+        return ending.isRejectedBy(rule) && worker.context().isCancelled();
     }
 
     /** Has {@code result} discarded, and throws if the attempt's context is cancelled. */

@@ -3,9 +3,9 @@ package dev.braid.internal.run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disposes of the {@linkplain LateCheck rejected} late results of one call or parallel stage. Another task may return
- * the same object or an equal ID, so only the owner of all results can tell whether a late one must be discarded. Task threads call these
- * methods concurrently.
+ * Disposes of the {@linkplain LateCheck rejected} late results of one call or parallel stage. Another task may return the same object or
+ * an equal ID, so only the owner of all results can tell whether a late one must be discarded. Task threads call these methods
+ * concurrently.
  */
 public interface LateResultOwner {
 

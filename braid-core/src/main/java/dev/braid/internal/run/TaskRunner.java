@@ -2,6 +2,7 @@ package dev.braid.internal.run;
 
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.CancellationReports;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
@@ -150,8 +151,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                     LateCheck.check(LateResultRule.DISCARD_INTERRUPTED, worker, value);
                 }
             } catch (Throwable thrown) {
-                onThrew(worker, task, index, thrown);
-                blockKeyIfStopping(claimed);
+                onThrew(worker, claimed, index, thrown);
                 return;
             }
             onReturned(worker, task, index, value);
@@ -172,7 +172,6 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         }
         if (context.mustStop()) { // the run was cancelled after the task was claimed
             if (!run.mustStart(task) || (claimed instanceof KeyedTask keyed && keyed.isKeyBlocked() && termination.tryWithhold())) {
-                blockKeyIfStopping(claimed);
                 skip(worker, task, index);
                 return false;
             }
@@ -193,12 +192,6 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private @Nullable ContextNode callOf(Object task) {
         return task instanceof ForkedTask fork ? fork.callContext(context) : context;
-    }
-
-    private void blockKeyIfStopping(Object claimed) {
-        if (claimed instanceof KeyedTask keyed && context.ownCause() != null) {
-            keyed.blockKey();
-        }
     }
 
     private void skip(TaskWorker worker, Object task, long index) {
@@ -226,7 +219,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         listener.taskSucceeded(worker, value);
     }
 
-    private void onThrew(TaskWorker worker, Object task, long index, Throwable thrown) {
+    private void onThrew(TaskWorker worker, Object claimed, long index, Throwable thrown) {
+        Object task = KeyedTask.unwrap(claimed);
         worker.restoreThread();
         worker.recordPendingInterrupt();
         worker.setFailing(true);
@@ -234,12 +228,19 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             boolean overdue = context.isOverdue(thrown);
             boolean wasCancelled = worker.end();
             listener.functionThrew(worker);
-            if (wasCancelled || overdue || context.isCauseOf(thrown)) {
+            boolean isCancelled = wasCancelled || overdue || context.isCauseOf(thrown);
+            if (isCancelled) {
                 onCancelled(worker, task, index, thrown);
             } else if (thrown instanceof InterruptedException) {
                 onFailed(worker, task, index, Exceptions.foreignInterrupt("task " + taskName(index), thrown));
             } else {
                 onFailed(worker, task, index, thrown);
+            }
+            // Several keys may fail at once. All but the first then count as cancelled, although they have real failures.
+            Throwable cause = context.ownCause();
+            if (claimed instanceof KeyedTask keyed && cause != null
+                    && (!isCancelled || thrown == cause || !CancellationReports.failuresIn(thrown, cause).isEmpty())) {
+                keyed.blockKey();
             }
         } finally {
             worker.setFailing(false);

@@ -5,6 +5,7 @@
  * <li>{@link dev.braid.internal.run.LocalRun} assembles the parts, and is the one place that starts, finishes and aborts a run.
  * <li>{@code TaskRunner} performs the tasks and notifies a {@code TaskListener}. {@code UnstartedTasks} keeps the tasks that never start,
  *     and {@code TimeoutWatchdog} cancels attempts that take too long.
+ * <li>{@link dev.braid.internal.run.LateCheck} decides whether a cancelled attempt's result counts, from its {@code AttemptHistory}.
  * <li>{@code InitializerWatchdog} watches all live runs for an {@code InitializerDeadlock}.
  * <li>{@link dev.braid.internal.run.RunTermination} decides how the run ends and what the caller receives.
  * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has its own context.

@@ -1,6 +1,6 @@
 package dev.braid.internal.wire;
 
-import dev.braid.internal.context.Note;
+import dev.braid.internal.context.ExceptionNote;
 import dev.braid.internal.text.SafeText;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -122,7 +122,7 @@ final class ThrownAssembler {
      * Identifies the original exception that a stand-in replaces. This note is attached as a suppressed exception, so that the stand-in can
      * keep the original message.
      */
-    private static final class ReplacementNote extends Note {
+    private static final class ReplacementNote extends ExceptionNote {
 
         private static final long serialVersionUID = 1;
 

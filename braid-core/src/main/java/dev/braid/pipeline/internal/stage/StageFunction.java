@@ -4,12 +4,12 @@ import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.RemoteFunction;
-import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.RemoteAccess;
 import dev.braid.internal.remote.RemoteForms;
 import dev.braid.internal.remote.RemoteRun;
+import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.internal.stream.SourceLimit;
 
 /**
@@ -40,7 +40,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
 
     /** Returns the function for a sink, which has no results for the retry rule to test. */
     public static StageFunction withoutResults(FanOut policy, TaskFunction<Object, Object, Exception> function) {
-        return local(AttemptLayers.ignoringResults(policy), function);
+        return local(PipelineRuns.ignoringResults(policy), function);
     }
 
     /** Returns the function for a reduction, in which each task combines several elements instead of processing a single element. */

@@ -130,8 +130,8 @@ final class FanOutRun {
 
     private FanOut policy() {
         // A job that was stopped still returns a result, which says why.
-        FanOut policy = trace.observe(
-                jobs.policy().keepingLateResults().withGrace(NO_WARNING).withWindow(window()), RunResult.timedOut(options.limits().run()).reason());
+        FanOut base = jobs.policy().keepingLateResults().withGrace(NO_WARNING).withWindow(window());
+        FanOut policy = trace.observe(base, RunResult.timedOut(options.limits().run()).reason());
         // On a cluster, the members enforce the timeout instead, so that it excludes the wait for a slot.
         if (options.cluster().isEmpty()) {
             policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);

@@ -4,11 +4,11 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /** A suppressed exception that only carries information about the exception that it is attached to. */
-public class Note extends Throwable {
+public class ExceptionNote extends Throwable {
 
     private static final long serialVersionUID = 1;
 
-    public Note(@Nullable String text) {
+    public ExceptionNote(@Nullable String text) {
         super(text, null, false, true);
     }
 
