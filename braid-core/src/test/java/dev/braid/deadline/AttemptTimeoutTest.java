@@ -150,7 +150,7 @@ class AttemptTimeoutTest {
     /** The collector runs after the attempt, so the collector's duration does not count toward the timeout. */
     @Test
     void P5_a_timeout_stops_interrupting_once_its_attempt_has_finished() throws InterruptedException {
-        host.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)))
+        host.run(() -> observed(FanOut.limit(1).withTaskTimeout(ofSeconds(1)).keepingLateResults())
                 .collect(
                         List.of(1),
                         task -> {

@@ -105,16 +105,16 @@ class OutcomesTest {
     }
 
     @Test
-    void P7_successes_and_failures_keep_their_order_and_exclude_cancelled_tasks() {
+    void P7_successes_and_failures_keep_their_order_and_cancelled_tasks_are_among_the_failures() {
         assertThat(Outcomes.successes(mixed)).containsExactly("a", "b");
-        assertThat(Outcomes.failures(mixed)).containsExactly(fire, broken);
-        assertThat(Outcomes.failuresByIndex(mixed)).containsExactly(Map.entry(1, fire), Map.entry(4, broken));
+        assertThat(Outcomes.failures(mixed)).containsExactly(fire, enough, broken);
+        assertThat(Outcomes.failuresByIndex(mixed)).containsExactly(Map.entry(1, fire), Map.entry(2, enough), Map.entry(4, broken));
     }
 
     @Test
     void P7_the_success_and_failure_maps_preserve_the_keys_and_order_of_the_input() {
         assertThat(Outcomes.successes(byCity())).containsExactly(Map.entry("Rome", "sunny"), Map.entry("Oslo", "rainy"));
-        assertThat(Outcomes.failures(byCity())).containsExactly(Map.entry("Atlantis", fire));
+        assertThat(Outcomes.failures(byCity())).containsExactly(Map.entry("Atlantis", fire), Map.entry("Lima", enough));
     }
 
     @Test
@@ -201,6 +201,7 @@ class OutcomesTest {
             List<Outcome<Integer>> outcomes = new ArrayList<>();
             List<Integer> values = new ArrayList<>();
             List<Throwable> failures = new ArrayList<>();
+            List<Throwable> rest = new ArrayList<>();
             for (int i = random.nextInt(40); i > 0; i--) {
                 switch (random.nextInt(3)) {
                     case 0 -> {
@@ -210,13 +211,17 @@ class OutcomesTest {
                     case 1 -> {
                         failures.add(new IOException("no " + i));
                         outcomes.add(new Outcome.Failure<>(failures.getLast()));
+                        rest.add(failures.getLast());
                     }
-                    default -> outcomes.add(new Outcome.Cancelled<>(enough, Optional.empty()));
+                    default -> {
+                        outcomes.add(new Outcome.Cancelled<>(enough, Optional.empty()));
+                        rest.add(enough);
+                    }
                 }
             }
 
             assertThat(Outcomes.successes(outcomes)).as("seed %d", seed).isEqualTo(values);
-            assertThat(Outcomes.failures(outcomes)).as("seed %d", seed).isEqualTo(failures);
+            assertThat(Outcomes.failures(outcomes)).as("seed %d", seed).isEqualTo(rest);
             if (!failures.isEmpty()) {
                 TasksFailedException thrown = catchThrowableOfType(TasksFailedException.class, () -> Outcomes.getOrThrow(outcomes));
                 assertThat(thrown.failures()).as("seed %d", seed).isEqualTo(failures);

@@ -281,8 +281,8 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void the_result_of_the_last_attempt_is_returned_even_if_it_matches_the_retry_predicate() throws Exception {
-        Item item = policy.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(1), Item::new).getFirst();
+    void with_returningLastResult_the_last_result_is_not_discarded() throws Exception {
+        Item item = policy.withRetry(Retry.times(1).onResult(_ -> true).returningLastResult()).map(List.of(1), Item::new).getFirst();
 
         assertThat(discarded).hasSize(1).doesNotContain(item);
     }

@@ -43,7 +43,7 @@ class PrimitiveClassTest {
         Simulation.inFewSchedules(simulation -> {
             Retry retry = Retry.times(1).onResult(_ -> true).delayFrom(int.class, seconds -> Optional.of(ofSeconds(seconds)));
 
-            FanOut.unlimited().withRetry(retry).call(() -> 7);
+            FanOut.unlimited().withRetry(retry.returningLastResult()).call(() -> 7);
 
             assertThat(simulation.seconds()).isEqualTo(7);
         });

@@ -1,6 +1,7 @@
 package dev.braid.forms;
 
 import static java.time.Duration.ofHours;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.TaskFunction;
@@ -173,17 +175,16 @@ class TakenElementsTest {
         Simulation.inManySchedules(_ -> {
             List<Object> started = new CopyOnWriteArrayList<>();
             List<Object> unstarted = new CopyOnWriteArrayList<>();
-            Iterator<Object> elements = List.<Object>of("fails", 1, "text", 2).iterator();
+            Iterator<Object> elements = List.<Object>of("slow", 1, "text", 2).iterator();
             FanOut policy = FanOut.limit(4).withLimitPer(_ -> "same key", 1).handlingUnstarted(String.class, unstarted::add);
 
-            assertThatThrownBy(() -> policy.forEach(elements, element -> {
+            assertThatThrownBy(() -> policy.withTimeout(ofSeconds(1)).forEach(elements, element -> {
                         started.add(element);
-                        Simulation.sleep(1);
-                        throw new IOException("disk on fire");
+                        Simulation.sleep(2);
                     }))
-                    .hasMessage("disk on fire");
+                    .isInstanceOf(DeadlineExceededException.class);
 
-            assertThat(started).containsExactly("fails", 1, 2);
+            assertThat(started).containsExactly("slow", 1, 2);
             assertThat(unstarted).containsExactly("text");
         });
     }

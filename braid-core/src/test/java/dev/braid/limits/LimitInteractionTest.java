@@ -79,7 +79,7 @@ class LimitInteractionTest {
         var verdicts = new AtomicInteger();
         var capacity = new Semaphore(10);
         Retry retry = Retry.times(retries).onResult(status -> verdicts.incrementAndGet() > 0 && Objects.equals(status, 429));
-        FanOut policy = FanOut.limit(200).withPermits(pool).withRetry(retry);
+        FanOut policy = FanOut.limit(200).withPermits(pool).withRetry(retry.returningLastResult());
 
         withSchedule(0, _ -> (hedged ? policy.withHedge(ofSeconds(1)) : policy).map(nCopies(2_000, "request"), _ -> {
             attempts.incrementAndGet();

@@ -196,12 +196,11 @@ class LimitPerTest {
     }
 
     @Test
-    @NullUnmarked
-    void P10_tasks_without_a_key_are_not_limited() throws Exception {
+    void P10_tasks_with_keys_of_their_own_are_not_limited() throws Exception {
         var meeting = new CyclicBarrier(50);
 
         List<Integer> tasks = IntStream.range(0, 50).boxed().toList();
-        assertThat(FanOut.unlimited().withLimitPer((Integer task) -> null, 1).map(tasks, task -> {
+        assertThat(FanOut.unlimited().withLimitPer((Integer task) -> new Object(), 1).map(tasks, task -> {
                     meeting.await();
                     return task;
                 }))
@@ -278,7 +277,7 @@ class LimitPerTest {
             assertThatThrownBy(() -> FanOut.limit(1).withLimitPer((Integer task) -> task, wrong))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("FanOut.withLimitPer(…, " + wrong
-                            + "): the limit must be at least 1; to exempt a task, return null from the key function");
+                            + "): the limit must be at least 1; to exempt a task, give it a key of its own");
         }
         assertThatThrownBy(() -> FanOut.limit(1).withLimitPer(none, 1))
                 .isInstanceOf(NullPointerException.class)

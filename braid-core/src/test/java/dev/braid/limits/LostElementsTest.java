@@ -1,6 +1,7 @@
 package dev.braid.limits;
 
 import static dev.braid.support.Simulation.inFewSchedules;
+import static dev.braid.support.Simulation.inManySchedules;
 import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Outcomes;
 import dev.braid.Permits;
 import dev.braid.Rate;
 import dev.braid.Retry;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,11 +37,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run's exception reports how many elements were dropped because they still needed permits or a token. */
+/** A run's exception carries the elements that could not start, and reports how many there are. */
 class LostElementsTest {
 
-    private static final Pattern COUNT = Pattern.compile("dropped (\\d+) element");
+    private static final Pattern COUNT = Pattern.compile("(?:took|dropped) (\\d+) element");
 
     enum Form { FOR_EACH, MAP, STREAM, STAGE, PARALLEL_SINK, SINK_ON_CALLER, INNER_STAGE, PIPELINE_STREAM, PUBLISHER }
 
@@ -69,6 +73,15 @@ class LostElementsTest {
         void assertCountedIn(Throwable thrown) {
             assertThat(counts(thrown)).as("%s", messages(thrown)).containsExactly(taken - started.size());
         }
+
+        void assertReturnedBy(Throwable thrown) {
+            assertCountedIn(thrown);
+            assertThat(FanOut.unstarted(thrown)).containsExactlyInAnyOrderElementsOf(unstarted());
+        }
+
+        List<Integer> unstarted() {
+            return IntStream.range(0, taken).filter(element -> !started.contains(element)).boxed().toList();
+        }
     }
 
     static Stream<Arguments> formsAndStops() {
@@ -79,14 +92,19 @@ class LostElementsTest {
 
     @ParameterizedTest
     @MethodSource("formsAndStops")
-    void the_dropped_count_equals_elements_taken_minus_elements_started(Form form, Stop stop) {
+    void P3_the_exception_has_every_element_that_was_taken_but_not_started(Form form, Stop stop) {
         for (Limit limit : Limit.values()) {
             Simulation.withSchedule(Seeds.ofSchedule(form + " " + stop + " " + limit), simulation -> {
                 var ledger = new Ledger();
 
                 Throwable thrown = stopped(simulation, stop, () -> run(form, policy(limit).withName(limit.name()), ledger));
 
-                ledger.assertCountedIn(thrown);
+                if (form == Form.INNER_STAGE) {
+                    ledger.assertCountedIn(thrown);
+                } else {
+                    ledger.assertReturnedBy(thrown);
+                    assertThat(FanOut.unstarted(thrown)).as("in input order").isEqualTo(ledger.unstarted());
+                }
             });
         }
     }
@@ -126,46 +144,46 @@ class LostElementsTest {
     }
 
     @Test
-    void the_exception_from_a_failed_sink_counts_the_elements_dropped_by_all_stages() {
+    void the_exception_from_a_failed_sink_has_the_unstarted_elements_of_all_stages() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             Pipeline<Integer> first = Pipeline.from(ledger.input()).parallel(policy(Limit.PERMITS), ledger::succeed);
             Pipeline<Integer> second = Pipeline.from(ledger.input()).parallel(policy(Limit.RATE), ledger::succeed);
 
-            ledger.assertCountedIn(catchThrowable(() -> first.merge(second).forEach(ledger::fail)));
+            ledger.assertReturnedBy(catchThrowable(() -> first.merge(second).forEach(ledger::fail)));
         });
     }
 
     @Test
-    void a_pipeline_timeout_reports_how_many_elements_the_stages_dropped() {
+    void a_pipeline_timeout_has_the_unstarted_elements_of_the_stages() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             Pipeline<Integer> input = Pipeline.from(ledger.input()).under(policy -> policy.withTimeout(ofSeconds(12)));
 
-            ledger.assertCountedIn(catchThrowable(() -> input.forEach(policy(Limit.RATE), ledger::succeed)));
+            ledger.assertReturnedBy(catchThrowable(() -> input.forEach(policy(Limit.RATE), ledger::succeed)));
         });
     }
 
     @Test
-    void the_note_about_dropped_elements_follows_the_note_about_the_failed_task() {
+    void the_note_about_unstarted_elements_follows_the_note_about_the_failed_task() {
         inFewSchedules(_ -> {
             Throwable thrown = catchThrowable(() -> run(Form.FOR_EACH, policy(Limit.PERMITS).withName("send"), new Ledger()));
 
             assertThat(thrown.getSuppressed()).satisfiesExactly(
                     note -> assertThat(note).hasMessageMatching("send: task \\d \\(\\d\\) failed; forEach was called here"),
-                    note -> assertThat(note).hasMessage("send dropped 3 elements that still needed permits or a token;"
-                            + " use handlingUnstarted to receive such elements"));
+                    note -> assertThat(note).hasMessage("send took 3 elements that it did not start;"
+                            + " get them from FanOut.unstarted(exception), or use handlingUnstarted"));
         });
     }
 
     @Test
-    void the_count_is_reported_even_if_no_more_exceptions_can_be_suppressed() {
+    void the_elements_are_reported_even_if_no_more_exceptions_can_be_suppressed() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
             var failure = new IllegalStateException();
             Collections.nCopies(Failures.MAX_SUPPRESSED - 1, new IOException()).forEach(failure::addSuppressed);
 
-            ledger.assertCountedIn(failWith(failure, policy(Limit.PERMITS), ledger));
+            ledger.assertReturnedBy(failWith(failure, policy(Limit.PERMITS), ledger));
 
             assertThat(failure.getSuppressed()).hasSize(Failures.MAX_SUPPRESSED);
             assertThat(messages(failure)).anyMatch(message -> message.contains("failed; forEach was called here"));
@@ -190,12 +208,103 @@ class LostElementsTest {
         inFewSchedules(_ -> {
             var ledger = new Ledger();
 
-            ledger.assertCountedIn(catchThrowable(() -> FanOut.unlimited().<Integer, Exception>scope(scope -> {
+            ledger.assertReturnedBy(catchThrowable(() -> FanOut.unlimited().<Integer, Exception>scope(scope -> {
                 scope.fork(() -> policy(Limit.PERMITS).map(ledger.input(), ledger::fail));
-                ledger.assertCountedIn(catchThrowable(scope::join));
+                ledger.assertReturnedBy(catchThrowable(scope::join));
                 scope.join();
                 return 0;
             })));
+        });
+    }
+
+    @Test
+    void each_call_that_throws_a_shared_exception_gets_only_its_own_elements() {
+        inFewSchedules(_ -> {
+            var shared = new IllegalStateException();
+            for (int limit : new int[] {4, 2, 1, 3}) {
+                var ledger = new Ledger();
+
+                failWith(shared, policy(Limit.PERMITS).withLimit(limit), ledger);
+
+                assertThat(FanOut.unstarted(shared)).hasSize(limit - 1).isEqualTo(ledger.unstarted());
+            }
+        });
+    }
+
+    @Test
+    void concurrent_calls_that_throw_a_shared_exception_each_get_their_own_elements() {
+        inManySchedules(simulation -> {
+            var shared = new IllegalStateException();
+            for (int limit : new int[] {2, 3, 4}) {
+                simulation.runConcurrently(() -> {
+                    var ledger = new Ledger();
+                    failWith(shared, policy(Limit.PERMITS).withLimit(limit), ledger);
+                    sleep(1);
+                    assertThat(FanOut.unstarted(shared)).hasSize(limit - 1).isEqualTo(ledger.unstarted());
+                });
+            }
+            Simulation.awaitOthers();
+
+            assertThat(FanOut.unstarted(shared)).as("on a thread that made no call").isEmpty();
+        });
+    }
+
+    @Test
+    void an_exception_that_allows_no_suppression_still_leads_to_the_elements() {
+        final class Stackless extends RuntimeException {
+            private static final long serialVersionUID = 1;
+
+            Stackless() {
+                super(null, null, false, false);
+            }
+        }
+        inFewSchedules(_ -> {
+            var ledger = new Ledger();
+
+            Throwable thrown = catchThrowable(() -> FanOut.unlimited().run(() -> {
+                throw (Stackless) failWith(new Stackless(), policy(Limit.PERMITS), ledger);
+            }));
+
+            assertThat(FanOut.unstarted(thrown)).hasSize(3).isEqualTo(ledger.unstarted());
+        });
+    }
+
+    /** More nested calls fail than an exception can list, and the others are only cancelled. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void the_exception_of_a_call_has_the_elements_of_all_its_nested_calls(int failing) {
+        inFewSchedules(_ -> {
+            var ledger = new Ledger();
+
+            Throwable thrown = catchThrowable(() -> FanOut.unlimited().forEach(IntStream.range(0, 30).boxed().toList(), queue ->
+                    policy(Limit.PERMITS).forEach(ledger.input(), queue < failing ? ledger::fail : ledger::succeed)));
+
+            assertThat(FanOut.unstarted(thrown)).containsExactlyInAnyOrderElementsOf(ledger.unstarted());
+        });
+    }
+
+    @Test
+    void a_cancelled_nested_call_does_not_report_the_elements_of_the_call_that_failed() {
+        inFewSchedules(_ -> {
+            var ledger = new Ledger();
+            Throwable failure = catchThrowable(() -> run(Form.FOR_EACH, policy(Limit.PERMITS), ledger));
+            CancellableContext context = Context.current().withCancel();
+            context.cancel(failure);
+
+            assertThat(FanOut.unstarted(catchThrowable(() -> context.run(() -> FanOut.unlimited().run(() -> {}))))).isEmpty();
+        });
+    }
+
+    @Test
+    void the_cause_of_partial_outcomes_has_the_elements() {
+        inFewSchedules(_ -> {
+            var ledger = new Ledger();
+
+            FanOut partial = policy(Limit.PERMITS).withTimeout(ofSeconds(7)).withPartialOnDeadline();
+
+            var outcomes = partial.outcomes(ledger.input(), ledger::succeed);
+
+            ledger.assertReturnedBy(Outcomes.failures(outcomes).getFirst());
         });
     }
 

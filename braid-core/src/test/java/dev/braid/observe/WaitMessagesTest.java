@@ -76,7 +76,7 @@ class WaitMessagesTest {
     void a_task_in_backoff_is_reported_as_waiting_to_retry_until_its_next_attempt_starts() {
         inManySchedules(simulation -> {
             simulation.noteAt(1, () -> task().waitingFor());
-            Retry retry = Retry.times(1).onResult(_ -> true).backoff(ofMillis(1_500));
+            Retry retry = Retry.times(1).onResult(_ -> true).returningLastResult().backoff(ofMillis(1_500));
 
             CALLS.withRetry(retry).run(() -> assertThat(task().waitingFor()).isEmpty());
 

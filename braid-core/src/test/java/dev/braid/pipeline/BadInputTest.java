@@ -180,7 +180,6 @@ class BadInputTest {
                 bad("parallel", "parallel", () -> one.parallel(POLICY, _ -> null).count()),
                 bad("parallelUnordered", "parallelUnordered", () -> one.parallelUnordered(POLICY, _ -> null).count()),
                 bad("parallelPer", "parallelPer", () -> one.parallelPer(i -> i, POLICY, _ -> null).count()),
-                bad("parallelPer, key", "key", () -> one.parallelPer(_ -> null, POLICY, i -> i).count()),
                 bad("zip", "zip", () -> one.zip(one, (_, _) -> null).count()),
                 bad("recover", "recover", () -> failing().recover(_ -> null).count()),
                 bad("mapError", "mapError", () -> failing().mapError(_ -> null).count()),

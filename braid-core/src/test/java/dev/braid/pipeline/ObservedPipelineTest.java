@@ -156,7 +156,7 @@ class ObservedPipelineTest {
     void an_unobserved_stage_reports_tolerated_failures_and_exhausted_retries_as_failed_elements() throws Exception {
         FanOut store = STORE.toleratingAll()
                 .withPermits(Permits.adaptive(1, 2))
-                .withRetry(Retry.times(0).onResult(Long.valueOf(3)::equals));
+                .withRetry(Retry.times(0).onResult(Long.valueOf(3)::equals).returningLastResult());
 
         assertThat(rows().parallel(store, row -> failAt(2, row)).under(observed).toList()).containsExactly(0L, 1L, 3L);
 

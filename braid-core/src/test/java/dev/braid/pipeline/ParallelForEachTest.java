@@ -21,7 +21,8 @@ class ParallelForEachTest {
 
     static final List<Retry> RULES = List.of(
             Retry.times(3),
-            Retry.times(3).onResult(Objects::isNull).failWhenExhausted(),
+            Retry.times(3).onResult(Objects::isNull),
+            Retry.times(3).onResult(Objects::isNull).onResult(_ -> true),
             Retry.times(3).onResult(status -> (int) status == 503));
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.braid.property;
 
+import dev.braid.CancelledException;
+import dev.braid.DeadlineExceededException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class Attempt {
     private final int task;
     private final int round;
     private final long startedAt;
+    private final LatenessModel lateness;
     private boolean interruptedByUser;
     private boolean sawCancel;
     private boolean superseded;
@@ -39,6 +42,17 @@ final class Attempt {
         this.task = task;
         this.round = round;
         this.startedAt = now;
+        this.lateness = task == BLOCK ? call.latenessOfCaller() : new LatenessModel(call.run().policy());
+    }
+
+    LatenessModel lateness() {
+        return lateness;
+    }
+
+    /** Returns whether Braid may have thrown {@code thrown} where this attempt threw {@code recorded}. */
+    static boolean standsFor(@Nullable Throwable recorded, Throwable thrown) {
+        boolean reportsCancellation = thrown instanceof CancelledException || thrown instanceof DeadlineExceededException;
+        return thrown == recorded || (recorded instanceof Late && reportsCancellation);
     }
 
     int task() {

@@ -6,14 +6,22 @@ package dev.braid.property;
  * @param hedgeMillis the delay before a hedge starts
  * @param weight the number of permits that each attempt acquires from the tree's shared pool
  * @param rateLimited whether attempts are subject to the tree's shared rate limit
- * @param discardsLate whether the results of cancelled attempts are discarded
+ * @param late what happens to the results of cancelled attempts
  */
-record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited, boolean discardsLate) {
+record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited, LateResults late) {
 
     static final AttemptPolicy ONCE = new AttemptPolicy(new RetryPolicy(0, Backoff.NONE, 0, RetryCondition.ALL, false, false), 0, 0, false);
 
     AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rateLimited) {
-        this(retry, hedgeMillis, weight, rateLimited, false);
+        this(retry, hedgeMillis, weight, rateLimited, LateResults.DEFAULT);
+    }
+
+    /** The rule for late results, and whether a discard action records them. */
+    enum LateResults {
+        DEFAULT,
+        DEFAULT_WITH_ACTION,
+        DISCARDED_WITH_ACTION,
+        KEPT
     }
 
     /** The strategy for computing the delay before a retry. */
@@ -43,6 +51,11 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
      */
     record RetryPolicy(int times, Backoff backoff, int millis, RetryCondition condition, boolean onNull, boolean budgeted) {
 
+        /** Returns whether a task fails if its last result is null. Half of the rules return that result instead. */
+        boolean failsOnNull() {
+            return times != 0 && onNull && millis % 2 == 0;
+        }
+
         @Override
         public String toString() {
             return times == 0
@@ -50,14 +63,18 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
                     : ", retries " + times
                             + (backoff == Backoff.NONE ? "" : " " + backoff + " " + millis)
                             + (condition == RetryCondition.ALL ? "" : " " + condition)
-                            + (onNull ? " on null" : "")
+                            + (onNull ? " on null" + (failsOnNull() ? "" : ", returning the last") : "")
                             + (budgeted ? " within the budget" : "");
         }
     }
 
     /** Returns whether the policy has any effect: a task may make several attempts, wait before one, or lose its result. */
     boolean isSet() {
-        return isRetried() || isHedged() || weight != 0 || rateLimited || discardsLate;
+        return isRetried() || isHedged() || weight != 0 || rateLimited || hasDiscardAction();
+    }
+
+    boolean hasDiscardAction() {
+        return late == LateResults.DEFAULT_WITH_ACTION || late == LateResults.DISCARDED_WITH_ACTION;
     }
 
     boolean isRetried() {
@@ -74,6 +91,6 @@ record AttemptPolicy(RetryPolicy retry, int hedgeMillis, int weight, boolean rat
                 + (hedgeMillis == 0 ? "" : ", hedged after " + hedgeMillis)
                 + (weight == 0 ? "" : ", permits " + weight)
                 + (rateLimited ? ", rated" : "")
-                + (discardsLate ? ", discarding late results" : "");
+                + (late == LateResults.DEFAULT ? "" : ", late results " + late);
     }
 }

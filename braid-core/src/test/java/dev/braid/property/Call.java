@@ -140,6 +140,11 @@ final class Call {
         return number;
     }
 
+    /** Returns the model of the task on whose thread this call's block runs. */
+    LatenessModel latenessOfCaller() {
+        return parentAttempt == null ? new LatenessModel(run.policy()) : parentAttempt.lateness();
+    }
+
     KeyChecks keyChecks() {
         return keyChecks;
     }
@@ -247,6 +252,7 @@ final class Call {
         TaskState state = tasks.get(task);
         require(!state.started, "a task starts once", task);
         sourceChecks.requireMayBegin(task);
+        keyChecks.requireNoEarlierFailure(task);
         // A task whose result is in the collector no longer counts toward the limit, but the observer learns only afterwards that the task
         // has finished.
         long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayHaveFinished).count() : 0);
@@ -416,6 +422,10 @@ final class Call {
     private void recordCancelFromParent() {
         cancelled = true;
         children().forEach(Call::recordCancelFromParent);
+    }
+
+    boolean hasChildren() {
+        return !children.isEmpty();
     }
 
     /** Returns the nested calls to which cancellation propagates. */

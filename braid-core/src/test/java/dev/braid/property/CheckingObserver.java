@@ -91,9 +91,8 @@ final class CheckingObserver implements Observer {
                     case Outcome.Success<?> success -> end.thrown() == null;
                     case Outcome.Failure<?>(Throwable failure, _) -> ResultChecks.matches(end, failure)
                             && !call.sawCancel(end.task());
-                    case Outcome.Cancelled<?> cancelled -> end.thrown() != null
-                            && cancelled.thrown().orElseThrow() == end.thrown()
-                            && call.mayBeCancelled();
+                    case Outcome.Cancelled<?> cancelled -> call.mayBeCancelled()
+                            && dev.braid.property.Attempt.standsFor(end.thrown(), cancelled.thrown().orElseThrow());
                 },
                 "P6 an outcome reports how its task ended", task.index(), outcome);
         switch (outcome) {

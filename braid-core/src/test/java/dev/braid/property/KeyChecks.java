@@ -56,6 +56,15 @@ final class KeyChecks {
         return bounds.keys() == 0 || tasksWithKeyOf(task).allMatch(other -> other >= task || call.hasStarted(other));
     }
 
+    /** Checks that {@code task} does not follow a task with the same key whose failure has stopped the run. */
+    void requireNoEarlierFailure(int task) {
+        boolean isPredictable = !call.run().form().isQuorum() && call.isOrderObservable() && !call.completions().isToleranceUnknown();
+        if (bounds.keys() != 0 && bounds.perKey() == 1 && isPredictable) {
+            call.completions().decidingFailure().filter(first -> first.task() >= 0 && call.isBeforeCancel(first)).ifPresent(first ->
+                    call.require(bounds.keyOf(first.task()) != bounds.keyOf(task), "P3 no task runs after its key has failed", task));
+        }
+    }
+
     private IntStream tasksWithKeyOf(int task) {
         return IntStream.range(0, call.size()).filter(other -> bounds.keyOf(other) == bounds.keyOf(task));
     }

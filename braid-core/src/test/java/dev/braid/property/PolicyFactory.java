@@ -31,8 +31,13 @@ final class PolicyFactory {
             fanOut = fanOut.withTaskTimeout(millis(policy.taskTimeoutMillis()));
         }
         fanOut = withAttemptPolicy(fanOut, policy.attemptPolicy(), shared);
-        if (policy.attemptPolicy().discardsLate()) {
-            fanOut = fanOut.discardingLateResults().handlingDiscarded(Integer.class, call::recordDiscard);
+        fanOut = switch (policy.attemptPolicy().late()) {
+            case DEFAULT, DEFAULT_WITH_ACTION -> fanOut;
+            case DISCARDED_WITH_ACTION -> fanOut.discardingLateResults();
+            case KEPT -> fanOut.keepingLateResults();
+        };
+        if (policy.attemptPolicy().hasDiscardAction()) {
+            fanOut = fanOut.handlingDiscarded(Integer.class, call::recordDiscard);
         }
         fanOut = withBounds(fanOut, policy.bounds(), call, host);
         return policy.window() == 0 ? fanOut : fanOut.withWindow(policy.window());
@@ -90,7 +95,7 @@ final class PolicyFactory {
             case ON_ERRORS -> retry.on(Throwable.class);
         };
         if (policy.onNull()) {
-            retry = retry.onResult(Objects::isNull);
+            retry = policy.failsOnNull() ? retry.onResult(Objects::isNull) : retry.onResult(Objects::isNull).returningLastResult();
         }
         return policy.budgeted() ? retry.within(shared.budget()) : retry;
     }

@@ -43,6 +43,7 @@ final class ResultChecks {
         } else {
             checkThrown(call, thrown);
             checkSuppressed(call, thrown);
+            call.sourceChecks().requireNothingLost(thrown);
         }
         checkFirstFailure(call, thrown);
         checkInterrupts(call, thrown);
@@ -77,7 +78,7 @@ final class ResultChecks {
                     startsWith(call, (List<?>) result, successes), "P7 a stream gives results as completed", result, successes);
             case SCOPE -> throw new AssertionError();
         }
-        if (call.run().policy().attemptPolicy().discardsLate()) {
+        if (call.run().policy().attemptPolicy().hasDiscardAction()) {
             (result instanceof List<?> all ? all.stream() : Stream.ofNullable(result))
                     .map(each -> each instanceof Outcome.Success<?>(var value, _) ? value : each)
                     .filter(Integer.class::isInstance)
@@ -138,7 +139,7 @@ final class ResultChecks {
         return switch (outcome) {
             case Outcome.Success<?>(var value, _) -> end.thrown() == null && Objects.equals(value, end.value());
             case Outcome.Failure<?>(Throwable failure, _) -> !end.cancelled() && matches(end, failure);
-            case Outcome.Cancelled<?>(_, var thrown, _) -> end.thrown() != null && thrown.orElseThrow() == end.thrown();
+            case Outcome.Cancelled<?>(_, var thrown, _) -> Attempt.standsFor(end.thrown(), thrown.orElseThrow());
         };
     }
 
@@ -217,6 +218,9 @@ final class ResultChecks {
      * or the exception for a timeout that expired before the task threw.
      */
     static boolean matches(Throwable thrown, Throwable failure) {
+        if (thrown instanceof Attempt.Late) {
+            return failure instanceof TaskTimeoutException timeout && String.valueOf(timeout.getMessage()).contains("keepingLateResults");
+        }
         boolean wrapped = failure instanceof FanOutException wrapper && wrapper.getCause() == thrown;
         // If a task throws after its timeout, the exception is added to the TaskTimeoutException as a suppressed exception, unless that
         // would create a cycle.

@@ -1,5 +1,8 @@
 package dev.braid.property;
 
+import dev.braid.FanOut;
+import java.util.List;
+
 /** Checks how a call pulls tasks from an iterator or stream. */
 final class SourceChecks {
 
@@ -57,6 +60,17 @@ final class SourceChecks {
     void pullFailed(Throwable thrown) {
         busy = false;
         call.sourceThrows(thrown);
+    }
+
+    /** Checks that each element that was pulled has either reached the function, or can be found in the call's exception. */
+    void requireNothingLost(Throwable thrown) {
+        List<Object> unstarted = FanOut.unstarted(thrown);
+        for (int task = 0; task < pulled; task++) {
+            boolean wasCalled = call.hasStarted(task) && (!call.hasAttemptPolicy() || call.attempts(task).hasBegun());
+            // The elements of nested calls are in the exception too, and have the same values.
+            call.require(wasCalled ? call.hasChildren() || !unstarted.contains(task) : unstarted.contains(task),
+                    "P3 an element that was pulled either reaches the function or is returned as unstarted", task, unstarted);
+        }
     }
 
     boolean isBusy() {

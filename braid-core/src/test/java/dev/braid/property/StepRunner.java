@@ -4,6 +4,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.TaskRunnable;
 import dev.braid.property.Tree.Body;
 import dev.braid.property.Tree.Run;
 import dev.braid.property.Tree.Step;
@@ -56,7 +57,7 @@ final class StepRunner {
             throw t;
         }
         Integer result = call.run().form() == Tree.Form.FOR_EACH ? null : value;
-        if (call.run().policy().attemptPolicy().discardsLate() && Context.current().isCancelled()) {
+        if (attempt.lateness().isRejected()) {
             call.attemptEnds(attempt, result, new Attempt.Late());
         } else {
             call.attemptEnds(attempt, result, null);
@@ -94,11 +95,16 @@ final class StepRunner {
             case Step.Shield(List<Step> steps) -> {
                 boolean mayHaveTaken = call.interruptChecks().mayHaveTakenInterrupt(attempt);
                 int before = call.interruptChecks().userInterrupts();
-                Context.shielded().<Exception>run(() -> {
+                TaskRunnable<Exception> shield = () -> Context.shielded().<Exception>run(() -> {
                     for (Step inner : steps) {
                         runStep(inner, call, attempt, true, registrations);
                     }
                 });
+                if (inShield) {
+                    shield.run();
+                } else {
+                    attempt.lateness().shield(shield);
+                }
                 if (!inShield && !mayHaveTaken) {
                     call.interruptChecks().checkShieldEnd(attempt);
                 }
@@ -112,7 +118,10 @@ final class StepRunner {
                     registrations.add(registration);
                 }
             }
-            case Step.NestedRun(Run run) -> player.callNested(run, call, attempt, inShield);
+            case Step.NestedRun(Run run) -> {
+                attempt.lateness().onNestedRun(run);
+                player.callNested(run, call, attempt, inShield);
+            }
             case Step.CancelContext(int level) -> Player.cancel(call.enclosing(level));
             case Step.InterruptSelf() -> {
                 call.interruptChecks().recordSelfInterrupt(attempt);
@@ -120,7 +129,7 @@ final class StepRunner {
             }
             case Step.InterruptCaller(int level) -> Player.interruptCaller(call.enclosing(level));
             case Step.Fork(int level, Body body) -> ScopeBlock.fork(call.enclosing(level), body);
-            case Step.CancelScope(int level) -> ScopeBlock.cancelScope(call.enclosing(level));
+            case Step.CancelScope(int level) -> attempt.lateness().cancelScope(() -> ScopeBlock.cancelScope(call.enclosing(level)));
             case Step.Join(boolean caught) -> call.block().orElseThrow().join(caught);
             case Step.JoinOutcomes(int every) -> call.block().orElseThrow().joinOutcomes(every);
         }

@@ -2,7 +2,7 @@ package dev.braid.property;
 
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
-import dev.braid.TaskTimeoutException;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.property.AttemptPolicy.RetryCondition;
 import dev.braid.property.AttemptPolicy.RetryPolicy;
@@ -147,6 +147,7 @@ final class TaskAttempts {
         call.require(attempt.attempts() == round, "attempts are counted", task, attempt);
         requireOutcomeOfRound(attempt);
         call.require(isRetryable(attempt), "only outcomes that the policy names are retried, and no cancellation", task, attempt);
+        call.require(!mayForbidRetry() || policy.isHedged(), "no retry repeats shielded work", task, round);
         requireBackoff(retry, backOff);
         call.require(backOff.isZero() || shared.now() + backOff.toNanos() < call.deadline(),
                 "P9 no retry whose wait would outlast the deadline", task, backOff);
@@ -156,6 +157,15 @@ final class TaskAttempts {
         round++;
         hedges = 0;
         earliestRoundStart = shared.now() + backOff.toNanos();
+    }
+
+    /** In a hedged round, the attempt may have been cancelled by the other one rather than by its timeout. */
+    private boolean mayForbidRetry() {
+        return attempts.stream().anyMatch(attempt -> attempt.round() == round && attempt.lateness().forbidsRetry(attempt));
+    }
+
+    boolean hasBegun() {
+        return !attempts.isEmpty();
     }
 
     private void requireBackoff(RetryPolicy retry, Duration backOff) {
@@ -192,6 +202,8 @@ final class TaskAttempts {
         boolean successLost = hasSucceeded() && !(outcome instanceof Outcome.Success<?>);
         // If null results are retried, a task can succeed with null and then be cancelled during the retry.
         call.require(!successLost || policy.retry().onNull(), "P6 a success stays a success", task, outcome);
+        call.require(!policy.retry().failsOnNull() || !(outcome instanceof Outcome.Success<?>(var value, _) && value == null),
+                "a result that the retry rule rejects is no success", task);
         if (policy.isHedged() || attemptsInRound() == 0) {
             return Optional.empty();
         }
@@ -215,9 +227,11 @@ final class TaskAttempts {
                 "P6 an outcome reports how an attempt ended", task, outcome);
     }
 
-    private static boolean matches(Attempt attempt, Outcome<?> outcome) {
+    private boolean matches(Attempt attempt, Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?>(var value, _) -> attempt.isSuccess() && Objects.equals(value, attempt.value());
+            case Outcome.Failure<?>(RetriesExhaustedException _, _) when attempt.isSuccess() ->
+                    attempt.value() == null && policy.retry().failsOnNull();
             case Outcome.Failure<?>(Throwable failure, _) -> matches(attempt.thrown(), failure) && !attempt.sawCancel();
             case Outcome.Cancelled<?> _ -> true;
         };
@@ -227,9 +241,6 @@ final class TaskAttempts {
         if (thrown == null) {
             return false;
         }
-        if (thrown instanceof Attempt.Late) {
-            return failure instanceof TaskTimeoutException;
-        }
         // Hedged attempts execute in a nested run, so their failure may be wrapped more than once.
         boolean wrapped = failure instanceof FanOutException && failure.getCause() != null && matches(thrown, failure.getCause());
         return wrapped || ResultChecks.matches(thrown, failure);
@@ -238,7 +249,7 @@ final class TaskAttempts {
     /** Checks, after the call, that the task was retried whenever the policy required a retry, unless the run may have been cancelled. */
     void check() {
         call.require(!notRetried || call.mayBeCancelled(), "a task is retried as often as its policy says", task, round);
-        if (policy.discardsLate()) {
+        if (policy.hasDiscardAction()) {
             checkDiscards();
         }
     }
@@ -257,13 +268,14 @@ final class TaskAttempts {
     }
 
     private boolean shouldHaveBeenRetried(Outcome<?> outcome) {
-        boolean mayBeRefused = policy.retry().budgeted() || call.deadline() != Long.MAX_VALUE;
+        boolean mayBeRefused = policy.retry().budgeted() || call.deadline() != Long.MAX_VALUE || mayForbidRetry();
         return round <= policy.retry().times() && !mayBeRefused && isRetryable(outcome);
     }
 
     private boolean isRetryable(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?>(var value, _) -> policy.retry().onNull() && value == null;
+            case Outcome.Failure<?>(RetriesExhaustedException _, _) when hasSucceeded() -> true;
             case Outcome.Failure<?>(Throwable failure, _) -> isRetryable(failure, policy.retry().condition());
             case Outcome.Cancelled<?> _ -> false;
         };

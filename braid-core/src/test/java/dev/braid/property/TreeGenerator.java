@@ -149,7 +149,8 @@ final class TreeGenerator {
                         Arbitraries.frequency(Tuple.of(2, false), Tuple.of(1, true)))
                 .as(RetryPolicy::new);
         Arbitrary<Boolean> rateLimited = mostlyZero(12, 1).map(number -> number == 1);
-        return Combinators.combine(retryPolicy, mostlyZero(45, 1, 2, 5, 10, 20), mostlyZero(16, 1, 2), rateLimited, rarely())
+        Arbitrary<AttemptPolicy.LateResults> late = mostlyZero(12, 1, 2, 3).map(List.of(AttemptPolicy.LateResults.values())::get);
+        return Combinators.combine(retryPolicy, mostlyZero(45, 1, 2, 5, 10, 20), mostlyZero(16, 1, 2), rateLimited, late)
                 .as(AttemptPolicy::new);
     }
 

@@ -27,11 +27,12 @@
  * <li>P2: The call throws the first failure, or the caller's interrupt with that failure attached. Suppressed exceptions are distinct and
  *     bounded in number. A scope neither loses a failure nor throws it twice.
  * <li>P3: No task, fork or attempt starts after the first failure, a deadline or a completed {@code cancel()}, except for elements already
- *     taken from an iterator.
+ *     taken from an iterator. Such an element reaches the function or the call's exception, and never runs after its key has failed.
  * <li>P4: Every call returns. Whenever no thread is runnable, each waiting call has a task in progress.
  * <li>P5: Interrupts reach only cancelled tasks, never the next task or the caller. An interrupt deferred by a shield arrives when the
  *     shield exits. A stuck task is reported once.
- * <li>P6: Every outcome and fork matches what its task did, including the number of attempts.
+ * <li>P6: Every outcome and fork matches what its task did, including the number of attempts. {@code LatenessModel} predicts
+ *     which late results are kept, and which attempts must not be retried.
  * <li>P7: Results arrive in input or completion order, and at most one window of results is buffered.
  * <li>P8: Concurrency reaches the limit but never exceeds it, and nothing is pulled beyond the limit. Permits, the rate limit and the retry
  *     budget hold across all runs.

@@ -2,6 +2,7 @@ package dev.braid.retry;
 
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -24,7 +25,10 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExhaustedRetriesTest {
 
     private static final Retry WHILE_BUSY = Retry.times(2).onResult(result -> result instanceof Reply reply && reply.status == 503);
+    private static final Retry POLLING = WHILE_BUSY.returningLastResult();
 
     private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -103,13 +108,13 @@ class ExhaustedRetriesTest {
         }
     }
 
-    // Default behavior
+    // With returningLastResult
 
     @Test
     void the_predicate_is_not_applied_to_the_result_of_the_last_attempt() throws Exception {
         List<Object> tested = new ArrayList<>();
 
-        Reply last = FanOut.limit(1).withRetry(Retry.times(1).onResult(tested::add)).call(replying(503));
+        Reply last = FanOut.limit(1).withRetry(Retry.times(1).onResult(tested::add).returningLastResult()).call(replying(503));
 
         assertThat(last).isEqualTo(new Reply(503, 2));
         assertThat(tested).containsExactly(new Reply(503, 1));
@@ -118,7 +123,7 @@ class ExhaustedRetriesTest {
     @ParameterizedTest
     @MethodSource("forms")
     void with_adaptive_permits_an_observer_learns_that_the_returned_result_was_rejected(Form form) throws Throwable {
-        FanOut policy = FanOut.limit(1).withPermits(Permits.adaptive(1, 2)).withRetry(WHILE_BUSY).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withPermits(Permits.adaptive(1, 2)).withRetry(POLLING).withObserver(observer);
 
         Object last = form.call(policy, replying(503));
 
@@ -128,7 +133,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void a_good_result_from_the_last_attempt_is_an_ordinary_success() throws Exception {
-        FanOut policy = FanOut.limit(1).withRetry(WHILE_BUSY.failWhenExhausted()).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withRetry(WHILE_BUSY).withObserver(observer);
 
         assertThat(policy.call(replying(503, 503, 200))).isEqualTo(new Reply(200, 3));
         assertThat(events).containsExactly("Success");
@@ -136,7 +141,9 @@ class ExhaustedRetriesTest {
 
     @Test
     void adding_an_observer_does_not_make_the_predicate_consume_the_final_response_body() throws Exception {
-        Retry retry = Retry.times(2).onResult(result -> result instanceof ByteArrayInputStream body && body.readAllBytes().length > 0);
+        Retry retry = Retry.times(2)
+                .onResult(result -> result instanceof ByteArrayInputStream body && body.readAllBytes().length > 0)
+                .returningLastResult();
 
         var last = FanOut.limit(1).withRetry(retry).withObserver(observer).call(() -> new ByteArrayInputStream(new byte[5]));
 
@@ -146,7 +153,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void retries_count_as_exhausted_when_the_budget_runs_out() throws Exception {
-        FanOut.limit(1).withRetry(WHILE_BUSY.within(RetryBudget.of(0, 1))).withObserver(observer).call(replying(503));
+        FanOut.limit(1).withRetry(POLLING.within(RetryBudget.of(0, 1))).withObserver(observer).call(replying(503));
 
         assertThat(events).containsExactly("exhausted by " + new Reply(503, 2), "Success");
     }
@@ -155,20 +162,20 @@ class ExhaustedRetriesTest {
     void retries_count_as_exhausted_when_the_backoff_would_outlast_the_deadline() {
         Simulation.withSchedule(0, _ -> FanOut.limit(1)
                 .withTimeout(ofSeconds(5))
-                .withRetry(WHILE_BUSY.backoff(ofSeconds(10)))
+                .withRetry(POLLING.backoff(ofSeconds(10)))
                 .withObserver(observer)
                 .call(replying(503)));
 
         assertThat(events).containsExactly("exhausted by " + new Reply(503, 1), "Success");
     }
 
-    // With failWhenExhausted
+    // By default
 
     @ParameterizedTest
     @MethodSource("forms")
     void the_last_result_is_discarded_once_and_included_in_the_exception(Form form) {
         FanOut policy = FanOut.limit(1)
-                .withRetry(WHILE_BUSY.failWhenExhausted())
+                .withRetry(WHILE_BUSY)
                 .handlingDiscarded(Reply.class, reply -> events.add("discarded " + reply.attempt))
                 .withObserver(observer);
 
@@ -179,11 +186,41 @@ class ExhaustedRetriesTest {
         assertThat(events).containsExactly("discarded 1", "discarded 2", "discarded 3", "Failure");
     }
 
+    @ParameterizedTest
+    @MethodSource("forms")
+    void a_task_fails_if_its_last_result_is_rejected(Form form) {
+        assertThatThrownBy(() -> form.call(FanOut.limit(1).withRetry(WHILE_BUSY), replying(503)))
+                .isInstanceOf(RetriesExhaustedException.class);
+    }
+
+    @Test
+    void a_task_fails_if_the_budget_prevents_a_retry() {
+        assertThatThrownBy(() -> FanOut.limit(1).withRetry(WHILE_BUSY.within(RetryBudget.of(0, 1))).call(replying(503)))
+                .isInstanceOf(RetriesExhaustedException.class)
+                .hasMessageStartingWith("gave up after 2 attempts because the retry budget is exhausted");
+    }
+
+    @Test
+    void a_second_onResult_adds_to_the_first() throws Exception {
+        Retry retry = WHILE_BUSY.onResult(result -> result instanceof Reply reply && reply.status == 429);
+
+        assertThat(FanOut.limit(1).withRetry(retry).call(replying(503, 429, 200))).isEqualTo(new Reply(200, 3));
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // returns null on purpose
+    void a_stage_polls_for_null_even_if_an_earlier_predicate_cannot_handle_null() throws Exception {
+        Retry retry = Retry.times(2).onResult(result -> requireNonNull(result).equals("busy")).onResult(Objects::isNull);
+        Iterator<String> replies = Arrays.asList(null, "busy", "ready").iterator();
+
+        assertThat(Pipeline.of(1).parallel(FanOut.limit(1).withRetry(retry), _ -> replies.next()).toList()).containsExactly("ready");
+    }
+
     @Test
     void the_exception_explains_why_retries_stopped_early_and_keeps_earlier_exceptions() {
         var refused = new IOException("connection refused");
         var attempts = new AtomicInteger();
-        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(15)).withRetry(WHILE_BUSY.backoff(ofSeconds(10)).failWhenExhausted());
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(15)).withRetry(WHILE_BUSY.backoff(ofSeconds(10)));
 
         Simulation.withSchedule(0, _ -> {
             var failure = catchThrowableOfType(RetriesExhaustedException.class, () -> policy.call(() -> {
@@ -203,7 +240,7 @@ class ExhaustedRetriesTest {
     void if_the_last_attempt_throws_the_task_fails_with_that_exception() {
         var refused = new IOException("connection refused");
 
-        assertThatThrownBy(() -> FanOut.limit(1).withRetry(WHILE_BUSY.failWhenExhausted()).call(() -> {
+        assertThatThrownBy(() -> FanOut.limit(1).withRetry(WHILE_BUSY).call(() -> {
                     throw refused;
                 }))
                 .isSameAs(refused);
@@ -211,7 +248,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void a_rejected_result_that_arrives_after_the_deadline_is_not_a_partial_success() {
-        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline().withRetry(WHILE_BUSY.failWhenExhausted());
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withPartialOnDeadline().withRetry(WHILE_BUSY);
 
         Simulation.inManySchedules(simulation -> assertThat(policy.outcomes(List.of(1), _ -> {
                     simulation.sleepUninterruptibly(2);
@@ -226,7 +263,7 @@ class ExhaustedRetriesTest {
         Simulation.inManySchedules(simulation -> {
             var failure = new AssertionError("the real failure");
 
-            assertThatThrownBy(() -> FanOut.limit(2).withRetry(WHILE_BUSY.failWhenExhausted()).map(List.of(1, 2), task -> {
+            assertThatThrownBy(() -> FanOut.limit(2).withRetry(WHILE_BUSY).map(List.of(1, 2), task -> {
                         simulation.sleepUninterruptibly(task);
                         if (task == 1) {
                             throw failure;
@@ -243,7 +280,7 @@ class ExhaustedRetriesTest {
     void P3_no_other_task_starts_when_the_failed_task_releases_its_permits() {
         Simulation.inManySchedules(_ -> {
             var started = new AtomicInteger();
-            FanOut policy = FanOut.limit(4).withPermits(Permits.of(1)).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
+            FanOut policy = FanOut.limit(4).withPermits(Permits.of(1)).withRetry(Retry.times(0).onResult(_ -> true));
 
             assertThatThrownBy(() -> policy.map(List.of(1, 2, 3, 4), _ -> started.incrementAndGet()))
                     .isInstanceOf(RetriesExhaustedException.class);
@@ -258,7 +295,7 @@ class ExhaustedRetriesTest {
             Permits connection = Permits.of(1);
             FanOut policy = FanOut.limit(1)
                     .withPermits(connection)
-                    .withRetry(WHILE_BUSY.failWhenExhausted())
+                    .withRetry(WHILE_BUSY)
                     .handlingDiscarded(Reply.class, reply -> connection.run(() -> events.add("undone " + reply.attempt)));
 
             assertThatThrownBy(() -> policy.call(replying(503))).isInstanceOf(RetriesExhaustedException.class);
@@ -284,7 +321,7 @@ class ExhaustedRetriesTest {
 
     @Test
     void the_message_includes_the_result_only_if_the_result_cannot_contain_a_secret() {
-        FanOut policy = FanOut.limit(1).withRetry(Retry.times(0).onResult(_ -> true).failWhenExhausted());
+        FanOut policy = FanOut.limit(1).withRetry(Retry.times(0).onResult(_ -> true));
 
         assertThatThrownBy(() -> policy.call(() -> 503)).hasMessage("retries exhausted after 1 attempt: returned 503");
         assertThatThrownBy(() -> policy.call(() -> "token=abc")).hasMessageEndingWith(": returned a java.lang.String");

@@ -227,11 +227,11 @@ class HedgeTest {
     }
 
     @Test
-    void P6_a_result_returned_after_cancellation_is_a_success() throws InterruptedException {
+    void P6_a_late_result_that_is_kept_is_a_success() throws InterruptedException {
         CancellableContext context = host.call(() -> Context.current().withCancel());
         List<Outcome<?>> outcomes = Collections.synchronizedList(new ArrayList<>());
 
-        assertThatThrownBy(() -> context.run(() -> HEDGED.withObserver(new Observer() {
+        assertThatThrownBy(() -> context.run(() -> HEDGED.keepingLateResults().withObserver(new Observer() {
                             @Override
                             public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
                                 outcomes.add(outcome);

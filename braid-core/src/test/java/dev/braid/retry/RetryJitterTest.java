@@ -37,7 +37,7 @@ class RetryJitterTest {
 
     private static List<Duration> delays(Retry retry) {
         List<Long> starts = new ArrayList<>();
-        withSchedule(0, simulation -> FanOut.limit(1).withRetry(retry).call(() -> starts.add(simulation.nanos())));
+        withSchedule(0, simulation -> FanOut.limit(1).withRetry(retry.returningLastResult()).call(() -> starts.add(simulation.nanos())));
         return IntStream.range(1, starts.size()).mapToObj(i -> ofNanos(starts.get(i) - starts.get(i - 1))).toList();
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RetryListenerTest {
 
     private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
-    private static final Retry ONCE = Retry.times(1).onResult(_ -> true);
+    private static final Retry ONCE = Retry.times(1).onResult(_ -> true).returningLastResult();
 
     @RegisterExtension
     final LogRecorder log = new LogRecorder();
@@ -44,6 +44,7 @@ class RetryListenerTest {
             Retry retry = Retry.times(2)
                     .backoff(ofSeconds(1), 2)
                     .onResult(_ -> true)
+                    .returningLastResult()
                     .onRetry((attempt, outcome, delay) -> simulation.note(List.of(attempt, outcome, delay)));
 
             FanOut.limit(1).withRetry(retry).call(() -> {

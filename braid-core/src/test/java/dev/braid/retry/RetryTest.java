@@ -424,8 +424,8 @@ class RetryTest {
     }
 
     @Test
-    void a_result_can_trigger_a_retry_and_the_last_result_is_returned() throws Exception {
-        Retry retry = Retry.times(3).onResult(result -> result == null || result.equals(2));
+    void a_result_can_trigger_a_retry_and_returningLastResult_returns_the_last_one() throws Exception {
+        Retry retry = Retry.times(3).onResult(result -> result == null || result.equals(2)).returningLastResult();
 
         TaskFunction<Integer, @Nullable Integer, RuntimeException> function = task -> {
             int attempt = attempts.incrementAndGet();

@@ -181,7 +181,7 @@ class PermitsSpecTest {
             }
         };
 
-        int result = policy.withRetry(retry).withObserver(observer).call(() -> 7);
+        int result = policy.withRetry(retry.returningLastResult()).withObserver(observer).call(() -> 7);
 
         assertThat(result).isEqualTo(7);
         assertThat(asked).as("callbacks, counting 1 per predicate call and 10 per finished attempt").hasValue(21);

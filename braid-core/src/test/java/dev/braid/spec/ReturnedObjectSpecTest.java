@@ -85,7 +85,7 @@ class ReturnedObjectSpecTest {
         List<Object> delays = Collections.synchronizedList(new ArrayList<>());
         List<Object> discarded = Collections.synchronizedList(new ArrayList<>());
         List<Object> observed = Collections.synchronizedList(new ArrayList<>());
-        FanOut underTest = policy.withRetry(Retry.times(1).onResult(retried::add).delayFrom(Object.class, result -> {
+        FanOut underTest = policy.withRetry(Retry.times(1).onResult(retried::add).returningLastResult().delayFrom(Object.class, result -> {
                     delays.add(result);
                     return Optional.empty();
                 }))

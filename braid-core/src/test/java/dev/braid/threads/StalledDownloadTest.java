@@ -171,9 +171,9 @@ class StalledDownloadTest {
     }
 
     @Test
-    void P6_half_a_file_is_a_success_by_default(@TempDir Path directory) throws Exception {
+    void P6_half_a_file_is_a_success_only_with_keepingLateResults(@TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("download"));
-        Future<Long> call = start(1, () -> CALLS.withTaskTimeout(TIMEOUT).call(() -> server.downloadTo(file)));
+        Future<Long> call = start(1, () -> CALLS.withTaskTimeout(TIMEOUT).keepingLateResults().call(() -> server.downloadTo(file)));
 
         host.advance(TIMEOUT);
 
@@ -181,9 +181,23 @@ class StalledDownloadTest {
     }
 
     @Test
-    void P6_half_a_file_is_retried_and_then_fails_if_late_results_are_discarded(@TempDir Path directory) throws Exception {
+    void P6_half_a_file_fails_the_future_of_a_completion_service(@TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("download"));
-        FanOut policy = CALLS.withTaskTimeout(TIMEOUT).withRetry(Retry.times(1).onTimeout()).discardingLateResults();
+        Future<Long> call = start(1, () -> {
+            try (ExecutorService executor = CALLS.withTaskTimeout(TIMEOUT).executor()) {
+                return new ExecutorCompletionService<Long>(executor).submit(() -> server.downloadTo(file)).get();
+            }
+        });
+
+        host.advance(TIMEOUT);
+
+        assertThatThrownBy(call::get).hasRootCauseInstanceOf(TaskTimeoutException.class);
+    }
+
+    @Test
+    void P6_half_a_file_is_retried_and_then_fails(@TempDir Path directory) throws Exception {
+        Path file = Files.createFile(directory.resolve("download"));
+        FanOut policy = CALLS.withTaskTimeout(TIMEOUT).withRetry(Retry.times(1).onTimeout());
         Future<Long> call = start(1, () -> policy.call(() -> server.downloadTo(file)));
 
         host.advance(TIMEOUT);

@@ -85,7 +85,9 @@ class MicrometerObservationsTest {
 
     @Test
     void exhausted_retries_are_an_error_of_their_task_only() throws InterruptedException {
-        crawl.withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> status);
+        Retry polling = Retry.times(1).onResult(_ -> true).returningLastResult();
+
+        crawl.withPermits(Permits.adaptive(1, 2)).withRetry(polling).map(List.of(503), status -> status);
 
         assertThat(named("crawl task").getFirst().getError()).isInstanceOf(RetriesExhaustedException.class);
         assertThat(named("crawl").getFirst().getError()).isNull();

@@ -52,7 +52,7 @@ class SurvivedFailuresTest {
         FanOut stock = FanOut.limit(1)
                 .withName("stock")
                 .withPermits(Permits.adaptive(1, 2))
-                .withRetry(Retry.times(1).onResult(Integer.valueOf(503)::equals));
+                .withRetry(Retry.times(1).onResult(Integer.valueOf(503)::equals).returningLastResult());
 
         stock.withObserver(classifying).map(IntStream.range(0, 1_000).boxed().toList(), status -> status);
 
@@ -65,7 +65,8 @@ class SurvivedFailuresTest {
 
     @Test
     void tasks_that_exhaust_their_retries_are_counted_even_without_task_spans() throws InterruptedException {
-        FanOut stock = FanOut.limit(1).withName("stock").withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(0).onResult(_ -> true));
+        Retry polling = Retry.times(0).onResult(_ -> true).returningLastResult();
+        FanOut stock = FanOut.limit(1).withName("stock").withPermits(Permits.adaptive(1, 2)).withRetry(polling);
 
         stock.withObserver(tracing.withoutTaskSpans()).map(List.of(1, 2), status -> status);
 

@@ -343,6 +343,29 @@ class FanOutBeansTest {
                 }));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, Success", "false, Failure"})
+    void a_property_decides_whether_a_result_with_a_pending_interrupt_counts(boolean keeping, String outcome) {
+        application
+                .withPropertyValues("braid.fan-out.calls.task-timeout=1s", "braid.fan-out.calls.keeping-late-results=" + keeping)
+                .run(context -> VirtualTime.run(() -> {
+                    var outcomes = context.getBean("calls", FanOut.class).outcomes(List.of("best so far"), best -> {
+                        while (!Context.current().isCancelled()) {
+                            VirtualTime.spend(ofMinutes(1));
+                        }
+                        return best;
+                    });
+                    assertThat(outcomes.getFirst().getClass().getSimpleName()).isEqualTo(outcome);
+                }));
+    }
+
+    @Test
+    void keeping_and_discarding_late_results_cannot_be_combined() {
+        application
+                .withPropertyValues("braid.fan-out.calls.keeping-late-results=true", "braid.fan-out.calls.discarding-late-results=true")
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("remove one of them"));
+    }
+
     @Test
     void a_permit_pool_is_resized_when_its_property_changes_at_runtime() {
         application

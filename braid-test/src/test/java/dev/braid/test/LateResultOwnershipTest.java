@@ -15,16 +15,19 @@ import dev.braid.Scope;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -80,7 +83,7 @@ class LateResultOwnershipTest {
 
         private final Semaphore free = new Semaphore(1);
 
-        Pool query(int millis) throws InterruptedException {
+        Pool query(int millis) {
             assertThat(free.tryAcquire()).as("the connection is free").isTrue();
             return after(millis, this);
         }
@@ -92,16 +95,27 @@ class LateResultOwnershipTest {
     }
 
     private static FanOut discardingInto(List<Object> discarded) {
-        return FanOut.limit(4).withTaskTimeout(ofSeconds(2)).discardingLateResults().handlingDiscarded(Object.class, discarded::add);
+        return FanOut.limit(4).withTaskTimeout(ofSeconds(2)).handlingDiscarded(Object.class, discarded::add);
     }
 
     private static FanOut closing() {
-        return FanOut.limit(1).withTaskTimeout(ofSeconds(2)).discardingLateResults().closingDiscarded();
+        return FanOut.limit(1).withTaskTimeout(ofSeconds(2)).closingDiscarded();
     }
 
-    /** Returns {@code result} after the given time, even if the task is cancelled meanwhile. */
-    private static <R> R after(int millis, R result) throws InterruptedException {
-        Context.shielded().run(() -> Context.sleep(ofMillis(millis)));
+    /** Returns {@code result} after the given time. If the task is cancelled meanwhile, its interrupt is left pending. */
+    private static <R> R after(int millis, R result) {
+        Duration end = VirtualTime.elapsed().plusMillis(millis);
+        boolean interrupted = false;
+        while (VirtualTime.elapsed().compareTo(end) < 0) {
+            try {
+                Context.detached().run(() -> Context.sleep(end.minus(VirtualTime.elapsed())));
+            } catch (InterruptedException _) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
         return result;
     }
 
@@ -111,7 +125,7 @@ class LateResultOwnershipTest {
     }
 
     /** An idempotent write, which returns an equal ID on every call. */
-    private static Object upsert(int millis) throws InterruptedException {
+    private static Object upsert(int millis) {
         return after(millis, String.valueOf("row".toCharArray()));
     }
 
@@ -340,6 +354,55 @@ class LateResultOwnershipTest {
         }
 
         assertThat(pool.free.availablePermits()).isEqualTo(1);
+    }
+
+    /** The first task's connection is discarded while the second task, which then borrows it, is still running. */
+    @VirtualTimeTest(schedules = 20)
+    void an_interrupted_invokeAll_returns_a_connection_each_time_that_it_is_borrowed() throws Exception {
+        FanOut plain = FanOut.limit(2).handlingDiscarded(Pool.class, pool -> {
+            pool.close();
+            Context.sleep(ofSeconds(1));
+        });
+        for (FanOut policy : List.of(plain, plain.discardingLateResults(), plain.keepingLateResults(), plain.withTimeout(ofSeconds(60)))) {
+            var pool = new Pool();
+            Thread caller = Thread.currentThread();
+            List<Callable<Pool>> queries = List.of(() -> pool.query(FAST), () -> {
+                after(1_000, caller).interrupt();
+                return after(500, pool).query(0);
+            });
+
+            try (var executor = policy.executor()) {
+                assertThatThrownBy(() -> executor.invokeAll(queries.reversed())).isInstanceOf(InterruptedException.class);
+                awaitLosers();
+            }
+
+            assertThat(pool.free.availablePermits()).as("%s", policy).isEqualTo(1);
+        }
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_completion_service_discards_the_result_of_a_cancelled_future() throws Exception {
+        List<Object> discarded = new CopyOnWriteArrayList<>();
+        try (var executor = discardingInto(discarded).executor()) {
+            Future<Object> future = new ExecutorCompletionService<>(executor).submit(() -> upsert(1_000));
+            Context.sleep(ofMillis(FAST));
+            assertThat(future.cancel(false)).isTrue();
+            awaitLosers();
+        }
+
+        assertThat(discarded).containsExactly("row");
+    }
+
+    @VirtualTimeTest(schedules = 1)
+    void an_endless_scope_forgets_only_its_oldest_ids() throws Exception {
+        List<Object> undone = new CopyOnWriteArrayList<>();
+
+        discardingInto(undone).withLimit(1).toleratingAll().scopeRun((Scope<Exception> scope) -> {
+            assertThat(takeAll(scope, IntStream.rangeClosed(0, 65_536).boxed().toList(), id -> id)).hasSize(65_537);
+            assertThat(takeAll(scope, List.of(0, 65_536), id -> after(LATE, id))).isEmpty();
+        });
+
+        assertThat(undone).containsExactly(0);
     }
 
     @VirtualTimeTest(schedules = 20)

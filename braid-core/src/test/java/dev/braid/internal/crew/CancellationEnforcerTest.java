@@ -249,6 +249,7 @@ class CancellationEnforcerTest {
         FanOut policy = FanOut.limit(1)
                 .withName("crawl")
                 .withTaskTimeout(ofSeconds(1))
+                .keepingLateResults()
                 .withGrace(ofSeconds(3))
                 .withObserver(reporter);
 

@@ -47,12 +47,16 @@ record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
                 into);
     }
 
-    /** Like {@link #inserting}, but the attempts ignore cancellation, and {@code policy} decides what follows a late one. */
+    /** Like {@link #inserting}, but a cancelled attempt returns with its interrupt pending, and {@code policy} decides what follows. */
     LedgerPipeline insertingLate(UnaryOperator<FanOut> policy, TaskFunction<Object, ?, Exception> before) {
         Ledger.Producer producer = ledger.new Producer(table);
-        return with(pipeline.parallel(policy.apply(producer.policy().discardingLateResults()), element -> {
+        return with(pipeline.parallel(policy.apply(producer.policy()), element -> {
             before.apply(element);
-            workUninterruptibly();
+            try {
+                work();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
             return producer.insert();
         }));
     }

@@ -65,17 +65,21 @@ class ResultOwnerSpecTest {
         BOTH_BEFORE_MORE_WORK
     }
 
-    /** Whether the producing stage discards late results, and what makes its attempts late. */
+    /** Whether the producing stage returns late results, what makes its attempts late, and what happens to the results. */
     enum Lateness {
-        NOT_DISCARDED,
+        NEVER_LATE,
         CANCELLED,
+        KEPT,
+        DISCARDED_BY_THE_CLOCK,
         RETRIED,
         TOLERATED,
         HEDGED;
 
         FanOut addTo(FanOut policy) {
             return switch (this) {
-                case NOT_DISCARDED, CANCELLED -> policy;
+                case NEVER_LATE, CANCELLED -> policy;
+                case KEPT -> policy.withTaskTimeout(Duration.ofMillis(3)).keepingLateResults();
+                case DISCARDED_BY_THE_CLOCK -> RETRIED.addTo(policy).discardingLateResults();
                 case RETRIED -> policy.withTaskTimeout(Duration.ofMillis(3)).withRetry(Retry.times(100).onTimeout());
                 case TOLERATED -> policy.withTaskTimeout(Duration.ofMillis(3)).toleratingAll();
                 case HEDGED -> policy.withHedge(Duration.ofMillis(1));
@@ -86,7 +90,7 @@ class ResultOwnerSpecTest {
     private record Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind, Lateness lateness) {
 
         Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind) {
-            this(stages, nesting, sink, ending, kind, Lateness.NOT_DISCARDED);
+            this(stages, nesting, sink, ending, kind, Lateness.NEVER_LATE);
         }
     }
 
@@ -136,9 +140,9 @@ class ResultOwnerSpecTest {
 
     @ParameterizedTest
     @MethodSource("stages")
-    void each_late_result_is_discarded_once(StageShape stage) {
+    void each_late_result_has_one_owner(StageShape stage) {
         Random random = randomFor("late results", stage);
-        for (Lateness lateness : EnumSet.complementOf(EnumSet.of(Lateness.NOT_DISCARDED))) {
+        for (Lateness lateness : EnumSet.complementOf(EnumSet.of(Lateness.NEVER_LATE))) {
             for (Ending ending : Ending.values()) {
                 Nesting nesting = anyOf(Nesting.values(), random);
                 check(new Scenario(List.of(stage), nesting, anySink(random), ending, anyOf(Kind.values(), random), lateness), random);
@@ -213,7 +217,7 @@ class ResultOwnerSpecTest {
             }
             return element.equals(late) && ending == Ending.CANCELLED && context.cancel();
         };
-        return lateness == Lateness.NOT_DISCARDED ? input.inserting(0, before) : input.insertingLate(lateness::addTo, before);
+        return lateness == Lateness.NEVER_LATE ? input.inserting(0, before) : input.insertingLate(lateness::addTo, before);
     }
 
     private static LedgerPipeline withEnding(LedgerPipeline line, Ending ending) {

@@ -77,7 +77,7 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
                 new StageShape("parallel that inserts", line -> line.inserting(line.table() + 1, line::receive)),
                 of("parallel that passes on", (_, in) -> in.parallel(TWO, each -> each)),
                 of("parallel with a hedge and retries", (line, in) -> in.parallel(
-                        TWO.withHedge(ofMillis(1)).withRetry(Retry.times(1).onResult(_ -> true)), each -> {
+                        TWO.withHedge(ofMillis(1)).withRetry(Retry.times(1).onResult(_ -> true).returningLastResult()), each -> {
                             line.workUninterruptibly();
                             return each;
                         })),

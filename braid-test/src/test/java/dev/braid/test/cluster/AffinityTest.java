@@ -103,7 +103,8 @@ class AffinityTest {
     @InVirtualTime
     void the_key_function_runs_once_for_each_element(boolean isRepeated) throws Exception {
         List<Integer> seen = new ArrayList<>();
-        FanOut policy = isRepeated ? CALLS.withHedge(ofMillis(100)).withRetry(Retry.times(1).onResult(_ -> true)) : CALLS;
+        Retry once = Retry.times(1).onResult(_ -> true).returningLastResult();
+        FanOut policy = isRepeated ? CALLS.withHedge(ofMillis(100)).withRetry(once) : CALLS;
 
         policy.on(Members.ofSlots(2, "a", "b"))
                 .withAffinity((Integer number) -> {

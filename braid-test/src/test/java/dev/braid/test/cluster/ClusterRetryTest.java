@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 class ClusterRetryTest {
 
     private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
-    private static final Retry ALWAYS_REJECTING = Retry.times(1).onResult(_ -> true).failWhenExhausted();
+    private static final Retry ALWAYS_REJECTING = Retry.times(1).onResult(_ -> true);
 
     private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -46,7 +46,7 @@ class ClusterRetryTest {
 
     @VirtualTimeTest
     void the_retry_listener_runs_on_the_caller_and_sees_the_propagated_scoped_values() throws Exception {
-        Retry retry = Retry.times(1).onResult(_ -> true).onRetry((attempt, _, _) -> events.add(TENANT.get() + " " + attempt));
+        Retry retry = ALWAYS_REJECTING.returningLastResult().onRetry((attempt, _, _) -> events.add(TENANT.get() + " " + attempt));
 
         ScopedValue.where(TENANT, "acme")
                 .call(() -> FanOut.limit(1).withRetry(retry).on(TestCluster.of("a")).withScopedValue(() -> TENANT).map(List.of(1), n -> n));

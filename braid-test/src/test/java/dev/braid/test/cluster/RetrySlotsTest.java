@@ -69,7 +69,7 @@ class RetrySlotsTest {
 
     @VirtualTimeTest
     void results_that_the_retry_policy_rejects_do_not_count_as_successes() throws Exception {
-        CALLS.withRetry(AFTER_TEN_MINUTES.onResult(_ -> true)).on(Members.ofSlots(4, "a"))
+        CALLS.withRetry(AFTER_TEN_MINUTES.onResult(_ -> true).returningLastResult()).on(Members.ofSlots(4, "a"))
                 .map(numbers(8), number -> Journal.work(ofMillis(1_000 + number)));
 
         assertThat(beforeFirstRetry()).hasSize(4);

@@ -35,7 +35,7 @@ class ObserverNeutralityTest {
      */
     private static final Result ACCEPTED = new Result(21);
 
-    private static final Retry RETRY = retry(1);
+    private static final Retry RETRY = retry(1).returningLastResult();
 
     /** The options whose standard scenarios are skipped here, because those scenarios already include an observer. */
     private static final Set<String> OBSERVED = Set.of("withObserver", "withTaskNames", "withGrace");
@@ -45,10 +45,11 @@ class ObserverNeutralityTest {
             probe("withGrace", policy -> policy.withTimeout(ofSeconds(2)).withGrace(ofSeconds(1))),
             probe("an expiring task timeout", policy -> policy.withTaskTimeout(ofSeconds(1))),
             probe("adaptive permits", policy -> policy.withPermits(Permits.adaptive(4, 8))),
-            probe("no retries", policy -> policy.withRetry(retry(0))),
-            probe("failWhenExhausted", policy -> policy.withRetry(RETRY.failWhenExhausted())),
-            probe("tolerated exhaustion", policy -> policy.toleratingAll().withRetry(RETRY.failWhenExhausted())),
-            probe("a spent budget", policy -> policy.toleratingAll().withRetry(retry(2).within(RetryBudget.of(0, 2)))),
+            probe("no retries", policy -> policy.withRetry(retry(0).returningLastResult())),
+            probe("failing exhaustion", policy -> policy.withRetry(retry(1))),
+            probe("tolerated exhaustion", policy -> policy.toleratingAll().withRetry(retry(1))),
+            probe("a spent budget", policy -> policy.toleratingAll()
+                    .withRetry(retry(2).returningLastResult().within(RetryBudget.of(0, 2)))),
             probe("a backoff past the deadline", policy -> policy.withTimeout(ofSeconds(2)).withRetry(RETRY.backoff(ofMillis(1_700)))));
 
     private static final List<Form> MORE_FORMS = List.of(

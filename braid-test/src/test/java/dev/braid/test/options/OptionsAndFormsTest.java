@@ -42,7 +42,7 @@ class OptionsAndFormsTest {
     private static final Map<Cell, Effect> TABLE = readTable();
 
     /** The methods of {@code FanOut} that are neither options nor forms. */
-    private static final Set<String> QUERIES = Set.of("running", "joinRuns", "keyed");
+    private static final Set<String> QUERIES = Set.of("running", "joinRuns", "keyed", "unstarted");
 
     /** An option that needs no scenario, because it is shorthand for {@code forComputing} plus a machine-dependent {@code limit}. */
     private static final String SHORTHAND = "perCore";

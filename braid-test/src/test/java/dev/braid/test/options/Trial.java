@@ -39,6 +39,8 @@ final class Trial {
         ALL_FAIL,
         /** Each task survives two interrupts before it returns a result. */
         STUBBORN,
+        /** Each task waits for an interrupt, and returns with the interrupt pending. */
+        CUT_SHORT,
         /**
          * Each task takes about a second, and no two finish at the same time. Odd-numbered tasks fail on their first attempt, and each
          * result encodes its attempt number.
@@ -176,6 +178,10 @@ final class Trial {
             case STUBBORN -> {
                 waitForInterrupt(ofSeconds(20));
                 waitForInterrupt(ofSeconds(20));
+            }
+            case CUT_SHORT -> {
+                waitForInterrupt(ofSeconds(20));
+                thread.interrupt();
             }
             case FLAKY -> throw new AssertionError("perform() must not be called for the FLAKY workload");
         }

@@ -181,7 +181,8 @@ class BrowserTest {
                 .under(policy.withName("crawl"))
                 .count());
         record("lossy", BrowserTest::importRows);
-        record("unchecked", policy -> policy.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> work(status, 10)));
+        Retry polling = Retry.times(1).onResult(_ -> true).returningLastResult();
+        record("unchecked", policy -> policy.withRetry(polling).map(List.of(503), status -> work(status, 10)));
         Set<String> tried = ConcurrentHashMap.newKeySet();
         List<String> pages = Stream.of("news", "shop", "wiki").flatMap(site -> names("https://" + site + ".example/%d", 10).stream()).toList();
         record("retried", policy -> policy.withRetry(Retry.times(1)).forEach(pages, page -> {

@@ -39,8 +39,8 @@ class LedgerTest {
 
     private static final List<Integer> ROWS = IntStream.range(0, 40).boxed().toList();
     private static final FanOut WORK = FanOut.limit(4).withName("work").withWindow(40);
-    private static final Retry RETRY = Retry.times(2).backoff(ofSeconds(1)).onResult(Integer.valueOf(Ledger.BUSY)::equals);
-    private static final Retry STRICT_RETRY = RETRY.failWhenExhausted();
+    private static final Retry STRICT_RETRY = Retry.times(2).backoff(ofSeconds(1)).onResult(Integer.valueOf(Ledger.BUSY)::equals);
+    private static final Retry RETRY = STRICT_RETRY.returningLastResult();
 
     @TempDir
     Path directory;

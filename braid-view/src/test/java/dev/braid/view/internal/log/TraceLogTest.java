@@ -90,10 +90,11 @@ class TraceLogTest {
     @Test
     void the_trace_includes_failed_elements_and_exhausted_retries() throws Exception {
         FanOut traced = FanOut.limit(1).withObserver(new Recorder(Duration.ofDays(1), List.of(new TraceLog(sink, System.nanoTime()))));
+        Retry polling = Retry.times(0).onResult(_ -> true).returningLastResult();
 
         Pipeline.of("503", "two", "three")
                 .map(Integer::valueOf)
-                .parallel(traced.withPermits(Permits.adaptive(1, 2)).withRetry(Retry.times(0).onResult(_ -> true)), status -> status)
+                .parallel(traced.withPermits(Permits.adaptive(1, 2)).withRetry(polling), status -> status)
                 .dropFailed(_ -> {})
                 .under(traced)
                 .count();
