@@ -26,7 +26,6 @@ public final class PriceBatch {
             throws IOException, InterruptedException {
         FanOut rows = base.withLimit(16)
                 .withTaskTimeout(ofSeconds(2))
-                .discardingLateResults()
                 .withRetry(Retry.times(20).backoff(ofSeconds(1), 2.0, ofSeconds(30)).jitter(0.2).onCause(IOException.class).onTimeout());
         return rows.map(articles, service);
     }

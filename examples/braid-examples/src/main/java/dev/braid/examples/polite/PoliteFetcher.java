@@ -35,7 +35,7 @@ public final class PoliteFetcher {
     /** Returns the outcome for each URL, in input order. */
     public List<Outcome<String>> fetchAll(List<URI> urls) throws InterruptedException {
         FanOut pages = base.withLimit(64).withLimitPer(URI::getHost, 1);
-        FanOut request = base.withTaskTimeout(ofSeconds(10)).discardingLateResults().withRetry(Retry.times(2));
+        FanOut request = base.withTaskTimeout(ofSeconds(10)).withRetry(Retry.times(2));
         return pages.outcomes(urls, url -> {
             Rate rate = rates.computeIfAbsent(hostOf(url), _ -> Rate.of(1, ofSeconds(1)));
             return request.withRate(rate).call(() -> client.apply(url));

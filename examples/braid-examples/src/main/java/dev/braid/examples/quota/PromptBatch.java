@@ -42,7 +42,6 @@ public final class PromptBatch {
         FanOut calls = base.withLimit(32)
                 .withRate(requests, tokens)
                 .withTaskTimeout(ofSeconds(30))
-                .discardingLateResults()
                 .withRetry(Retry.times(4).backoff(ofMillis(500), 2.0).onCause(IOException.class).onTimeout());
         return calls.outcomes(prompts, prompt -> {
             try {

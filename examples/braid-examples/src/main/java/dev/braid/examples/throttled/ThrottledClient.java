@@ -54,7 +54,6 @@ public final class ThrottledClient {
         FanOut calls = base.withName("stock")
                 .withTimeout(ofSeconds(30)) // covers all attempts and the delays between them
                 .withTaskTimeout(ofSeconds(5)) // applies to each attempt
-                .discardingLateResults()
                 .withRetry(RETRY);
         return calls.call(() -> Context.await(http.sendAsync(request, BodyHandlers.ofString())));
     }

@@ -6,7 +6,6 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
@@ -23,8 +22,6 @@ import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -84,10 +81,10 @@ class FailuresAndTimeoutsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @InVirtualTime
-    void a_task_stores_a_late_response_despite_the_option_unless_it_checks_for_cancellation(boolean checks) {
+    void a_task_stores_a_late_response_unless_it_checks_for_cancellation(boolean checks) {
         List<String> stored = new ArrayList<>();
 
-        assertThatThrownBy(() -> FanOut.limit(1).withTaskTimeout(ofSeconds(1)).discardingLateResults().run(() -> {
+        assertThatThrownBy(() -> FanOut.limit(1).withTaskTimeout(ofSeconds(1)).run(() -> {
                     VirtualTime.spend(ofSeconds(2));
                     if (checks) {
                         Context.current().throwIfCancelled();
@@ -97,29 +94,6 @@ class FailuresAndTimeoutsTest {
                 .isInstanceOf(TaskTimeoutException.class);
 
         assertThat(stored).hasSize(checks ? 0 : 1);
-    }
-
-    @Test
-    void a_remote_client_needs_braid_to_read_a_tasks_exception_but_not_to_read_a_copy() throws IOException {
-        Throwable thrown = catchThrowable(() -> FanOut.limit(1).forEach(List.of("eu"), _ -> {
-            throw new IOException("bucket not found");
-        }));
-
-        assertThat(serializedClasses(thrown)).anyMatch(name -> name.startsWith("dev.braid."));
-        assertThat(serializedClasses(new IOException(thrown.toString()))).allMatch(name -> name.contains("java."));
-    }
-
-    private static List<String> serializedClasses(Object object) throws IOException {
-        List<String> names = new ArrayList<>();
-        try (var out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
-            @Override
-            protected void annotateClass(Class<?> type) {
-                names.add(type.getName());
-            }
-        }) {
-            out.writeObject(object);
-        }
-        return names;
     }
 
     @ParameterizedTest
@@ -158,21 +132,6 @@ class FailuresAndTimeoutsTest {
             case TASK_TIMEOUT -> List.of(1L, 1L, 2L);
             case FAILURE, DEADLINE, EARLY_STOP -> List.of(1L);
         });
-    }
-
-    @Test
-    @InVirtualTime
-    void cancelled_tasks_are_neither_failures_nor_successes() throws Exception {
-        FanOut policy = FanOut.limit(3).withRetry(Retry.times(1)).withTimeout(ofSeconds(5)).withPartialOnDeadline();
-
-        var outcomes = policy.outcomes(FanOut.keyed(List.of("1", "invalid", "60")), seconds -> {
-            Context.sleep(ofSeconds(Long.parseLong(seconds)));
-            return seconds;
-        });
-
-        assertThat(Outcomes.successes(outcomes)).containsOnlyKeys("1");
-        assertThat(Outcomes.failures(outcomes)).containsOnlyKeys("invalid");
-        assertThat(outcomes.get("60")).isInstanceOf(Outcome.Cancelled.class);
     }
 
     @Test

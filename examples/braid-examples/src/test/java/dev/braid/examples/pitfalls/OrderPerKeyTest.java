@@ -33,6 +33,9 @@ class OrderPerKeyTest {
         return List.of(
                 named("a plain loop", apply -> EVENTS.stream().map(event -> Context.callUnchecked(() -> apply.apply(event))).toList()),
                 named("map over a list", apply -> PER_KEY.map(EVENTS, apply)),
+                named("map over an iterator", apply -> PER_KEY.map(EVENTS.iterator(), apply)),
+                named("map over a stream", apply -> PER_KEY.map(EVENTS.stream(), apply)),
+                named("map over a channel", apply -> PER_KEY.map(channel().iterator(), apply)),
                 named("collect over a list", apply -> PER_KEY.collect(EVENTS, apply, toList())),
                 named("handlingUnstarted", apply -> PER_KEY.handlingUnstarted(Integer.class, _ -> {}).map(EVENTS.stream(), apply)),
                 named("parallelPer over a list", apply -> perKey(Pipeline.from(EVENTS), apply).count()),
@@ -43,9 +46,6 @@ class OrderPerKeyTest {
 
     static List<Named<Form>> continuing() {
         return List.of(
-                named("map over an iterator", apply -> PER_KEY.map(EVENTS.iterator(), apply)),
-                named("map over a stream", apply -> PER_KEY.map(EVENTS.stream(), apply)),
-                named("map over a channel", apply -> PER_KEY.map(channel().iterator(), apply)),
                 named("outcomes", apply -> PER_KEY.outcomes(EVENTS, apply)),
                 named("an executor", OrderPerKeyTest::submitAll),
                 named("a tolerant map", apply -> PER_KEY.tolerating(1).map(EVENTS, apply)),

@@ -63,16 +63,16 @@ class OtherPitfallsTest {
 
     @Test
     @InVirtualTime
-    void later_events_from_a_stream_are_applied_after_a_failure() {
-        assertThat(applyWithFailingEvent(LEDGER)).containsExactly(0, 2, 3);
+    void later_events_from_a_stream_are_applied_after_a_deadline() {
+        assertThat(applyWithInterruptedEvent(LEDGER)).containsExactly(0, 2, 3);
     }
 
     @Test
     @InVirtualTime
-    void handling_unstarted_events_leaves_no_gap_after_a_failure() {
+    void handling_unstarted_events_leaves_no_gap_after_a_deadline() {
         List<Event> requeued = new ArrayList<>();
 
-        assertThat(applyWithFailingEvent(LEDGER.handlingUnstarted(Event.class, requeued::add))).containsExactly(0);
+        assertThat(applyWithInterruptedEvent(LEDGER.handlingUnstarted(Event.class, requeued::add))).containsExactly(0);
         assertThat(requeued).extracting(Event::number).containsExactly(2, 3);
     }
 
@@ -150,15 +150,15 @@ class OtherPitfallsTest {
     }
 
     /** Applies four events of one account, of which event 1 fails, and returns the numbers of those that were applied. */
-    private static List<Integer> applyWithFailingEvent(FanOut policy) {
+    private static List<Integer> applyWithInterruptedEvent(FanOut policy) {
         List<Integer> applied = new CopyOnWriteArrayList<>();
-        assertThatThrownBy(() -> policy.forEach(IntStream.range(0, 4).mapToObj(number -> new Event("ada", number)), event -> {
+        Stream<Event> events = IntStream.range(0, 4).mapToObj(number -> new Event("ada", number));
+        assertThatThrownBy(() -> policy.withTimeout(ofSeconds(1)).forEach(events, event -> {
             if (event.number() == 1) {
-                Context.sleep(ofSeconds(1));
-                throw new IOException("deposit rejected");
+                Context.sleep(ofSeconds(2));
             }
             applied.add(event.number());
-        })).hasMessage("deposit rejected");
+        })).isInstanceOf(DeadlineExceededException.class);
         return applied;
     }
 
