@@ -17,6 +17,7 @@ import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
 import dev.braid.TaskTimeoutException;
+import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.Simulation;
 import java.io.ByteArrayInputStream;
@@ -53,6 +54,7 @@ class ForeignClientTest {
             named("a deadline", () -> CALLS.withTimeout(ofSeconds(1)).run(() -> Simulation.sleep(2))),
             named("a wrapper", () -> Pipeline.of(1).forEach(_ -> fail())),
             named("failed outcomes", () -> Outcomes.getOrThrow(List.of(new Outcome.Failure<>(new CancelledException("stop"))))),
+            named("a closed channel", ForeignClientTest::sendToClosedChannel),
             throwing(new RetriesExhaustedException("busy", 503, 3)),
             throwing(new QueueFullException("full")),
             throwing(new EngineException("lost")));
@@ -60,6 +62,12 @@ class ForeignClientTest {
     private static void fail() throws IOException, InterruptedException {
         Simulation.sleep(1);
         throw new IOException("disk full");
+    }
+
+    private static void sendToClosedChannel() throws InterruptedException {
+        Channel<Integer> channel = Channel.unlimited();
+        channel.close();
+        channel.send(1);
     }
 
     private static Named<TaskRunnable<Exception>> throwing(RuntimeException exception) {
@@ -98,8 +106,28 @@ class ForeignClientTest {
             }));
             Throwable earlier = thrown.getSuppressed()[0];
 
-            assertThat(earlier.getClass().getPackageName()).isEqualTo("dev.braid");
+            assertThat(earlier.getClass().getPackageName()).startsWith("dev.braid");
             assertThat(receiveWithoutBraid(thrown).getSuppressed()[0]).hasMessage(earlier.toString());
+        });
+    }
+
+    @ParameterizedTest
+    @FieldSource("EARLIER_ATTEMPTS")
+    void an_exception_of_Braid_that_caused_another_tasks_failure_keeps_its_text(TaskRunnable<Exception> other) {
+        Simulation.withSchedule(0, _ -> {
+            Throwable thrown = catchThrowable(() -> CALLS.firstSuccess(List.of(true, false), isFirst -> {
+                if (isFirst) {
+                    throw new IOException("disk full");
+                }
+                Simulation.sleep(1);
+                throw new IOException("lookup failed", catchThrowable(other::run));
+            }));
+            int last = thrown.getSuppressed().length - 1;
+
+            assertThat(receiveWithoutBraid(thrown).getSuppressed()[last])
+                    .hasMessage("lookup failed")
+                    .cause()
+                    .hasMessage(String.valueOf(thrown.getSuppressed()[last].getCause()));
         });
     }
 

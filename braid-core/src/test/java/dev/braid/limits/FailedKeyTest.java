@@ -130,6 +130,27 @@ class FailedKeyTest {
     }
 
     @Test
+    void P3_after_the_successful_early_stop_of_an_enclosing_call_the_function_receives_every_element() {
+        inManySchedules(simulation -> {
+            List<String> received = new CopyOnWriteArrayList<>();
+
+            List<String> winner = FanOut.unlimited().race(
+                    () -> IN_ORDER.map(Stream.of("a1", "a2", "a3"), event -> {
+                        received.add(event);
+                        simulation.sleepUninterruptibly(2);
+                        throw new IOException("send aborted");
+                    }),
+                    () -> {
+                        sleep(1);
+                        return List.of("cached");
+                    });
+
+            assertThat(winner).containsExactly("cached");
+            assertThat(received).containsExactly("a1", "a2", "a3");
+        });
+    }
+
+    @Test
     void P3_after_a_stream_is_closed_early_the_function_receives_every_element() {
         inManySchedules(_ -> {
             List<String> received = new CopyOnWriteArrayList<>();

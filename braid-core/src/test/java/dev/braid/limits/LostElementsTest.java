@@ -14,6 +14,7 @@ import dev.braid.Outcomes;
 import dev.braid.Permits;
 import dev.braid.Rate;
 import dev.braid.Retry;
+import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
 import dev.braid.channel.Channel;
 import dev.braid.internal.context.Failures;
@@ -21,6 +22,7 @@ import dev.braid.pipeline.Pipeline;
 import dev.braid.support.Simulation;
 import dev.braid.test.internal.Seeds;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -281,6 +283,49 @@ class LostElementsTest {
 
             assertThat(FanOut.unstarted(thrown)).containsExactlyInAnyOrderElementsOf(ledger.unstarted());
         });
+    }
+
+    /** Each of these cancels a nested call after three seconds, and throws another exception than that call. */
+    enum Enclosing {
+        TASK_TIMEOUT,
+        HEDGED_TASK_TIMEOUT,
+        FAILED_FORK,
+        SCOPE_DEADLINE,
+        PIPELINE_DEADLINE,
+        FAILED_SINK;
+
+        void run(FanOut policy, TaskCallable<Object, Exception> nested) throws Exception {
+            Duration time = ofSeconds(3);
+            TaskCallable<Object, Exception> failing = () -> {
+                sleep(3);
+                throw new IOException();
+            };
+            switch (this) {
+                case TASK_TIMEOUT -> policy.withTaskTimeout(time).call(nested);
+                case HEDGED_TASK_TIMEOUT -> policy.withTaskTimeout(time).withHedge(ofSeconds(60)).call(nested);
+                case FAILED_FORK -> policy.<Object, Exception>scope(scope -> List.of(scope.fork(failing), nested.call()));
+                case SCOPE_DEADLINE -> policy.withTimeout(time).<Object, Exception>scope(_ -> nested.call());
+                case PIPELINE_DEADLINE -> Pipeline.of(1).parallel(policy, _ -> nested.call()).under(all -> all.withTimeout(time)).count();
+                case FAILED_SINK -> Pipeline.of(true, false)
+                        .parallelUnordered(policy, nests -> nests ? nested.call() : "row")
+                        .forEach(_ -> failing.call());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_exception_that_cancels_a_nested_call_has_its_elements(Enclosing enclosing) {
+        for (FanOut outer : List.of(FanOut.unlimited(), FanOut.unlimited().withoutInterrupts())) {
+            inManySchedules(_ -> {
+                var ledger = new Ledger();
+
+                Throwable thrown = catchThrowable(() ->
+                        enclosing.run(outer, () -> policy(Limit.PERMITS).map(ledger.input(), ledger::succeed)));
+
+                assertThat(FanOut.unstarted(thrown)).hasSize(3).isEqualTo(ledger.unstarted());
+            });
+        }
     }
 
     @Test

@@ -405,6 +405,19 @@ class LateResultOwnershipTest {
         assertThat(undone).containsExactly(0);
     }
 
+    @VirtualTimeTest(schedules = 1)
+    void an_endless_scope_remembers_fewer_long_strings() throws Exception {
+        List<Object> undone = new CopyOnWriteArrayList<>();
+        String page = "x".repeat(1 << 20);
+
+        discardingInto(undone).withLimit(1).toleratingAll().scopeRun((Scope<Exception> scope) -> {
+            assertThat(takeAll(scope, IntStream.rangeClosed(0, 9).boxed().toList(), id -> id + page)).hasSize(10);
+            assertThat(takeAll(scope, List.of(0, 9), id -> after(LATE, id + page))).isEmpty();
+        });
+
+        assertThat(undone).extracting(text -> text.toString().charAt(0)).containsExactly('0');
+    }
+
     @VirtualTimeTest(schedules = 20)
     void an_invokeAny_without_a_winner_discards_the_late_results() {
         List<Object> discarded = new CopyOnWriteArrayList<>();

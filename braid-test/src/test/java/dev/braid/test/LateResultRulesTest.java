@@ -255,6 +255,37 @@ class LateResultRulesTest {
     }
 
     @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"SUBMIT", "COMPLETION_SERVICE", "CLUSTER"})
+    void an_attempt_whose_timeout_expired_in_the_shield_of_a_nested_call_is_not_retried(Form nested) throws Exception {
+        FanOut retrying = TIMED.withRetry(Retry.times(3));
+        inSchedules(() -> {
+            var _ = catchThrowable(() -> retrying.call(() -> nested.run(CALLS, _ -> Task.PAYS_IN_A_SHIELD.call())));
+
+            assertThat(ATTEMPTS).hasValue(1);
+        });
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void an_attempt_whose_timeout_expired_in_the_shield_of_a_sequential_stage_is_not_retried() {
+        ATTEMPTS.set(0);
+
+        assertThatThrownBy(() -> TIMED.withRetry(Retry.times(3)).call(Pipeline.of(Task.PAYS_IN_A_SHIELD).map(Task::call)::toList))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(ATTEMPTS).hasValue(1);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_nested_call_that_cleans_up_in_a_shield_does_not_prevent_a_retry() {
+        ATTEMPTS.set(0);
+
+        assertThatThrownBy(() -> TIMED.withRetry(Retry.times(1)).call(() -> CALLS.call(Task.STORES_HALF_IN_A_SHIELD::call)))
+                .isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(ATTEMPTS).hasValue(2);
+    }
+
+    @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "COMPLETION_SERVICE")
     void a_timeout_outside_of_the_shields_is_retried_if_the_attempt_throws(Form form) throws Exception {
         inSchedules(() -> {

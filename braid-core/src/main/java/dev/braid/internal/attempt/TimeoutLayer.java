@@ -6,6 +6,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.run.AttemptSource;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
@@ -68,7 +69,7 @@ public final class TimeoutLayer extends WorkerFunction {
             worker.endAttempt();
             return thrown;
         }
-        if (worker.wasCancelledInShield()) {
+        if (attempt.wasCancelledInShield()) {
             AttemptSource.taskOf(worker).forbidRetry();
         }
         worker.forceEndAttempt();
@@ -84,6 +85,7 @@ public final class TimeoutLayer extends WorkerFunction {
             Exceptions.setOriginalFailure(timeout, thrown);
         }
         Failures.suppress(cause, List.of(thrown));
+        UnstartedElements.forward(thrown, cause, worker.run().context(), worker.plan().label());
         return cause;
     }
 

@@ -85,6 +85,7 @@ public final class Failures {
      * because unrelated runs that throw the same instance share that monitor.
      */
     private static boolean trySuppress(Throwable thrown, Throwable other) {
+        Portable.onSuppressing(thrown, other);
         synchronized (thrown) { // the monitor that addSuppressed itself takes
             Throwable[] before = thrown.getSuppressed();
             for (Throwable known : before) {
@@ -94,7 +95,6 @@ public final class Failures {
             }
             if (before.length < MAX_SUPPRESSED) {
                 thrown.addSuppressed(other);
-                Portable.onSuppressed(thrown, other);
             }
             return thrown.getSuppressed().length > before.length; // also false if suppression is disabled
         }

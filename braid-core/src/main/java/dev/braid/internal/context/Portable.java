@@ -17,7 +17,7 @@ public final class Portable {
 
     private static final ScopedValue<Boolean> IS_FOR_BRAID = ScopedValue.newInstance();
 
-    /** The exceptions of Braid's that are suppressed in other exceptions. Their classes do not override {@code equals}. */
+    /** The exceptions of Braid's that Braid has attached to other exceptions. Their classes do not override {@code equals}. */
     private static final Set<Throwable> ATTACHED = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private Portable() {}
@@ -27,10 +27,14 @@ public final class Portable {
         return ScopedValue.where(IS_FOR_BRAID, true).call(serialization);
     }
 
-    /** Called when Braid has added {@code other} to {@code thrown} as a suppressed exception. */
-    static void onSuppressed(Throwable thrown, Throwable other) {
-        if (isBraids(other) && !isBraids(thrown)) {
-            ATTACHED.add(other);
+    /** Called when Braid adds {@code other} to {@code thrown} as a suppressed exception. */
+    static void onSuppressing(Throwable thrown, Throwable other) {
+        if (!isBraids(thrown)) {
+            for (Throwable each : Failures.reachable(other, null)) {
+                if (isBraids(each)) {
+                    ATTACHED.add(each);
+                }
+            }
         }
     }
 
@@ -66,6 +70,7 @@ public final class Portable {
     }
 
     private static boolean isBraids(Throwable thrown) {
-        return thrown.getClass().getPackageName().equals("dev.braid");
+        String name = thrown.getClass().getPackageName();
+        return name.equals("dev.braid") || name.equals("dev.braid.channel");
     }
 }

@@ -73,6 +73,18 @@ public final class UnstartedElements {
         }
     }
 
+    /** Attaches the elements of a nested call's exception to the exception that {@code call} reports in its place. Never throws. */
+    public static void forward(Throwable nested, Throwable replacement, ContextNode call, String run) {
+        try {
+            List<UnstartedElements> found = CancellationReports.isPlainInterrupt(nested) ? List.of() : ofCallsWithin(call, nested);
+            if (!found.isEmpty()) {
+                attach(replacement, call, run, found);
+            }
+        } catch (OutOfMemoryError full) {
+            // The replacement is still reported.
+        }
+    }
+
     private static boolean hasSharedCargo(Throwable thrown) {
         List<Cargo> all = FailureNote.cargoOf(thrown, null);
         return !all.isEmpty() && all.stream().anyMatch(Cargo::isShared);

@@ -19,8 +19,11 @@ public final class AttemptHistory {
         isShieldInTime = !isCancelled; // a later shield may store or clean up after work that was cut short
     }
 
-    void onShieldLeft(boolean isCancelled) {
-        wasCancelledInShield |= isShieldInTime && isCancelled;
+    /** Returns whether the cancellation has arrived inside this shield. */
+    boolean onShieldLeft(boolean isCancelled) {
+        boolean hasArrived = isShieldInTime && isCancelled;
+        wasCancelledInShield |= hasArrived;
+        return hasArrived;
     }
 
     /** Records that the attempt has committed a write to a database. */
@@ -31,10 +34,6 @@ public final class AttemptHistory {
     /** Records that the attempt's work is complete although it has been cancelled, so that a pending interrupt means nothing. */
     public void onSettled() {
         isSettled = true;
-    }
-
-    public boolean wasCancelledInShield() {
-        return wasCancelledInShield;
     }
 
     AttemptEnding ending(boolean hasPendingInterrupt) {

@@ -137,6 +137,20 @@ public abstract class CancellableTask implements ContextSupplier {
         return own != null && own.cancel(cause);
     }
 
+    /** Returns whether this task's cancellation arrived inside a shield, which may belong to a task of a nested call. */
+    public final boolean wasCancelledInShield() {
+        return context instanceof OwnContext own && own.wasCancelledInShield;
+    }
+
+    /** Records in every cancelled task around {@code cancelled} that a shield has outlasted the cancellation. */
+    static void onCancelledInShield(ContextNode cancelled) {
+        for (ContextNode node = cancelled; node != null; node = node.enclosingContext()) {
+            if (node instanceof OwnContext own && own.isCancelled()) {
+                own.wasCancelledInShield = true;
+            }
+        }
+    }
+
     protected final boolean hasStarted() {
         return started;
     }
@@ -154,6 +168,9 @@ public abstract class CancellableTask implements ContextSupplier {
     }
 
     private final class OwnContext extends ContextNode implements LiveRun.RunProvider {
+
+        /** Written by the thread that leaves the shield. */
+        private volatile boolean wasCancelledInShield;
 
         OwnContext() {
             super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false, CancellableTask.this.propagators());

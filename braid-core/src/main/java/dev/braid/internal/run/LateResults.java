@@ -27,6 +27,9 @@ public final class LateResults implements LateResultOwner {
     /** Bounds the memory of a scope that runs for as long as its application. */
     private static final int MAX_RETRIEVED_IDS = 65_536;
 
+    /** A string counts as one more ID for every this many characters. */
+    private static final int CHARS_PER_ID = 128;
+
     private enum Fate { RETURNED_IN_TIME, HELD }
 
     private final DiscardHandler handler;
@@ -39,6 +42,9 @@ public final class LateResults implements LateResultOwner {
     /** The IDs that a scope's block has retrieved and that are still remembered, oldest first. */
     @GuardedBy("this")
     private final Deque<Object> retrievedIds = new ArrayDeque<>(0);
+
+    @GuardedBy("this")
+    private long retrievedWeight;
 
     /** Counts the creator and the tasks that have {@linkplain #enter entered}, until they {@linkplain #leave leave}. */
     private final AtomicInteger users = new AtomicInteger(1);
@@ -94,10 +100,17 @@ public final class LateResults implements LateResultOwner {
     public synchronized void onRetrieved(Object result) {
         if (ResultIds.isComparedByValue(result) && handler.handles(result)) {
             retrievedIds.add(result);
-            if (retrievedIds.size() > MAX_RETRIEVED_IDS) {
-                ids.remove(retrievedIds.remove(), Fate.RETURNED_IN_TIME);
+            retrievedWeight += weightOf(result);
+            while (retrievedWeight > MAX_RETRIEVED_IDS) {
+                Object oldest = retrievedIds.remove();
+                retrievedWeight -= weightOf(oldest);
+                ids.remove(oldest, Fate.RETURNED_IN_TIME);
             }
         }
+    }
+
+    private static int weightOf(Object id) {
+        return id instanceof String text ? 1 + text.length() / CHARS_PER_ID : 1;
     }
 
     /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */

@@ -1,6 +1,7 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.DeadlineProgress;
+import dev.braid.internal.context.UnstartedElements;
 import dev.braid.internal.host.Host;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,6 +17,9 @@ public interface PipelineReporter {
 
     /** Removes and returns the elements that the finished parallel stages never started, if their source cannot be read again. */
     List<Object> takeUnstarted();
+
+    /** Returns the elements that calls in the tasks of the finished parallel stages never started. */
+    List<UnstartedElements> unstartedOfNestedCalls();
 
     /** Returns how many more elements were waiting for permits or a token, but could not be kept. */
     long dropped();
