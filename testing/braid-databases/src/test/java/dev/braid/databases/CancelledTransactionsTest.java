@@ -594,7 +594,7 @@ class CancelledTransactionsTest {
     void an_idle_worker_does_not_keep_the_connection_that_its_timed_out_task_left_open() throws Exception {
         var clock = new ManualHost();
         var borrowed = new CompletableFuture<Connection>();
-        FanOut policy = FanOut.limit(1).withWindow(1).withTaskTimeout(Duration.ofSeconds(1));
+        FanOut policy = FanOut.limit(1).withWindow(1).withTaskTimeout(Duration.ofSeconds(1)).keepingLateResults();
         try (Stream<Thread> results = clock.call(() -> policy.stream(List.of("read", "leak", "unstarted"), task -> {
             if (task.equals("leak")) {
                 Connection connection = source.getConnection();

@@ -85,7 +85,11 @@ class FailuresAndTimeoutsTest {
         List<String> stored = new ArrayList<>();
 
         assertThatThrownBy(() -> FanOut.limit(1).withTaskTimeout(ofSeconds(1)).run(() -> {
-                    VirtualTime.spend(ofSeconds(2));
+                    try {
+                        Context.sleep(ofSeconds(2));
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt(); // as a read that is cut short does
+                    }
                     if (checks) {
                         Context.current().throwIfCancelled();
                     }

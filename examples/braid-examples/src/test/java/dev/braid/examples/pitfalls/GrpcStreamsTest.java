@@ -78,18 +78,22 @@ class GrpcStreamsTest {
     @EnumSource
     void a_detached_stream_is_either_returned_open_or_cancelled_by_the_discard_action(Ending ending) throws Exception {
         var scenario = new Scenario(ending);
+        FanOut policy = scenario.policy().handlingDiscarded(PriceStream.class, stream -> stream.call().cancel("discarded", null));
 
-        scenario.call(scenario.policy().handlingDiscarded(PriceStream.class, stream -> stream.call().cancel("discarded", null)), () -> {
+        List<PriceStream> returned = scenario.call(policy, () -> {
             PriceStream stream = Context.detached().call(this::open);
             scenario.triggerAndAwaitInterrupt();
             return stream;
         });
 
-        assertThat(opened).hasSize(1);
-        if (ending.isComplete()) {
-            assertThat(opened.getFirst().finish()).isEqualTo(Status.Code.OK);
-        } else {
-            assertThat(opened.getFirst().status().get()).isEqualTo(Status.Code.CANCELLED);
+        assertThat(opened).hasSize(ending == Ending.TASK_TIMEOUT ? 2 : 1);
+        assertThat(returned).hasSize(ending.isComplete() ? 1 : 0);
+        for (PriceStream stream : opened) {
+            if (returned.contains(stream)) {
+                assertThat(stream.finish()).isEqualTo(Status.Code.OK);
+            } else {
+                assertThat(stream.status().get()).isEqualTo(Status.Code.CANCELLED);
+            }
         }
     }
 

@@ -135,6 +135,7 @@ class ShieldedResourcesTest {
                 scenario.triggerAndAwaitInterrupt();
                 calls.incrementAndGet();
                 Context.shielded().run(operation);
+                Context.current().throwIfCancelled();
             }));
         }
         assertThat(calls).hasValueGreaterThanOrEqualTo(places.size());
