@@ -398,8 +398,8 @@ class LateResultOwnershipTest {
         List<Object> undone = new CopyOnWriteArrayList<>();
 
         discardingInto(undone).withLimit(1).toleratingAll().scopeRun((Scope<Exception> scope) -> {
-            assertThat(takeAll(scope, IntStream.rangeClosed(0, 65_536).boxed().toList(), id -> id)).hasSize(65_537);
-            assertThat(takeAll(scope, List.of(0, 65_536), id -> after(LATE, id))).isEmpty();
+            assertThat(takeAll(scope, IntStream.rangeClosed(0, 8_192).boxed().toList(), id -> id)).hasSize(8_193);
+            assertThat(takeAll(scope, List.of(0, 8_192), id -> after(LATE, id))).isEmpty();
         });
 
         assertThat(undone).containsExactly(0);
@@ -408,7 +408,7 @@ class LateResultOwnershipTest {
     @VirtualTimeTest(schedules = 1)
     void an_endless_scope_remembers_fewer_long_strings() throws Exception {
         List<Object> undone = new CopyOnWriteArrayList<>();
-        String page = "x".repeat(1 << 20);
+        String page = "x".repeat(1 << 17);
 
         discardingInto(undone).withLimit(1).toleratingAll().scopeRun((Scope<Exception> scope) -> {
             assertThat(takeAll(scope, IntStream.rangeClosed(0, 9).boxed().toList(), id -> id + page)).hasSize(10);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class LateResults implements LateResultOwner {
 
     /** Bounds the memory of a scope that runs for as long as its application. */
-    private static final int MAX_RETRIEVED_IDS = 65_536;
+    private static final int MAX_RETRIEVED_IDS = 8_192;
 
     /** A string counts as one more ID for every this many characters. */
     private static final int CHARS_PER_ID = 128;
