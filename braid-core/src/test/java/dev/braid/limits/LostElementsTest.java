@@ -341,6 +341,22 @@ class LostElementsTest {
     }
 
     @Test
+    void an_element_that_reaches_a_hedged_task_during_the_cancellation_is_not_reported() {
+        inManySchedules(_ -> {
+            FanOut policy = FanOut.unlimited().withHedge(ofSeconds(1)).withLimitPer((Integer element) -> element, 1);
+            CancellableContext context = Context.current().withCancel();
+            var ledger = new Ledger();
+
+            Throwable thrown = catchThrowable(() -> context.run(() -> policy.forEach(ledger.input().limit(4), element -> {
+                context.cancel();
+                ledger.succeed(element);
+            })));
+
+            assertThat(FanOut.unstarted(thrown)).isEqualTo(ledger.unstarted());
+        });
+    }
+
+    @Test
     void the_cause_of_partial_outcomes_has_the_elements() {
         inFewSchedules(_ -> {
             var ledger = new Ledger();

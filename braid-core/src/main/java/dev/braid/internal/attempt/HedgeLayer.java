@@ -87,6 +87,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             if (attempts.interrupt() != null) {
                 Thread.currentThread().interrupt();
             }
+            worker.setQueued(false);
             return function.apply(task);
         }
         if (fanIn.isSatisfied()) {
