@@ -142,7 +142,7 @@ final class Completions {
         }
         List<TaskAttempts> unreported = call.attempts().filter(TaskAttempts::mayHaveFinished).toList();
         long succeeding = unreported.stream().filter(TaskAttempts::hasSucceeded).count();
-        long failing = unreported.size() - succeeding;
+        long failing = unreported.stream().filter(TaskAttempts::mayHaveFailed).count();
         if (run.form().isQuorum()) {
             long possible = succeeded + call.size() - completions.size() - failing;
             return succeeded + succeeding >= run.successesNeeded() || possible < run.successesNeeded();

@@ -210,6 +210,15 @@ final class TaskAttempts {
         return Optional.of(attempts.getLast().endedAt());
     }
 
+    /** Returns whether a task that has finished may have failed. A rejected result fails the task if no retry follows. */
+    boolean mayHaveFailed() {
+        return !hasSucceeded() || (policy.retry().failsOnNull() && attempts.stream().anyMatch(TaskAttempts::hasReturnedNull));
+    }
+
+    private static boolean hasReturnedNull(Attempt attempt) {
+        return attempt.isSuccess() && attempt.value() == null;
+    }
+
     /** Returns how many times the task may be reported as stuck: once per attempt, plus once for the task itself if it is hedged. */
     int maxStuckReports() {
         return policy.isHedged() ? attempts.size() + 1 : round;
