@@ -1,6 +1,5 @@
 package dev.braid.channel;
 
-import dev.braid.internal.context.Portable;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +32,5 @@ public final class ChannelClosedException extends RuntimeException {
     ChannelClosedException unlessCancelled() {
         ChannelWaiter.throwIfCancelled();
         return this;
-    }
-
-    @Serial
-    private Object writeReplace() {
-        return Portable.replace(this);
     }
 }

@@ -17,7 +17,6 @@ import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
 import dev.braid.TaskTimeoutException;
-import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.Simulation;
 import java.io.ByteArrayInputStream;
@@ -54,7 +53,6 @@ class ForeignClientTest {
             named("a deadline", () -> CALLS.withTimeout(ofSeconds(1)).run(() -> Simulation.sleep(2))),
             named("a wrapper", () -> Pipeline.of(1).forEach(_ -> fail())),
             named("failed outcomes", () -> Outcomes.getOrThrow(List.of(new Outcome.Failure<>(new CancelledException("stop"))))),
-            named("a closed channel", ForeignClientTest::sendToClosedChannel),
             throwing(new RetriesExhaustedException("busy", 503, 3)),
             throwing(new QueueFullException("full")),
             throwing(new EngineException("lost")));
@@ -62,12 +60,6 @@ class ForeignClientTest {
     private static void fail() throws IOException, InterruptedException {
         Simulation.sleep(1);
         throw new IOException("disk full");
-    }
-
-    private static void sendToClosedChannel() throws InterruptedException {
-        Channel<Integer> channel = Channel.unlimited();
-        channel.close();
-        channel.send(1);
     }
 
     private static Named<TaskRunnable<Exception>> throwing(RuntimeException exception) {
@@ -106,7 +98,7 @@ class ForeignClientTest {
             }));
             Throwable earlier = thrown.getSuppressed()[0];
 
-            assertThat(earlier.getClass().getPackageName()).startsWith("dev.braid");
+            assertThat(earlier.getClass().getPackageName()).isEqualTo("dev.braid");
             assertThat(receiveWithoutBraid(thrown).getSuppressed()[0]).hasMessage(earlier.toString());
         });
     }

@@ -88,6 +88,18 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return enclosingContext;
     }
 
+    /** Tells this context and the enclosing ones, if they are cancelled, that their cancellation has arrived inside a shield. */
+    public final void reportCancellationInShield() {
+        for (ContextNode node = this; node != null; node = node.enclosingContext) {
+            if (node.isCancelled()) {
+                node.cancelledInShield();
+            }
+        }
+    }
+
+    /** Called by {@link #reportCancellationInShield}, on the thread that has left the shield. */
+    protected void cancelledInShield() {}
+
     /** Returns whether this is {@code context} or is nested in it. */
     public final boolean isWithin(Context context) {
         ContextNode node = this;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a task's exception readable in a JVM without Braid, such as an RMI or JMX client. Whatever Braid has attached to that exception is
  * serialized as a JDK exception with the same text: an {@link ExceptionNote}, or an exception of Braid's such as the timeout of an earlier
  * attempt. Braid's exceptions keep their class if they are thrown, and everything keeps its class on the way to a cluster's member or
- * caller.
+ * caller. A {@code ChannelClosedException} always keeps its class, because channels do not depend on this layer.
  */
 public final class Portable {
 
@@ -70,7 +70,6 @@ public final class Portable {
     }
 
     private static boolean isBraids(Throwable thrown) {
-        String name = thrown.getClass().getPackageName();
-        return name.equals("dev.braid") || name.equals("dev.braid.channel");
+        return thrown.getClass().getPackageName().equals("dev.braid");
     }
 }

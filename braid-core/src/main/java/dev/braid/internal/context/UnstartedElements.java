@@ -80,8 +80,8 @@ public final class UnstartedElements {
             if (!found.isEmpty()) {
                 attach(replacement, call, run, found);
             }
-        } catch (OutOfMemoryError full) {
-            // The replacement is still reported.
+        } catch (Throwable _) {
+            // The elements are omitted if memory is exhausted.
         }
     }
 

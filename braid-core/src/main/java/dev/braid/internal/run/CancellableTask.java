@@ -142,15 +142,6 @@ public abstract class CancellableTask implements ContextSupplier {
         return context instanceof OwnContext own && own.wasCancelledInShield;
     }
 
-    /** Records in every cancelled task around {@code cancelled} that a shield has outlasted the cancellation. */
-    static void onCancelledInShield(ContextNode cancelled) {
-        for (ContextNode node = cancelled; node != null; node = node.enclosingContext()) {
-            if (node instanceof OwnContext own && own.isCancelled()) {
-                own.wasCancelledInShield = true;
-            }
-        }
-    }
-
     protected final boolean hasStarted() {
         return started;
     }
@@ -193,6 +184,11 @@ public abstract class CancellableTask implements ContextSupplier {
         @Override
         protected void cancelled() {
             CancellableTask.this.onCancelled(Objects.requireNonNull(ownCause()));
+        }
+
+        @Override
+        protected void cancelledInShield() {
+            wasCancelledInShield = true;
         }
 
         @Override
