@@ -208,7 +208,7 @@ class BrowserTest {
 
     /** Imports 400 rows and loses 7 of them: 5 are malformed, and 2 exhaust their retries because the service stays busy. */
     private static void importRows(FanOut policy) throws InterruptedException {
-        Retry whileBusy = Retry.times(2).onResult(Integer.valueOf(503)::equals);
+        Retry whileBusy = Retry.times(2).onResult(Integer.valueOf(503)::equals).returningLastResult();
         FanOut enrich = policy.withName("enrich").withPermits(Permits.adaptive(8, 16)).withRetry(whileBusy);
         Pipeline.range(0, 400)
                 .map(row -> Integer.valueOf(row % 80 == 5 ? "<b>n/a</b>" : row.toString()))
