@@ -74,7 +74,7 @@ public final class AttemptStress {
     @State
     public static class TimeoutAgainstTheNextTask extends TimeoutState {
         public TimeoutAgainstTheNextTask() {
-            super(FanOut.limit(1).withTaskTimeout(TIMEOUT), 2);
+            super(FanOut.limit(1).withTaskTimeout(TIMEOUT).keepingLateResults(), 2); // otherwise, the timeout could fail the run
         }
 
         @Override
