@@ -2,6 +2,7 @@ package dev.braid.internal.context;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Context;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.SystemHost;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  * ({@link ContextLink}) only while the context has listeners or running tasks.
  */
 public abstract class ContextTreeNode extends ContextState {
+
+    static {
+        // The first use may be to cancel a run when the heap is full. Without that cancellation, a scope's block would wait forever.
+        FullHeap.initialize(CancelPropagation.class);
+    }
 
     @GuardedBy("this")
     private @Nullable IntrusiveList<CancelListener> listeners;
