@@ -51,7 +51,7 @@ public final class UnstartedElements {
 
     /**
      * Attaches {@code all} to the exception that {@code call} is about to throw, and adds a note with the number of elements. Called on the
-     * caller's thread, even if there are no elements, because the exception may still have those of an earlier call.
+     * caller's thread, even if there are no elements, because the exception may still have an earlier call's elements.
      */
     public static void attach(Throwable thrown, ContextNode call, String run, List<UnstartedElements> all) {
         if (all.isEmpty()) {
