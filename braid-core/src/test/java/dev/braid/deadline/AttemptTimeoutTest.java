@@ -137,7 +137,7 @@ class AttemptTimeoutTest {
                                 Collector.<Integer, List<Object>>of(
                                         ArrayList::new,
                                         (list, each) -> {
-                                            host.advance(ofSeconds(2));
+                                            host.advance(ofSeconds(6));
                                             events.add("collector interrupted: " + Thread.interrupted());
                                         },
                                         (one, other) -> one))))

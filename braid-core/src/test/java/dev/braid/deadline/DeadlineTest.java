@@ -236,7 +236,7 @@ class DeadlineTest {
             }
             release.countDown();
         });
-        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1)).withCleanUpTime(ofSeconds(1)).withObserver(observer);
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(1), task -> {
             started.countDown();

@@ -28,7 +28,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param partialOnDeadline Whether a call that reaches its deadline returns the outcomes so far instead of throwing.
  * @param window Maximum number of results to buffer for ordering or for a slow consumer.
  * @param forComputing Whether to run tasks on platform threads, for long CPU-bound work.
- * @param cleanUpTime How long a cancelled task may clean up before it is interrupted again.
+ * @param cleanUpTime How long a cancelled task may clean up before it is interrupted again. Defaults to 5s for the first repeat.
  * @param grace How long a cancelled task may keep running before it is reported as stuck.
  */
 record FanOutProperties(

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The enforcer therefore polls at increasing intervals until the task has consumed the interrupt. From then on, the enforcer sends no
  * further interrupt until the cleanup time has elapsed. The cleanup time restarts when the task leaves a shield or finishes waiting for a
  * nested run. Counting from the cancellation is not enough: a task may be busy for a long time before noticing the interrupt.
+ *
+ * <p>If a repeat and the report are due together, as they are by default, the repeat waits briefly for the report. Otherwise the task would
+ * be gone before anyone could learn which cleanup the repeat had aborted.
  */
 final class CancellationEnforcer implements Runnable {
 
@@ -100,25 +103,34 @@ final class CancellationEnforcer implements Runnable {
         if (cancelledTask == null) {
             return Long.MAX_VALUE;
         }
-        long wait = Long.MAX_VALUE;
-        if (settings.interrupts()) {
-            if (now - cancelledTask.checkAt >= 0) {
-                cancelledTask.checkAt = now + interruptIfDue(worker, cancelledTask);
-            }
-            wait = cancelledTask.checkAt - now;
+        long untilReport = nanosUntilReport(worker, cancelledTask, now);
+        boolean isRepeatDue = false;
+        if (settings.interrupts() && now - cancelledTask.checkAt >= 0) {
+            long untilCheck = nanosUntilRepeatOrCheck(worker, cancelledTask, now);
+            isRepeatDue = untilCheck == 0;
+            cancelledTask.repeated |= isRepeatDue;
+            cancelledTask.checkAt = now + (isRepeatDue ? LONGEST_PAUSE_NANOS : untilCheck);
         }
-        if (!cancelledTask.reported) {
-            long graceLeft = settings.graceNanos() - (now - cancelledTask.cancelledAt);
-            if (graceLeft > 0) {
-                wait = Math.min(wait, graceLeft);
-            } else if (mayLackCarrier(worker) && !settings.host().mayCaptureStack()) {
-                wait = Math.min(wait, LONGEST_PAUSE_NANOS);
-            } else {
-                settings.host().execute(() -> reportStuck(worker, cancelledTask));
-                cancelledTask.reported = true;
-            }
+        if (untilReport == 0) {
+            boolean repeats = isRepeatDue;
+            settings.host().execute(() -> reportStuck(worker, cancelledTask, repeats));
+            cancelledTask.reported = true;
+            untilReport = Long.MAX_VALUE;
+        } else if (isRepeatDue) {
+            repeat(worker, cancelledTask, now);
         }
-        return wait;
+        return settings.interrupts() ? Math.min(untilReport, cancelledTask.checkAt - now) : untilReport;
+    }
+
+    private long nanosUntilReport(Worker worker, CancelledTask cancelledTask, long now) {
+        if (cancelledTask.reported) {
+            return Long.MAX_VALUE;
+        }
+        long graceLeft = settings.graceNanos() - (now - cancelledTask.cancelledAt);
+        if (graceLeft > 0) {
+            return graceLeft;
+        }
+        return mayLackCarrier(worker) && !settings.host().mayCaptureStack() ? LONGEST_PAUSE_NANOS : 0;
     }
 
     /**
@@ -130,29 +142,48 @@ final class CancellationEnforcer implements Runnable {
         return thread != null && thread.isVirtual() && thread.getState() == Thread.State.RUNNABLE;
     }
 
-    private void reportStuck(Worker worker, CancelledTask cancelledTask) {
+    private void reportStuck(Worker worker, CancelledTask cancelledTask, boolean repeatsAfterward) {
         Thread thread = worker.thread();
         if (thread != null && worker.isRunningCancelled(cancelledTask.epoch)) {
             long late = settings.host().nanoTime() - cancelledTask.cancelledAt;
             ContextClassLoader.run(thread.getContextClassLoader(), () -> crew.work().onStuck(worker, cancelledTask.epoch, thread, late));
         }
+        if (repeatsAfterward) {
+            repeatAfterReport(worker, cancelledTask);
+        }
     }
 
-    /** Interrupts a task whose cleanup time is over; returns the time until the next check. */
-    private long interruptIfDue(Worker worker, CancelledTask cancelledTask) {
+    private synchronized void repeatAfterReport(Worker worker, CancelledTask cancelledTask) {
+        long now = settings.host().nanoTime();
+        if (cancelledTask.cleaning && now - cancelledTask.repeatAt >= 0) { // otherwise the report was slow, and the timer came first
+            repeat(worker, cancelledTask, now);
+            scheduleCheck(cancelledTask.checkAt);
+        }
+    }
+
+    /** Returns 0 if the task's cleanup time is over, and otherwise the time until the next check. */
+    private long nanosUntilRepeatOrCheck(Worker worker, CancelledTask cancelledTask, long now) {
         if (!worker.hasTakenInterrupt(cancelledTask.epoch)) {
             cancelledTask.cleaning = false;
             cancelledTask.pause = Math.min(LONGEST_PAUSE_NANOS, 2 * cancelledTask.pause);
             return cancelledTask.pause;
         }
+        long cleanup = crew.work().cleanupNanos(worker);
         if (!cancelledTask.cleaning) {
             cancelledTask.cleaning = true;
-            return crew.work().cleanupNanos(worker);
+            // A task that has consumed its interrupt by the first check has been cleaning up since its cancellation.
+            long elapsed = cancelledTask.isUnchecked() ? now - cancelledTask.cancelledAt : 0;
+            long first = cancelledTask.repeated ? 0 : crew.work().firstCleanupNanos(worker) - elapsed;
+            cancelledTask.repeatAt = now + Math.max(cleanup, first);
         }
+        return Math.clamp(cancelledTask.repeatAt - now, 0, cleanup); // check in between, because the cleanup time may restart
+    }
+
+    private static void repeat(Worker worker, CancelledTask cancelledTask, long now) {
         worker.interruptAgain(cancelledTask.epoch);
         cancelledTask.cleaning = false;
         cancelledTask.pause = CancelledTask.FIRST_PAUSE_NANOS;
-        return cancelledTask.pause;
+        cancelledTask.checkAt = now + cancelledTask.pause;
     }
 
     private synchronized void scheduleCheck(long due) {

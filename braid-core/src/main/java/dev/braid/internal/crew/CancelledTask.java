@@ -11,6 +11,12 @@ final class CancelledTask {
     long checkAt;
     boolean reported;
 
+    /** Whether the interrupt has been repeated, or will be right after the report. Written by the enforcer, and read by the report. */
+    volatile boolean repeated;
+
+    /** When the cleanup time ends; valid while {@link #cleaning} is set. */
+    long repeatAt;
+
     /**
      * Whether the task's cleanup time has started. The enforcer sets this flag, and the task's thread clears it to restart the cleanup
      * time.
@@ -21,5 +27,9 @@ final class CancelledTask {
         this.epoch = epoch;
         this.cancelledAt = cancelledAt;
         this.checkAt = cancelledAt + FIRST_PAUSE_NANOS;
+    }
+
+    boolean isUnchecked() {
+        return checkAt == cancelledAt + FIRST_PAUSE_NANOS;
     }
 }

@@ -26,6 +26,11 @@ public interface Work extends CrewListener {
     /** Returns how long the code running on the worker may spend on cleanup after consuming an interrupt. May be called by any thread. */
     long cleanupNanos(Worker worker);
 
+    /** Like {@link #cleanupNanos}, for code whose interrupt has not been repeated yet. */
+    default long firstCleanupNanos(Worker worker) {
+        return cleanupNanos(worker);
+    }
+
     /** Creates a worker for one more thread. */
     Worker newWorker();
 

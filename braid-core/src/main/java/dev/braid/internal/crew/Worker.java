@@ -540,6 +540,12 @@ public abstract class Worker {
         return known;
     }
 
+    /** Returns whether the task with the given epoch is still running, and has been interrupted more than once. */
+    public final boolean isInterruptRepeated(long epoch) {
+        CancelledTask known = cancelledTask(epoch);
+        return known != null && known.repeated;
+    }
+
     /** If the current task was cancelled, restarts the time allowed for its cleanup. Called by the worker's own thread. */
     public final void restartCleanupTime() {
         CancelledTask known = cancelledTask(epoch());

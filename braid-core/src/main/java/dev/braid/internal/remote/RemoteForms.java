@@ -102,7 +102,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
                 Stream.of(bytes, context).flatMap(part -> part.classes().stream()).distinct().toList(),
                 taskTimeout == null ? 0 : Durations.nanos(taskTimeout),
                 Durations.nanos(interruption.grace()),
-                Durations.nanos(interruption.cleanupTime()),
+                interruption.chosenCleanupTime() == null ? 0 : Durations.nanos(interruption.cleanupTime()),
                 interruption.interruptsTasks(),
                 plan().threads().computing(),
                 plan().threads().threadPerTask());

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Notifies the log, Flight Recorder and observers that a cancelled task is still running. */
 final class StuckTaskReport {
 
+    private static final String REPEATED = "; its interrupt was repeated, which can abort a cleanup (see withCleanUpTime)";
+
     private StuckTaskReport() {}
 
     static void report(
@@ -27,15 +29,17 @@ final class StuckTaskReport {
         Observer.Run run = observation == null ? null : observation.run();
         String runName = run == null ? progress.plan().label() : run.name();
         Flight.recordStuckTask(label.name(), runName, run == null ? 0 : run.id(), lateNanos, thread, stack);
+        boolean awaitsAttempts = worker.currentWait() instanceof NestedRunWait;
         System.getLogger("dev.braid")
                 .log(
                         Level.WARNING,
-                        "task {0} was cancelled {1} ago and is still running{2}",
+                        "task {0} was cancelled {1} ago and is still running{2}{3}",
                         label.toString(),
                         Durations.text(lateNanos),
-                        worker.currentWait() instanceof NestedRunWait
+                        awaitsAttempts
                                 ? ", waiting for its attempts" // each attempt gets its own warning
-                                : progress.placeOf(thread, stack.toArray(new StackTraceElement[0])).get());
+                                : progress.placeOf(thread, stack.toArray(new StackTraceElement[0])).get(),
+                        !awaitsAttempts && worker.isInterruptRepeated(epoch) ? REPEATED : "");
         if (task != null) {
             task.stuck(() -> worker.isRunningCancelled(epoch), Duration.ofNanos(lateNanos), stack);
         }

@@ -314,6 +314,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
+    public long firstCleanupNanos(Worker worker) {
+        return Durations.nanos(((TaskWorker) worker).interruption().firstCleanupTime());
+    }
+
+    @Override
     public ScopedValue.Carrier attach(WorkerLoop loop) {
         TaskWorker worker = (TaskWorker) loop.worker();
         worker.begin(loop);

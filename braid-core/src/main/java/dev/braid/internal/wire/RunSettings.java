@@ -13,6 +13,7 @@ import java.util.List;
  *     is no such run
  * @param classes the classes whose lambdas the function needs
  * @param taskTimeoutNanos the timeout for each attempt; 0 for none
+ * @param cleanUpNanos the cleanup time; 0 for the default
  */
 public record RunSettings(
         String label,

@@ -46,12 +46,12 @@ class CancellationEnforcerTest {
     }
 
     @Test
-    void P5_the_first_interrupt_comes_at_the_deadline_and_the_next_after_the_cleanup_time() {
+    void P5_an_interrupt_is_first_repeated_after_five_seconds_and_then_every_second() {
         List<Long> interruptedAt = new ArrayList<>();
         FanOut policy = FanOut.limit(1).withTimeout(ofSeconds(1));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(1), task -> {
-            for (int millis = 1; millis <= 3_100; millis++) {
+            for (int millis = 1; millis <= 8_100; millis++) {
                 host.advance(ofMillis(1));
                 if (Thread.interrupted()) {
                     interruptedAt.add(host.nanoTime() / 1_000_000);
@@ -61,7 +61,7 @@ class CancellationEnforcerTest {
         })));
 
         assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
-        assertThat(interruptedAt).containsExactly(1_000L, 2_010L, 3_020L);
+        assertThat(interruptedAt).containsExactly(1_000L, 6_000L, 7_010L, 8_020L);
     }
 
     /**
@@ -119,7 +119,7 @@ class CancellationEnforcerTest {
                 host.advance(ofSeconds(1));
                 new CountDownLatch(1).await();
             } finally {
-                interrupts.add(interruptAfter(ofMillis(1_009)));
+                interrupts.add(interruptAfter(ofMillis(4_999)));
                 interrupts.add(interruptAfter(ofMillis(1)));
             }
             return task;
@@ -157,7 +157,7 @@ class CancellationEnforcerTest {
             assertThat(Thread.interrupted()).isTrue();
             host.advance(ofMillis(10));
             Context.shielded().run(() -> host.advance(ofMillis(990)));
-            interrupts.add(interruptAfter(ofSeconds(1)));
+            interrupts.add(interruptAfter(ofSeconds(5)));
             interrupts.add(interruptAfter(ofSeconds(1)));
             return task;
         })));
@@ -188,7 +188,7 @@ class CancellationEnforcerTest {
                     return inner;
                 });
             } finally {
-                interrupts.add(interruptAfter(ofSeconds(1)));
+                interrupts.add(interruptAfter(ofSeconds(5)));
                 interrupts.add(interruptAfter(ofSeconds(1)));
             }
         })));

@@ -11,12 +11,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.FanOut;
 import dev.braid.test.RecordingObserver;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -102,6 +105,29 @@ class ClusterCancelTest {
 
         assertThat(Journal.running()).isEmpty();
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(1_500));
+    }
+
+    @VirtualTimeTest
+    void P5_a_member_first_repeats_an_interrupt_after_five_seconds() {
+        assertThat(timeToAbortCleanup(CALLS)).isBetween(ofSeconds(6), ofMillis(6_300));
+    }
+
+    @VirtualTimeTest
+    void P5_a_member_applies_the_cleanup_time_of_the_caller() {
+        assertThat(timeToAbortCleanup(CALLS.withCleanUpTime(ofSeconds(1)))).isBetween(ofSeconds(2), ofMillis(2_300));
+    }
+
+    /** Cancels a remote task after a second. The task then blocks in its cleanup until it is interrupted again. */
+    private static Duration timeToAbortCleanup(FanOut policy) {
+        assertThatThrownBy(() -> policy.on(Members.ofSlots(4, "a")).forEach(List.of(2, 3), number -> {
+                    try {
+                        failAtThree(number);
+                    } catch (InterruptedException _) {
+                        new CountDownLatch(1).await();
+                    }
+                }))
+                .isInstanceOf(IOException.class);
+        return VirtualTime.elapsed();
     }
 
     @VirtualTimeTest

@@ -46,7 +46,7 @@ class CleanupTest {
         cancelWaitAndCleanUp(producer::close);
 
         assertThat(producer.flushed).isFalse();
-        assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(1), ofSeconds(2));
+        assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(5), ofSeconds(6));
     }
 
     @Test
@@ -113,7 +113,7 @@ class CleanupTest {
     /** Flushes when it is closed. Like a real client, it responds to interrupts but not to the task's context. */
     private static final class SlowProducer {
 
-        static final Duration FLUSH_TIME = ofSeconds(3);
+        static final Duration FLUSH_TIME = ofSeconds(8);
 
         boolean flushed;
 

@@ -44,7 +44,7 @@ final class Checker {
     private static final long SILENCE = SECOND;
 
     /** A task that ignores cancellation is interrupted again after this time. */
-    private static final long CLEAN_UP = SECOND;
+    private static final long CLEAN_UP = 5 * SECOND;
 
     /**
      * The journal entries that start and end a call or one execution of a task. If the node died first, {@code end} is the node's

@@ -44,7 +44,7 @@ class CheckerTest {
             P3: has begun after         | true  | MAP 9 0 a      | 2 RETURNED x c, 3 BEGUN a t c 0 1, 4 ENDED a t
             P4: has not ended           | false | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 ENDED a t
             beyond the limit            | true  | MAP 1 0 a      | 1 BEGUN a t c 0 1, 1 BEGUN b u c 1 1, 2 ENDED a t, 2 ENDED b u, 2 RETURNED x c
-            P9: has ended 4.000 s after | true  | DEADLINE 9 1000 a | 5 RETURNED x c
+            P9: has ended 8.000 s after | true  | DEADLINE 9 1000 a | 9 RETURNED x c
             has failed without a reason | true  | MAP 9 0 a      | 5 FAILED x c no member
             P7: out of order            | false | MAP 9 0 a      | 5 WRONG x c P7: out of order
             again without a fault       | true  | MAP 9 0 a      | 1 BEGUN a t c 0 2, 2 ENDED a t, 2 RETURNED x c
