@@ -1,5 +1,5 @@
 /** Structured concurrency with fan-out/fan-in on virtual threads. This module has no runtime dependencies. */
-@SuppressWarnings("module") // dev.braid.test and dev.braid.view are built later
+@SuppressWarnings("module") // dev.braid.spring, dev.braid.test and dev.braid.view are built later
 module dev.braid {
     requires static com.google.errorprone.annotations;
     requires static java.management; // only for dev.braid.observe.Diagnosis
@@ -14,6 +14,8 @@ module dev.braid {
     exports dev.braid.jdbc;
     exports dev.braid.observe;
     exports dev.braid.pipeline;
+    exports dev.braid.internal.guard to
+            dev.braid.spring;
     exports dev.braid.internal.host to
             dev.braid.test;
     exports dev.braid.internal.text to

@@ -66,7 +66,7 @@ class ArchitectureTest {
     private static final List<String> LAYERS =
             List.of(
                     "host", "text", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form",
-                    "executor", "stream", "jdbc", "wire", "member", "remote", "throttle");
+                    "executor", "stream", "jdbc", "wire", "member", "remote", "throttle", "guard");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "text", "crew", "flight");
@@ -334,6 +334,7 @@ class ArchitectureTest {
                 .as("an internal package must be exported only to the one module that needs it")
                 .extracting(export -> export.source() + " to " + export.targets())
                 .containsExactlyInAnyOrder(
+                        "dev.braid.internal.guard to [dev.braid.spring]",
                         "dev.braid.internal.host to [dev.braid.test]",
                         "dev.braid.internal.text to [dev.braid.view]",
                         "dev.braid.internal.throttle to [dev.braid.view]");

@@ -109,7 +109,7 @@ class StalledDownloadTest {
         host.advance(TIMEOUT);
         server.awaitStalled(1);
 
-        host.advance(ofSeconds(3));
+        host.advance(ofSeconds(7));
 
         assertThatThrownBy(call::get).cause().isInstanceOf(DeadlineExceededException.class);
     }

@@ -1,7 +1,7 @@
 package dev.braid.internal.crew;
 
+import dev.braid.internal.host.DelegateThread;
 import dev.braid.internal.host.Host;
-import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.TimeSlice;
 import java.lang.invoke.MethodHandles;
@@ -29,17 +29,19 @@ import org.jspecify.annotations.Nullable;
  * reader that frees space in a window. A thread whose claim returned {@link Claim#NOT_NOW} checks for tasks again after leaving the crew,
  * so no wakeup is lost.
  *
- * <p><b>Idle threads.</b> Normally, a thread exits when it leaves the crew. But threads leave whenever a window is full or an iterator is
- * in use, and a {@link java.io.PipedInputStream} makes writes fail once the thread that last read from it has exited. Such runs therefore
- * {@linkplain #keepThreads keep} their threads: a departing thread parks in {@link IdleThreads} until a new spare wakes it and exits in its
- * place. An idle thread has no {@link Worker} and is not counted in the state, so it is invisible to cancellation, joining and reports. A
- * thread registers as idle <em>before</em> it leaves. The crew cannot have closed by then, so the thread that closes the crew finds and
- * wakes every idle thread. Nor can a new thread take the free slot first, so the number of retained threads stays within the limit.
+ * <p><b>Spent threads.</b> An interrupt may close a socket that a thread keeps in a thread-local, so a thread whose task was interrupted
+ * leaves the crew for good. Any tasks that remain in its batch stay with its {@link Worker}, and the crew stays open until other threads
+ * have run them.
  *
- * <p>An idle timeout would not suffice, nor would keeping only the thread that made the last claim: behind a
- * {@link java.io.BufferedReader}, any thread may be the pipe's last reader. Waking an idle thread without starting a spare slows down short
- * tasks, because the JDK queues a woken thread on the waker's carrier, ahead of new threads. A thread could also keep waking itself, and
- * never release its carrier.
+ * <p><b>Idle threads.</b> Normally, a thread exits when it leaves the crew. But threads leave whenever a window is full or an iterator is
+ * in use, and the {@link ReaderThreads} must not exit. Such runs therefore {@linkplain #keepThreads keep} their threads: a departing thread
+ * parks in {@link IdleThreads} until a new spare wakes it and exits in its place. An idle thread has no {@link Worker} and is not counted
+ * in the state, so it is invisible to cancellation, joining and reports. A thread registers as idle <em>before</em> it leaves. The crew
+ * cannot have closed by then, so the thread that closes the crew finds and wakes every idle thread. Nor can a new thread take the free slot
+ * first, so the number of retained threads stays within the limit.
+ *
+ * <p>Waking an idle thread without starting a spare slows down short tasks, because the JDK queues a woken thread on the waker's carrier,
+ * ahead of new threads. A thread could also keep waking itself, and never release its carrier.
  */
 public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
@@ -105,6 +107,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Null if threads exit when they leave the crew; written before the crew starts. */
     private @Nullable IdleThreads idleThreads;
 
+    /** Null if any thread may read the input; written before the crew starts. */
+    private @Nullable ReaderThreads readers;
+
     /** Creates a crew that has not started. Its threads get the class loader of the calling thread. */
     public Crew(Source source, Work work, CrewSettings settings, Roster roster) {
         this.roster = roster;
@@ -128,6 +133,13 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     public void keepThreads() {
         if (!settings.threadPerTask() && settings.host().allowsIdleThreads()) {
             idleThreads = new IdleThreads();
+        }
+    }
+
+    /** Lets only {@link ReaderThreads} read the input. Called after {@link #keepThreads}, before the crew starts. */
+    public void keepReaders() {
+        if (settings.host().allowsIdleThreads()) {
+            readers = new ReaderThreads(settings);
         }
     }
 
@@ -200,6 +212,14 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     PausedWorkers pausedWorkers() {
         return pausedWorkers;
+    }
+
+    @Nullable ReaderThreads readers() {
+        return readers;
+    }
+
+    boolean isCancelled() {
+        return cancelled;
     }
 
     @Nullable ClassLoader classLoader() {
@@ -296,7 +316,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
      */
     private boolean lacksWorkerToDrain() {
         long now = state;
-        return cancelled && now >= 0 && active(now) == 0 && spares(now) == 0 && source.available() > 0;
+        return cancelled && now >= 0 && active(now) == 0 && spares(now) == 0 && (source.available() > 0 || claimer.reserved() > 0);
     }
 
     private int wantedSpares(int min) {
@@ -334,7 +354,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         if (idleThreads != null && idleThreads.wakeOne()) {
             return; // the woken thread takes this thread's place as the spare
         }
-        PlatformDelegate platform = null;
+        WorkerLoop loop = null;
         try {
             boolean isSpare = true;
             while (isSpare && arrive()) {
@@ -342,10 +362,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
                     if (!isFinished()) {
                         Worker worker = acquireWorker();
                         try {
-                            var loop = new WorkerLoop(this, worker);
+                            loop = loop == null ? new WorkerLoop(this, worker) : loop.resumeAs(worker);
                             if (settings.computing()) {
-                                platform = platform == null ? new PlatformDelegate(work.name(), this::keepsThreads) : platform;
-                                loop.compute(platform);
+                                loop.compute();
                             } else {
                                 loop.attach().run(loop);
                             }
@@ -356,12 +375,13 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
                 } catch (Throwable t) {
                     work.onThreadFailed(t); // only memory exhaustion causes this; fail the run rather than lose a task
                 } finally {
-                    isSpare = leaveUntilWoken();
+                    boolean isReader = loop != null && loop.isReader();
+                    isSpare = (loop != null && loop.isSpent()) ? leaveForGood(isReader) : leaveUntilWoken(isReader);
                 }
             }
         } finally {
-            if (platform != null) {
-                platform.dismiss();
+            if (loop != null) {
+                loop.dismissPlatformThread();
             }
         }
     }
@@ -523,13 +543,30 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    private boolean keepsThreads() {
+    boolean keepsThreads() {
         return idleThreads != null && !isFinished();
     }
 
+    /** Leaves the crew and returns false. A reader stays alive until the crew closes. */
+    private boolean leaveForGood(boolean isReader) {
+        DelegateThread retired = null;
+        try {
+            retired = (isReader && !isFinished()) ? Objects.requireNonNull(readers).retire() : null;
+        } catch (Throwable noMemory) {
+            work.onThreadFailed(noMemory);
+        } finally {
+            leave();
+        }
+        if (retired != null) {
+            retired.serve();
+        }
+        return false;
+    }
+
     /** Leaves the crew, and parks until this thread is a spare again or the crew closes. Returns false if the thread must exit instead. */
-    private boolean leaveUntilWoken() {
-        IdleThreads.IdleEntry entry = keepsThreads() ? Objects.requireNonNull(idleThreads).add() : null;
+    private boolean leaveUntilWoken(boolean isReader) {
+        int maxIdle = isReader ? Integer.MAX_VALUE : IdleThreads.MAX_IDLE - (readers == null ? 0 : readers.count());
+        IdleThreads.IdleEntry entry = keepsThreads() ? Objects.requireNonNull(idleThreads).add(maxIdle) : null;
         leave();
         if (entry == null) {
             return false;
@@ -540,7 +577,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     private void leave() {
         long now = state;
-        if (active(now) == 1 && source.exhausted() && STATE.compareAndSet(this, now, now - ONE_ACTIVE | CLOSED)) {
+        if (active(now) == 1 && isFinished() && STATE.compareAndSet(this, now, now - ONE_ACTIVE | CLOSED)) {
             work.onIdle();
             afterClose(); // this was the last thread, so a single CAS both removed it and closed the crew
             return;
@@ -565,13 +602,13 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     }
 
     /**
-     * Closes the crew if its source is exhausted and no thread is active. This is needed when the source becomes exhausted outside a claim,
+     * Closes the crew if all tasks have started and no thread is active. This is needed when the source becomes exhausted outside a claim,
      * because no thread may be left to notice. Does not block.
      */
     public void closeIfDone() {
         while (true) {
             long now = state;
-            if (now < 0 || active(now) != 0 || !source.exhausted()) {
+            if (now < 0 || active(now) != 0 || !isFinished()) {
                 return;
             }
             if (STATE.compareAndSet(this, now, now | CLOSED)) {
@@ -591,6 +628,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         roster.joiners.wake();
         if (idleThreads != null) {
             idleThreads.wakeAll();
+        }
+        if (readers != null) {
+            readers.dismiss();
         }
     }
 

@@ -12,7 +12,7 @@ final class IdleThreads {
      * The maximum number of idle threads; any others exit. Without this cap, an unlimited run would retain the stacks and thread-locals of
      * its largest burst.
      */
-    private static final int MAX_IDLE = 1_024;
+    static final int MAX_IDLE = 1_024;
 
     /** The most recent entry, or null if no thread is idle. Updated by CAS by any thread. */
     private final AtomicReference<@Nullable IdleEntry> top = new AtomicReference<>();
@@ -37,14 +37,14 @@ final class IdleThreads {
         }
     }
 
-    /** Adds the calling thread without parking it. Returns null if the stack is full or memory is exhausted. */
-    @Nullable IdleEntry add() {
+    /** Adds the calling thread without parking it. Returns null if {@code max} threads are idle already, or memory is exhausted. */
+    @Nullable IdleEntry add(int max) {
         try {
             var entry = new IdleEntry();
             do {
                 entry.below = top.get();
                 entry.height = entry.below == null ? 1 : entry.below.height + 1;
-                if (entry.height > MAX_IDLE) {
+                if (entry.height > max) {
                     return null;
                 }
             } while (!top.compareAndSet(entry.below, entry));

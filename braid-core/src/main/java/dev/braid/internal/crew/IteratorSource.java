@@ -32,6 +32,8 @@ public final class IteratorSource implements ElementSource {
     /** How many tasks of a group are pulled between clock readings. */
     private static final int TASKS_PER_READING = 16;
 
+    private static final Supplier<?> NOTHING = () -> null;
+
     private static final VarHandle INSIDE;
     private static final VarHandle CLAIMED;
 
@@ -54,9 +56,13 @@ public final class IteratorSource implements ElementSource {
     private final BooleanSupplier isAtEnd;
 
     private final boolean consumes;
+    private final Supplier<@Nullable Object> reader = this::read;
 
     /** Limits claims to the buffer space available for results; null if claims are unbounded. Written before the first claim. */
     private @Nullable ClaimBound room;
+
+    /** Returns the tasks that were read ahead for {@link #tasks}, and then null. Written before the first claim. */
+    private Supplier<?> prefetched = NOTHING;
 
     /** Whether a thread is using the iterator; set by CAS, cleared by a plain volatile write. */
     private volatile boolean inside;
@@ -141,6 +147,14 @@ public final class IteratorSource implements ElementSource {
         if (late != null) {
             rest.accept(late, end);
         }
+        for (Object next = prefetched.get(); next != null; next = prefetched.get()) {
+            rest.accept(next, ++end);
+        }
+    }
+
+    /** Sets where {@link #drainTo} finds the tasks that another thread has read ahead for this source. */
+    public void setPrefetched(Supplier<?> prefetched) {
+        this.prefetched = prefetched;
     }
 
     @Override
@@ -181,6 +195,11 @@ public final class IteratorSource implements ElementSource {
         }
     }
 
+    /** Returns whether another task could be claimed after {@code ahead} more have been claimed. */
+    public boolean hasRoomAfter(int ahead) {
+        return !exhausted() && (room == null || room.roomAfter(claimed + ahead) > 0);
+    }
+
     /** Returns whether there is room for the result of one more task. */
     public boolean hasRoom() {
         return room == null || room.roomAfter(claimed) > 0;
@@ -196,7 +215,7 @@ public final class IteratorSource implements ElementSource {
     }
 
     private Claim pull(Worker worker, int maxTasks) throws Throwable {
-        Object task = pullNext();
+        Object task = pullNext(worker);
         VarHandle.fullFence();
         if (task == null) {
             return Claim.NONE;
@@ -206,7 +225,7 @@ public final class IteratorSource implements ElementSource {
             return Claim.NONE;
         }
         if (maxTasks > 1 && inGroups != null && inGroups.getAsBoolean()) {
-            pullGroup(task, maxTasks, inGroups, worker.claimer());
+            pullGroup(worker, task, maxTasks, inGroups);
             return claimPulled(worker, maxTasks) ? Claim.TASK : exhausted() ? Claim.NONE : Claim.NOT_NOW;
         }
         long index = claimed;
@@ -216,7 +235,8 @@ public final class IteratorSource implements ElementSource {
     }
 
     /** Pulls a group that begins with {@code first}. */
-    private void pullGroup(Object first, int size, BooleanSupplier continues, Claimer claimer) throws Throwable {
+    private void pullGroup(Worker worker, Object first, int size, BooleanSupplier continues) throws Throwable {
+        Claimer claimer = worker.claimer();
         Host host = claimer.host();
         long start = host.workNanos();
         var pulling = new TaskGroup(claimed, size);
@@ -227,7 +247,7 @@ public final class IteratorSource implements ElementSource {
             if (pulling.size() % TASKS_PER_READING == 0 && host.workNanos() - start > GROUP_NANOS) {
                 return;
             }
-            Object next = pullNext();
+            Object next = pullNext(worker);
             if (next == null) {
                 return;
             }
@@ -235,9 +255,13 @@ public final class IteratorSource implements ElementSource {
         }
     }
 
-    private @Nullable Object pullNext() throws Throwable {
-        if (ended || closed) {
-            return null;
+    private @Nullable Object pullNext(Worker worker) {
+        return ended || closed ? null : worker.read(reader);
+    }
+
+    private @Nullable Object read() {
+        if (closed) {
+            return null; // the source was closed while the read was handed to another thread
         }
         try {
             Object task = tasks.get();

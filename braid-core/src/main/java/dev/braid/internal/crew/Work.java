@@ -10,6 +10,9 @@ public interface Work extends CrewListener {
      */
     Claim claim(Worker worker, int maxTasks);
 
+    /** Closes the source if a cancellation is about to close it, so that no more elements are taken in the meantime. */
+    default void closeSourceIfStopping() {}
+
     /** Runs the claimed task and {@linkplain Worker#end() marks it finished}. */
     void perform(Worker worker);
 

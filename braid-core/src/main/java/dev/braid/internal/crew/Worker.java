@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +108,12 @@ public abstract class Worker {
 
     /** Whether the task had consumed its interrupt when it entered its current shield; used by the worker's thread only. */
     private boolean interruptTaken;
+
+    /** Whether a task was cancelled outside a shield since {@link #loop} was set; used by the worker's thread only. */
+    private boolean wasInterrupted;
+
+    /** The loop that the worker's thread runs, or null if the worker has no thread; used by that thread only. */
+    protected @Nullable WorkerLoop loop;
 
     /** The next worker in the crew's roster; written before this worker is added to the roster. */
     @Nullable Worker nextInRoster;
@@ -213,11 +220,30 @@ public abstract class Worker {
         this.thread = thread;
     }
 
+    final void setLoop(WorkerLoop loop) {
+        this.loop = loop;
+    }
+
+    public final WorkerLoop loop() {
+        return Objects.requireNonNull(loop);
+    }
+
+    /** Returns the next element of the crew's input, which is read on one of the {@link ReaderThreads}. Called by sources. */
+    final @Nullable Object read(Supplier<?> input) {
+        return loop == null ? input.get() : loop.read(input);
+    }
+
+    final boolean wasInterrupted() {
+        return wasInterrupted;
+    }
+
     void detach() {
         if (isBusy()) {
             end(); // an exception prevented the task from being marked as finished
         }
         clearStartClock();
+        wasInterrupted = false;
+        loop = null;
         thread = null;
     }
 
@@ -291,6 +317,7 @@ public abstract class Worker {
             } else if (STATE.compareAndSet(this, now, now - (now & PHASE) + IDLE + ONE_EPOCH)) {
                 // The CAS advanced the epoch, and with it the task index.
                 Thread.interrupted(); // an interrupt from Braid, or one left by the task, must not reach the next task
+                wasInterrupted |= (now & PHASE) == INTERRUPTED;
                 return (now & PHASE) != RUNNING;
             }
         }
@@ -311,6 +338,10 @@ public abstract class Worker {
                 break;
             }
             spin = Spinner.backOff(spin);
+        }
+        if ((last & PHASE) == INTERRUPTED) {
+            wasInterrupted = true;
+            suspendBatch();
         }
         indexOffset--; // keeps the index unchanged in the new epoch; other threads wait while the phase is CHANGING
         state = last - (last & PHASE) + SHIELDED + ONE_EPOCH;
@@ -397,6 +428,11 @@ public abstract class Worker {
     /** Returns whether this worker is running a task or calling the source. The result is a snapshot. */
     public final boolean isBusy() {
         return (state & PHASE) != IDLE;
+    }
+
+    /** Returns whether the worker's thread is calling the source, or is between two claims. */
+    public final boolean isClaiming() {
+        return (long) START_CLOCK.getAcquire(this) == NO_TASK;
     }
 
     /** Returns whether the current task was cancelled. Called by the worker's own thread. */

@@ -1,14 +1,17 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.DelegateThread;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.PlatformDelegate;
 import dev.braid.internal.host.TimeSlice;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of a crew thread, which claims tasks and runs them until none is left. Used by one thread at a time.
+ * The main loop of a crew thread, which claims tasks and runs them until none is left. A thread keeps its loop while it is idle, and may
+ * resume with another worker. Used by one thread at a time.
  *
  * <p><b>Pace.</b> The thread's {@link TimeSlice} decides how many tasks the thread claims at once, and when the thread yields its carrier.
  *
@@ -35,8 +38,9 @@ public final class WorkerLoop implements Runnable {
 
     private final Crew crew;
     private final Work work;
-    private final Worker worker;
     private final String runName;
+
+    private Worker worker;
 
     /** Null unless the tasks are CPU-bound. */
     private @Nullable PlatformDelegate platform;
@@ -51,6 +55,15 @@ public final class WorkerLoop implements Runnable {
     private boolean mayMigrate;
     private boolean migrationDue;
 
+    /** Whether the crew thread must run no further task. */
+    private boolean isSpent;
+
+    /** Whether the crew thread is one of the {@link ReaderThreads}. */
+    private boolean isReader;
+
+    /** Whether the thread that runs this loop right now may read the input itself. */
+    private boolean mayRead;
+
     WorkerLoop(Crew crew, Worker worker) {
         this.crew = crew;
         this.work = crew.work();
@@ -58,13 +71,19 @@ public final class WorkerLoop implements Runnable {
         this.runName = work.name();
     }
 
+    /** Prepares this loop for a thread that was idle. */
+    WorkerLoop resumeAs(Worker next) {
+        worker = next;
+        return this;
+    }
+
     public Worker worker() {
         return worker;
     }
 
     /** Runs a loop of CPU-bound tasks on a thread of the host's choice, and returns when the loop has finished. */
-    void compute(PlatformDelegate platform) {
-        this.platform = platform;
+    void compute() {
+        platform = platform == null ? new PlatformDelegate(runName, crew::keepsThreads) : platform;
         crew.host().compute(platform, this::runOnCurrentThread);
     }
 
@@ -74,14 +93,34 @@ public final class WorkerLoop implements Runnable {
 
     /** Attaches the calling thread to the worker, and returns the scoped values to bind while calling {@link #run}. */
     ScopedValue.Carrier attach() {
+        worker.setLoop(this);
+        slice = null;
+        claims = 0;
+        mayMigrate = crew.settings().computing() && Thread.currentThread().isVirtual();
+        migrationDue = false;
+        mayRead = crew.readers() == null;
+        return attachThread();
+    }
+
+    private ScopedValue.Carrier attachThread() {
         Thread thread = Thread.currentThread();
         worker.attach(thread);
         ContextClassLoader.set(thread, crew.classLoader());
-        slice = null;
-        claims = 0;
-        mayMigrate = crew.settings().computing() && thread.isVirtual();
-        migrationDue = false;
         return work.attach(this);
+    }
+
+    void dismissPlatformThread() {
+        if (platform != null) {
+            platform.dismiss();
+        }
+    }
+
+    boolean isSpent() {
+        return isSpent;
+    }
+
+    boolean isReader() {
+        return isReader;
     }
 
     @Override
@@ -107,6 +146,55 @@ public final class WorkerLoop implements Runnable {
         if (slice != null) {
             slice.restart();
         }
+    }
+
+    /** Makes the current task the last one that this thread runs. */
+    public void stopAfterTask() {
+        isSpent = true;
+        worker.suspendBatch();
+    }
+
+    /** Returns whether a task on this thread was interrupted, which may have closed a socket in a thread-local. */
+    public boolean wasInterrupted() {
+        // In a cancelled crew, any further task starts with its interrupt pending, so a new thread would not help it.
+        return isSpent || (worker.wasInterrupted() && crew.settings().interrupts() && !crew.isCancelled());
+    }
+
+    /** Continues the current task with {@code part} on a new thread, and waits for it. Exceptions are rethrown unchanged. */
+    public <V extends @Nullable Object> V callOnNewThread(Supplier<V> part) {
+        if (!crew.host().allowsIdleThreads()) {
+            return part.get(); // such a host runs all tasks on one thread
+        }
+        var call = new DelegatedCall<V>(worker, crew.settings().interrupts(), this::attachThread, part);
+        String name = Thread.currentThread().getName();
+        Runnable named = () -> {
+            Thread.currentThread().setName(name);
+            call.run();
+        };
+        Runnable computing = () -> crew.host().compute(new PlatformDelegate(name, () -> false), named);
+        var thread = new DelegateThread(crew.settings().threads());
+        try {
+            return call.await(thread, platform == null ? named : computing);
+        } finally {
+            thread.dismiss();
+        }
+    }
+
+    @Nullable Object read(Supplier<?> input) {
+        if (mayRead) {
+            return input.get();
+        }
+        ReaderThreads readers = Objects.requireNonNull(crew.readers());
+        isReader = isReader || readers.tryAdd();
+        mayRead = isReader && (platform == null || platform.tryKeepCurrentThread());
+        if (mayRead) {
+            return input.get();
+        }
+        var call = new DelegatedCall<@Nullable Object>(worker, crew.settings().interrupts(), this::attachThread, () -> {
+            work.closeSourceIfStopping();
+            return input.get();
+        });
+        return call.await(readers.delegate(), call);
     }
 
     /** Starts the next task of an unfinished batch, or claims a new batch. Returns false if there is no task for this thread. */
@@ -144,11 +232,13 @@ public final class WorkerLoop implements Runnable {
 
     /** Returns false if the thread should leave without another claim. */
     private boolean afterTask() {
+        boolean leaves = !worker.isBusy() && isDone();
         Thread thread = Thread.currentThread();
-        if (thread.getName() != runName) { // the task itself may also have renamed the thread
+        boolean exits = isSpent && !isReader;
+        if (!exits && thread.getName() != runName) { // the task itself may also have renamed the thread
             thread.setName(runName);
         }
-        if (!worker.isBusy() && isDone()) {
+        if (leaves) {
             return false;
         }
         if (slice != null && slice.countStep()) {
@@ -166,7 +256,8 @@ public final class WorkerLoop implements Runnable {
     }
 
     private boolean isDone() {
-        return crew.settings().threadPerTask() || (claims <= MAX_CLAIMS_TO_CHECK_END && crew.isFinished());
+        isSpent = crew.settings().threadPerTask() || wasInterrupted();
+        return isSpent || (claims <= MAX_CLAIMS_TO_CHECK_END && crew.isFinished());
     }
 
     /** Reads the clock, and then yields if the time slice is used up, or pauses if the other threads are faster without this thread. */

@@ -13,6 +13,7 @@
  * <li>{@code ListSource}, {@code IteratorSource}, {@code ForkSource} and {@code KeyedSource} are the main sources.
  * <li>{@code Roster} tracks all workers, and {@code PausedWorkers} tracks the workers that pause between tasks. {@code IdleThreads} tracks
  *     the threads that wait for tasks, and {@code Joiners} tracks the threads that wait for the crew to close.
+ * <li>{@code ReaderThreads} keeps the threads that read the input alive. Other threads read through a {@code DelegatedCall}.
  * </ul>
  */
 @NullMarked

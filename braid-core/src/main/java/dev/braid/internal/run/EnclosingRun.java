@@ -16,6 +16,9 @@ public interface EnclosingRun {
 
     Source source();
 
+    /** Returns whether the run's tasks are a pipeline's own loops, rather than calls of a user's function. */
+    boolean runsStages();
+
     /** Returns whether no more tasks may start, because the run or an enclosing context was cancelled. */
     boolean mustStop();
 

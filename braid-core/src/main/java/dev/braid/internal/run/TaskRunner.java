@@ -90,9 +90,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.mustStop()) {
-            source.close(); // the cancelling thread is about to close the source, but no more elements may be taken in the meantime
-        }
+        closeSourceIfStopping();
         Claim claim = Claim.NONE;
         try {
             claim = source.claim(worker, maxTasks);
@@ -106,6 +104,13 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             }
         }
         return claim;
+    }
+
+    @Override
+    public void closeSourceIfStopping() {
+        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.mustStop()) {
+            source.close();
+        }
     }
 
     private void onSourceThrew(TaskWorker worker, Throwable thrown) {
@@ -309,19 +314,19 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
-    public Worker newWorker() {
-        return new TaskWorker(run);
-    }
-
-    @Override
     public long firstCleanupNanos(Worker worker) {
         return Durations.nanos(((TaskWorker) worker).interruption().firstCleanupTime());
     }
 
     @Override
+    public Worker newWorker() {
+        return new TaskWorker(run);
+    }
+
+    @Override
     public ScopedValue.Carrier attach(WorkerLoop loop) {
         TaskWorker worker = (TaskWorker) loop.worker();
-        worker.begin(loop);
+        worker.rememberThread();
         return ScopedValue.where(CurrentContext.BINDING, worker);
     }
 

@@ -595,7 +595,8 @@ class CancelledTransactionsTest {
         var clock = new ManualHost();
         var borrowed = new CompletableFuture<Connection>();
         FanOut policy = FanOut.limit(1).withWindow(1).withTaskTimeout(Duration.ofSeconds(1)).keepingLateResults();
-        try (Stream<Thread> results = clock.call(() -> policy.stream(List.of("read", "leak", "unstarted"), task -> {
+        Iterator<String> tasks = List.of("read", "leak", "unstarted").iterator(); // its reader outlives the timeout
+        try (Stream<Thread> results = clock.call(() -> policy.stream(tasks, task -> {
             if (task.equals("leak")) {
                 Connection connection = source.getConnection();
                 Statement statement = connection.createStatement();
@@ -615,7 +616,7 @@ class CancelledTransactionsTest {
                 clock.advance(Duration.ofSeconds(2));
 
                 assertThat(connection.isClosed()).isTrue();
-                assertThat(reader).toIterable().containsExactly(worker, worker);
+                assertThat(reader).toIterable().hasSize(2).startsWith(worker);
             }
         }
     }

@@ -17,7 +17,7 @@ class IdleLincheckTest {
 
         @Operation
         public boolean add() {
-            return idle.add() != null;
+            return idle.add(IdleThreads.MAX_IDLE) != null;
         }
 
         @Operation

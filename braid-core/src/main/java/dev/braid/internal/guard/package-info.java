@@ -1,0 +1,5 @@
+/** Lets the Spring Boot starter keep a run's input and stages from leaving their caller's transaction. Exported only to that module. */
+@NullMarked
+package dev.braid.internal.guard;
+
+import org.jspecify.annotations.NullMarked;
