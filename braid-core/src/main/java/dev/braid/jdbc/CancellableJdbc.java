@@ -156,9 +156,13 @@ public final class CancellableJdbc {
         Context context = Context.current();
         context.throwIfCancelled();
         R result;
-        try (var canceller = new StatementCanceller(Host.ofCaller(), statement);
-                var _ = context.onCancel(_ -> canceller.start())) {
-            result = function.apply(statement);
+        try (var canceller = new StatementCanceller(Host.ofCaller(), statement)) {
+            Context.Registration registration = context.onCancel(_ -> canceller.start());
+            try {
+                result = function.apply(statement);
+            } finally {
+                registration.remove(); // close() would cancel a statement that has finished
+            }
         } catch (Exception e) {
             if (context.isCancelled()) {
                 DriverQuirks.markIfCancelled(e);

@@ -96,16 +96,17 @@ class ContextInTasksTest {
     void onCancel_actions_are_not_interrupted_and_may_run_tasks() throws InterruptedException {
         List<String> received = Collections.synchronizedList(new ArrayList<>());
 
-        // The task that completes the quorum cancels the whole run. That cancels this task too, so the action runs on the task's own
-        // thread.
-        FanOut.limit(1).quorum(1, List.of(1, 2), task -> {
+        // The task cancels its own run, so the action runs on the task's own thread.
+        CancellableContext request = Context.current().withCancel();
+        Throwable thrown = catchThrowable(() -> request.run(() -> FanOut.limit(1).run(() -> {
             Context.current().onCancel(cause -> {
                 received.add("interrupted: " + Thread.currentThread().isInterrupted());
                 received.add("ran: " + uninterrupted(() -> FanOut.limit(2).map(List.of(7, 8), inner -> inner)));
             });
-            return task;
-        });
+            request.cancel();
+        })));
 
+        assertThat(thrown).isInstanceOf(CancelledException.class);
         assertThat(received).containsExactly("interrupted: false", "ran: [7, 8]");
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }

@@ -46,19 +46,28 @@ public final class CancelAction extends CancelListener implements Context.Regist
 
     @Override
     public void run() {
-        if (!decided.compareAndSet(false, true)) {
+        if (context.hasDroppedActions() || !decided.compareAndSet(false, true)) {
             return;
         }
         try {
             // Unlike shield.run, this installs the registering thread's propagated state even if the cancelling thread has state of its
             // own.
             Cleanup.runUnrecorded(() -> new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
-                ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(cause)));
+                ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(context.ownCause())));
                 return true;
             })));
         } catch (Throwable t) {
             BraidLog.log(Level.WARNING, "an onCancel action failed", t);
         }
+    }
+
+    /** Runs the action if it is due, because an interrupted task often gets here before the cancelling thread does. */
+    @Override
+    public void close() {
+        if (!decided.get() && context.isCancelled()) {
+            run();
+        }
+        remove();
     }
 
     @Override

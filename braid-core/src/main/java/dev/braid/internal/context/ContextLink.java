@@ -134,6 +134,10 @@ public final class ContextLink extends CancelListener {
     /** Relinks the context to the next ancestor when the context's parent completes. */
     @Override
     void onContextCompleted() {
+        if (node.isView()) {
+            node.complete();
+            return;
+        }
         try {
             openSuccessor();
         } catch (Throwable thrown) {

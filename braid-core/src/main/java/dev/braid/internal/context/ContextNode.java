@@ -102,8 +102,9 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /** Returns whether this is {@code context} or is nested in it. */
     public final boolean isWithin(Context context) {
+        Context wanted = context instanceof TaskContext view ? view.enclosingContext() : context; // a task's calls bypass its view
         ContextNode node = this;
-        while (node != null && node != context) {
+        while (node != null && node != wanted) {
             node = node.enclosingContext;
         }
         return node != null;
@@ -248,10 +249,15 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     // Listening
 
     @Override
-    public final Registration onCancel(Consumer<? super Throwable> action) {
+    public Registration onCancel(Consumer<? super Throwable> action) {
         var listener = new CancelAction(this, Objects.requireNonNull(action, "action"));
         addListener(listener);
         return listener;
+    }
+
+    /** Returns whether this context's actions must no longer run, although the context can still be cancelled. */
+    boolean hasDroppedActions() {
+        return false;
     }
 
     // Deriving

@@ -225,10 +225,15 @@ abstract class ContextState {
         return false;
     }
 
-    /** Returns the context that can cancel this one: the nearest ancestor that has not completed normally. */
+    /** Returns whether this context only mirrors its parent. Children of such a view are linked directly to that parent. */
+    boolean isView() {
+        return false;
+    }
+
+    /** Returns the context that can cancel this one: the nearest ancestor that has not completed normally, or a view's parent. */
     final @Nullable ContextState activeParent() {
         ContextState above = parent;
-        while (above != null && above.end == ContextEnd.NOT_CANCELLED) {
+        while (above != null && !isView() && (above.end == ContextEnd.NOT_CANCELLED || above.isView())) {
             above = above.parent;
         }
         return above;

@@ -41,6 +41,9 @@ public abstract class ContextTreeNode extends ContextState {
     @GuardedBy("this")
     private @Nullable List<Runnable> expiryWatchers;
 
+    /** Whether a user action was ever registered; written under the lock, and read when the context's task finishes. */
+    private volatile boolean hasHadAction;
+
     ContextTreeNode(@Nullable ContextTreeNode parent, Host host, long deadline) {
         super(parent, host, deadline);
     }
@@ -161,6 +164,9 @@ public abstract class ContextTreeNode extends ContextState {
                     listeners = new IntrusiveList<>();
                 }
                 listeners.add(listener);
+                if (listener.isAction()) {
+                    hasHadAction = true;
+                }
                 if (opening != null) {
                     link = opening;
                 } else if (link != null) {
@@ -194,6 +200,21 @@ public abstract class ContextTreeNode extends ContextState {
 
     final void removeListener(CancelListener listener) {
         ContextLink.close(unregister(listener));
+    }
+
+    /** Removes all user actions that have not been taken for a cancellation. */
+    final void removeActions() {
+        for (CancelAction action = hasHadAction ? firstAction() : null; action != null; action = firstAction()) {
+            removeListener(action);
+        }
+    }
+
+    private synchronized @Nullable CancelAction firstAction() {
+        CancelListener next = listeners == null ? null : listeners.first();
+        while (next != null && !next.isAction()) {
+            next = Objects.requireNonNull(listeners).next(next);
+        }
+        return (CancelAction) next;
     }
 
     /**
@@ -244,6 +265,9 @@ public abstract class ContextTreeNode extends ContextState {
      * longer be cancelled. Its listeners are dropped, and its remaining children are relinked to the next ancestor.
      */
     public final void complete() {
+        if (end() == null && hasHadAction && isCancelledHereOrAbove()) {
+            applyOverdueCancellation(); // an interrupted task can get here before its run's cancellation does, and would drop the actions
+        }
         IntrusiveList<CancelListener> remaining = null;
         ContextLink closing;
         synchronized (this) {

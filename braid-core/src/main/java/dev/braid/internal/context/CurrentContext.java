@@ -29,6 +29,12 @@ public final class CurrentContext {
         return current == null ? root() : current.context();
     }
 
+    /** Like {@link #node()}, for user code. */
+    public static ContextNode publicNode() {
+        ThreadContext current = binding();
+        return current == null ? root() : current.publicContext();
+    }
+
     /** Returns a context on the caller's host that can never be cancelled. */
     public static ContextNode root() {
         Host host = host();

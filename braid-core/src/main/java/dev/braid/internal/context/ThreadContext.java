@@ -9,6 +9,11 @@ public interface ThreadContext extends Cancellation.Caller {
 
     ContextNode context();
 
+    /** Returns the context to hand to user code, which differs from {@link #context()} only in the lifetime of its actions. */
+    default ContextNode publicContext() {
+        return context();
+    }
+
     default ContextPropagators propagators() {
         return context().propagators();
     }

@@ -152,6 +152,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             R value;
             try {
                 value = function instanceof WorkerFunction layer ? (R) layer.apply(worker, claimed) : function.apply((T) claimed);
+                worker.endTaskContext(); // before the check, so that a result that is kept has not been undone by an onCancel action
                 if (checksLateResults && context.ownCause() != null) {
                     LateCheck.check(LateResultRule.DISCARD_INTERRUPTED, worker, value);
                 }
@@ -289,6 +290,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private void release(TaskWorker worker, Object claimed, long index) {
         worker.releaseHeld();
+        worker.endTaskContext();
         worker.forgetTask(index);
         // Notify the source only after any failure is recorded. Otherwise another task could start before the run is cancelled.
         if (ends.onEnded(claimed)) {

@@ -239,7 +239,7 @@ class ContextCompletionTest {
 
             assertThat(kept().isEnded()).isTrue();
             assertThat(kept().isCancelled()).isEqualTo(thrown != null);
-            assertThat(causes).hasSize(thrown == null ? 0 : 1);
+            assertThat(causes).hasSizeLessThanOrEqualTo(thrown == null ? 0 : 1); // the task may finish before its run is cancelled
         }
     }
 }

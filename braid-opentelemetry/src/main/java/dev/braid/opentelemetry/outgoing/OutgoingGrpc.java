@@ -27,10 +27,8 @@ import java.util.function.Supplier;
  * uses the earlier of its own deadline and the context's deadline. Cancelling the context cancels the call, even an asynchronous one. If
  * the context is already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
- * <p>With a hedge, {@code race}, {@code firstSuccess} or {@code quorum}, the winner's context may or may not be cancelled, depending on the
- * policy. Do not rely on either behavior. If such a task returns a stream that must stay open, start the call inside
- * {@code Context.detached().call(…)} and return the stream immediately. Cancel the winner's stream yourself, and cancel the losers' streams
- * with {@link dev.braid.FanOut#handlingDiscarded}.
+ * <p>A call that outlives its task, such as a stream that the task returns, keeps its deadline but is no longer cancelled with the run.
+ * Cancel the streams that you receive yourself, and the others with {@link dev.braid.FanOut#handlingDiscarded}.
  *
  * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are still governed by gRPC's own context.
  *

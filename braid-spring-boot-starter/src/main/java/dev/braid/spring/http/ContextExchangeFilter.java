@@ -61,7 +61,7 @@ final class ContextExchangeFilter implements ExchangeFilterFunction {
                     sink.error(reason);
                 }
             });
-            sink.onDispose(registration::close);
+            sink.onDispose(registration::remove);
         });
     }
 }

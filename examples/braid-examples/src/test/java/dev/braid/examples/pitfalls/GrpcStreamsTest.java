@@ -62,26 +62,20 @@ class GrpcStreamsTest {
     }
 
     @Test
-    void whether_the_winners_stream_is_cancelled_depends_on_the_policy() throws Exception {
-        assertThat(win(FanOut.limit(2), this::open).status().get()).isEqualTo(Status.Code.CANCELLED);
-        assertThat(win(FanOut.limit(2).withTaskTimeout(ofHours(1)), this::open).finish()).isEqualTo(Status.Code.OK);
-    }
-
-    @Test
-    void a_detached_stream_stays_open_after_its_task_has_won() throws Exception {
+    void a_stream_stays_open_after_its_task_has_won() throws Exception {
         for (FanOut policy : List.of(FanOut.limit(2), FanOut.limit(2).withTaskTimeout(ofHours(1)), FanOut.limit(2).withHedge(ofHours(1)))) {
-            assertThat(win(policy, () -> Context.detached().call(this::open)).finish()).isEqualTo(Status.Code.OK);
+            assertThat(win(policy, this::open).finish()).isEqualTo(Status.Code.OK);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void a_detached_stream_is_either_returned_open_or_cancelled_by_the_discard_action(Ending ending) throws Exception {
+    void a_stream_is_either_returned_open_or_cancelled_by_the_discard_action(Ending ending) throws Exception {
         var scenario = new Scenario(ending);
         FanOut policy = scenario.policy().handlingDiscarded(PriceStream.class, stream -> stream.call().cancel("discarded", null));
 
         List<PriceStream> returned = scenario.call(policy, () -> {
-            PriceStream stream = Context.detached().call(this::open);
+            PriceStream stream = open();
             scenario.triggerAndAwaitInterrupt();
             return stream;
         });
