@@ -219,13 +219,12 @@ class IdleWorkersTest {
     }
 
     @Test
-    void an_executor_with_per_task_options_starts_a_thread_for_each_task() {
+    void an_executor_starts_a_thread_for_each_task() {
         Simulation.withSchedule(0, _ -> {
             FanOut one = FanOut.limit(1);
 
-            assertThat(threadsOfBusyExecutor(one)).isOne();
             for (FanOut policy : List.of(
-                    one.withObserver(new Observer() {}), one.withTimeout(ofHours(1)), one.withTaskTimeout(ofHours(1)),
+                    one, one.withObserver(new Observer() {}), one.withTimeout(ofHours(1)), one.withTaskTimeout(ofHours(1)),
                     one.withRetry(Retry.times(1)), one.withHedge(ofHours(1)), one.withPermits(Permits.of(1)),
                     one.withRate(Rate.of(1, ofSeconds(1))))) {
                 assertThat(threadsOfBusyExecutor(policy)).as("%s", policy).isEqualTo(3);

@@ -61,7 +61,7 @@ class JavaAgentTest {
                     assertThat(upstreamSpan(policy)).isEqualTo(current());
                     checkOwnSpans(policy.withObserver(Tracing.of(GlobalOpenTelemetry.get())));
                 }
-                checkThreadReuse(policy, request);
+                checkExecutor(policy, request);
             }
         }
 
@@ -72,23 +72,21 @@ class JavaAgentTest {
                     .containsOnly(current().getTraceId());
         }
 
-        private static void checkThreadReuse(FanOut policy, Span request) throws Exception {
-            record Seen(Thread thread, SpanContext span) {}
+        private static void checkExecutor(FanOut policy, Span request) throws Exception {
             var submitted = new CountDownLatch(1);
             try (ExecutorService executor = policy.executor()) {
-                Future<Seen> inRequest;
+                Future<SpanContext> inRequest;
                 try (Scope _ = request.makeCurrent()) {
                     inRequest = executor.submit(() -> {
                         submitted.await();
-                        return new Seen(Thread.currentThread(), current());
+                        return current();
                     });
                 }
-                Future<Seen> afterRequest = executor.submit(() -> new Seen(Thread.currentThread(), current()));
+                Future<SpanContext> afterRequest = executor.submit(Application::current);
                 submitted.countDown();
 
-                assertThat(inRequest.get().span()).isEqualTo(request.getSpanContext());
-                assertThat(afterRequest.get().span().isValid()).isFalse();
-                assertThat(afterRequest.get().thread()).isSameAs(inRequest.get().thread());
+                assertThat(inRequest.get()).isEqualTo(request.getSpanContext());
+                assertThat(afterRequest.get().isValid()).isFalse();
             }
         }
 

@@ -1,6 +1,9 @@
 package dev.braid.internal.executor;
 
+import dev.braid.QueueFullException;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.run.TaskWorker;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.concurrent.Callable;
@@ -9,11 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task submitted with {@code execute}. A {@link java.util.concurrent.CompletableFuture} may rely on the command for completion, and the
  * executor has no way to fail that future. The command therefore runs even if the task is cancelled, or its policy fails, before the
- * command starts. In that case, the command runs in a cancelled context.
+ * command starts. In that case, the command runs in a cancelled context, with {@link LatePermits}.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 
     private final Runnable command;
+
+    /** The context in which the submitter held permits, if any; recorded only if the command needs permits too. */
+    private final @Nullable HoldingContext submitter;
 
     // Different attempts may access these fields from different threads, but never concurrently.
     private boolean begun;
@@ -22,6 +28,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
     CommandTask(Runnable command, TaskPolicy policy, ContextNode parent) {
         super(policy, parent);
         this.command = command;
+        this.submitter = policy.policy.attempts().hasSharedLimits() ? CurrentContext.node().holder() : null;
     }
 
     @Override
@@ -58,7 +65,14 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
         if (!isCancelled()) {
             reportAndCancel(thrown);
         }
-        return call();
+        TaskWorker worker = TaskWorker.requireCurrent();
+        worker.loop().stopAfterTask(); // the command may leave a thread-local on this thread, which otherwise only waits for nested runs
+        if (thrown instanceof QueueFullException) {
+            return call(); // waiting for the permits would exceed the queue's bound
+        }
+        try (var _ = LatePermits.acquire(policy.permits(), this, submitter, worker)) {
+            return call();
+        }
     }
 
     private void reportAndCancel(Throwable thrown) {

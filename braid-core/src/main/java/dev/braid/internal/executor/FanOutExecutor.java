@@ -133,6 +133,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
     @Override
     public void shutdown() {
         gate.shutdown();
+        gate.keepJvmAlive();
     }
 
     @Override
@@ -158,7 +159,10 @@ public final class FanOutExecutor extends AbstractExecutorService {
     /** Like the default method, but after an interrupt it also cancels the futures of tasks that will never start. */
     @Override
     public void close() {
-        shutdown();
+        gate.shutdown();
+        if (Thread.currentThread().isDaemon()) { // any other thread keeps the JVM alive by waiting
+            gate.keepJvmAlive();
+        }
         boolean interrupted = false;
         while (!isTerminated()) {
             try {

@@ -1,6 +1,5 @@
 package dev.braid.internal.executor;
 
-import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.Source;
@@ -12,6 +11,7 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Objects;
@@ -42,8 +42,13 @@ final class QueueRun implements Source, TaskEndListener {
         this.gate = gate;
         this.context = gate.context();
         this.queue = new SubmissionQueue<>(plan.elements().limitPerKey() != null);
-        TaskFunction<SubmittedTask, @Nullable Object, Exception> function =
-                task -> removeDeferred(task) ? task.perform(TaskWorker.requireCurrent()) : TaskFanIn.REMOVED;
+        var function = new WorkerFunction() { // looking up the worker would allocate a scoped value cache for each thread
+            @Override
+            public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
+                var submitted = (SubmittedTask) task;
+                return removeDeferred(submitted) ? submitted.perform(worker) : TaskFanIn.REMOVED;
+            }
+        };
         this.run = LocalRun.<SubmittedTask, @Nullable Object, @Nullable Object>of(plan, "executor", context, this, function, new TaskFanIn())
                 .finishWhenTasksEnd(() -> gate.onRunClosed(this));
     }

@@ -39,6 +39,14 @@ final class SubmissionGate {
     @GuardedBy("this")
     private int runs;
 
+    /** Whether {@link #shutdownNow} was called. */
+    @GuardedBy("this")
+    private boolean abandoned;
+
+    /** Lets the JVM exit again; null unless this executor keeps it alive. */
+    @GuardedBy("this")
+    private @Nullable Runnable releaseJvm;
+
     /** The threads that are waiting for queue capacity. */
     @GuardedBy("this")
     private final BlockedSubmitters submitters;
@@ -212,9 +220,28 @@ final class SubmissionGate {
         }
     }
 
+    /** Keeps the JVM alive until the executor has terminated or {@link #shutdownNow} is called. Called after {@link #shutdown}. */
+    synchronized void keepJvmAlive() {
+        if (releaseJvm == null && !abandoned && !isTerminated()) {
+            releaseJvm = context.host().keepJvmAlive();
+        }
+    }
+
+    @GuardedBy("this")
+    private void letJvmExit() {
+        if (releaseJvm != null) {
+            releaseJvm.run();
+            releaseJvm = null;
+        }
+    }
+
     /** Stops accepting tasks, cancels the running tasks, and returns the submissions that have not started. */
     List<Runnable> shutdownNow() {
         shutdown();
+        synchronized (this) {
+            abandoned = true;
+            letJvmExit();
+        }
         QueueRun current = run;
         List<SubmittedTask> waiting = current == null ? List.of() : current.removeAll();
         // Withdraw the waiting tasks before cancelling the context, because cancellation would fail their futures.
@@ -237,6 +264,7 @@ final class SubmissionGate {
     private void endIfShutDown() {
         if (shutdown && runs == 0) {
             terminated.countDown();
+            letJvmExit();
         }
     }
 

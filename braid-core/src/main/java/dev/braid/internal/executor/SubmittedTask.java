@@ -88,6 +88,11 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     abstract Runnable submitted();
 
+    /** Returns the executor's context, which the task's deadline does not cancel. */
+    final ContextNode executorContext() {
+        return parent;
+    }
+
     // Methods called by the run
 
     @Override

@@ -5,12 +5,14 @@ import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.flight.Flight;
+import dev.braid.internal.limit.PermitRequest;
 import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ElementOptions;
 import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.plan.RunOptions;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.plan.ThreadOptions;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
 import dev.braid.internal.run.LateAttempts;
@@ -57,7 +59,13 @@ final class TaskPolicy {
         return RunPlan.basedOn(policy)
                 .with(policy.limits().orWindow(Integer.MAX_VALUE))
                 .with(elements)
-                .with(taskPlan == null ? policy.threads() : policy.threads().forWaiting());
+                .with(sharedThreads());
+    }
+
+    /** Gives each task a new thread, either here or in its nested run. CPU-bound tasks share threads, as in a fixed pool. */
+    private ThreadOptions sharedThreads() {
+        ThreadOptions threads = policy.threads();
+        return taskPlan != null ? threads.forWaiting() : threads.computing() ? threads : threads.withThreadPerTask();
     }
 
     /** Delegates to {@link LoadShedder#admit}; returns null if the policy does not use load shedding. */
@@ -162,6 +170,11 @@ final class TaskPolicy {
         } finally {
             results.discardRest();
         }
+    }
+
+    /** Returns the permits that each task needs. */
+    List<PermitRequest> permits() {
+        return AttemptLayers.limitsOf(policy.attempts().shared()).permits();
     }
 
     LateResultRule lateResults() {

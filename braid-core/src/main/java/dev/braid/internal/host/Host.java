@@ -65,6 +65,11 @@ public interface Host extends Executor {
         return true;
     }
 
+    /** Keeps the JVM from exiting until the returned action has run, which must happen at most once. Test hosts do nothing. */
+    default Runnable keepJvmAlive() {
+        return () -> {};
+    }
+
     /** Returns a random generator for the calling thread. The caller must not retain it. */
     default RandomGenerator random() {
         return ThreadLocalRandom.current();

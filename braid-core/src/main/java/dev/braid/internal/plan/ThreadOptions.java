@@ -18,7 +18,7 @@ public record ThreadOptions(boolean threadPerTask, boolean computing, Propagatio
         return new ThreadOptions(threadPerTask, computing, other, interruption);
     }
 
-    ThreadOptions withThreadPerTask() {
+    public ThreadOptions withThreadPerTask() {
         return new ThreadOptions(true, computing, propagation, interruption);
     }
 

@@ -77,7 +77,7 @@ public record Claim(String row, String work, String usualPeer) {
             new Claim("fused", "Five sequential stages", FiveStages.STREAM),
             new Claim("traced-each", "100,000 trivial tasks, one span each (only Braid has a limit and reuses threads)",
                     TracedThreads.NAME),
-            new Claim("executor", "200,000 `CompletableFuture`s, limit 64 (only Braid reuses threads)", SemaphoreExecutor.NAME),
+            new Claim("executor", "200,000 `CompletableFuture`s, limit 64", SemaphoreExecutor.NAME),
             new Claim("slowing-service-p50",
                     "Latency with adaptive permits after capacity drops to 10 (compared with Braid itself; excludes permit waits)",
                     SlowingService.RIGHT_BEFORE),
