@@ -34,6 +34,9 @@
  * <tr><td>{@code from(publisher)}, before any of these<td>The 256 requested elements, or 2n + 2 if followed by {@code buffer(n)}
  * </table>
  *
+ * <p>If {@link dev.braid.pipeline.Pipeline#forEachOnCaller forEachOnCaller} reads the source, it adds up to one window for a parallel
+ * stage, and up to 64 elements for branches or groups.
+ *
  * <h2 id="failures">Failures</h2>
  *
  * <p>An element counts as failed only after its last attempt. A failed element is identified by its index among the stage's inputs,

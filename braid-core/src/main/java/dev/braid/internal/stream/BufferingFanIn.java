@@ -215,11 +215,11 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         }
     }
 
-    /** Waits until {@link #isReady}. */
+    /** Waits until {@link #isReady}, or until the reader is unparked because it has other work to do before it waits again. */
     private void await(Host host) throws InterruptedException {
         waitingReader = Thread.currentThread();
         try {
-            while (ring.mark(window().delivered()) && !closed) {
+            if (ring.mark(window().delivered()) && !closed) {
                 if (Interrupts.interrupted()) {
                     throw new InterruptedException();
                 }

@@ -79,6 +79,12 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
         return started.termination().failures();
     }
 
+    /** Returns whether the run has been finished or closed. */
+    public final boolean isConcluded() {
+        LocalRun<?> started = run;
+        return started != null && started.isConcluded();
+    }
+
     /** Returns the approximate number of running tasks. */
     public final int runningCount() {
         LocalRun<?> started = run;

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Interrupts;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks for an interrupt or cancellation in the segment that runs on the calling thread. This check is inserted wherever elements enter
@@ -12,8 +13,12 @@ import dev.braid.internal.host.Interrupts;
  */
 final class CallerPull extends FusedPull {
 
-    CallerPull(Pull upstream) {
+    /** The feeds to serve once per element; null in front of the sink. */
+    private final @Nullable CallerFeeds feeds;
+
+    CallerPull(Pull upstream, @Nullable CallerFeeds feeds) {
         super(upstream);
+        this.feeds = feeds;
     }
 
     @Override
@@ -22,6 +27,9 @@ final class CallerPull extends FusedPull {
             throw new InterruptedException();
         }
         CurrentContext.node().throwIfCancelledWithoutYield();
+        if (feeds != null) {
+            feeds.serveOnce();
+        }
         return forward(upstream.next());
     }
 }

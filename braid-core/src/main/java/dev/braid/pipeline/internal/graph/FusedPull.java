@@ -1,5 +1,7 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.context.ContextNode;
+
 /** An opened stage that has a single input and pulls from it on the same thread. */
 public abstract class FusedPull extends Pull {
 
@@ -7,6 +9,11 @@ public abstract class FusedPull extends Pull {
 
     protected FusedPull(Pull upstream) {
         this.upstream = upstream;
+    }
+
+    @Override
+    public void openResource(ContextNode context) {
+        upstream.openResource(context);
     }
 
     @Override

@@ -259,7 +259,7 @@ public final class LaneMerger {
             segment.beforeWaiting();
             segment.recordWait(new Wait(this::isReady, this::writers, null)); // this timed wait cannot be part of a deadlock
             try {
-                if (!gate.await(this::isReady, nanos)) {
+                if (!gate.await(() -> opening.segment().feedUntil(this::isReady), nanos)) {
                     return null;
                 }
             } finally {
@@ -273,7 +273,7 @@ public final class LaneMerger {
     @Nullable Object nextUnderBackpressure(long nanos) throws Exception {
         opening.segment().enterWait(new Wait(this::isReady, this::writers, null));
         try {
-            if (!gate.await(this::isReady, nanos)) {
+            if (!gate.await(() -> opening.segment().feedUntil(this::isReady), nanos)) {
                 return null;
             }
         } finally {

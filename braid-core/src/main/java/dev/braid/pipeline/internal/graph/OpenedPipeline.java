@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.PipelineMonitor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A pipeline opened for a run that outlives the calling method, as with a stream or a publisher. */
@@ -61,8 +62,17 @@ public final class OpenedPipeline {
 
     /** Runs {@code loop} on the last stage, and then closes the stages. Called by the run's task. */
     public <A extends @Nullable Object> A run(PipelineRun.Loop<A> loop) throws Exception {
+        return run(loop, PipelineCloser::closeLast);
+    }
+
+    /** Like {@link #run}, for a loop that only buffers the elements. The run's only source stays open until {@link #close}. */
+    public <A extends @Nullable Object> A runAhead(PipelineRun.Loop<A> loop) throws Exception {
+        return run(loop, PipelineCloser::closeAhead);
+    }
+
+    private <A extends @Nullable Object> A run(PipelineRun.Loop<A> loop, Function<Pull, PipelineCloser> closer) throws Exception {
         try {
-            return run.runAndClose(last, opening.segment(), loop);
+            return run.runAndClose(last, opening.segment(), loop, closer);
         } finally {
             run.deadlocks().end();
         }

@@ -1,5 +1,8 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.context.ContextNode;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A pipeline stage that has been opened for one run. It returns its elements one at a time, on demand.
  *
@@ -34,6 +37,17 @@ public abstract class Pull implements StageCounters {
     /** Returns true only if {@link #next()} would return the end signal without calling user code. Called by the pulling thread. */
     public boolean isExhausted() {
         return false;
+    }
+
+    /**
+     * If the only source is a {@code using}, opens its resource in {@code context} without reading from it. A failure is thrown by the next
+     * call to {@link #next()}.
+     */
+    public void openResource(ContextNode context) {}
+
+    /** Stops reading ahead for the next stage. Removes and returns an element that was read for that stage, or returns null. */
+    public @Nullable Object takePrefetched() {
+        return null;
     }
 
     /** Releases everything held by this stage and its upstream stages. Called after pulling has stopped for good. Idempotent. */

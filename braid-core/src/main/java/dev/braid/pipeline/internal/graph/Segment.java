@@ -31,6 +31,10 @@ public final class Segment {
     private static final long NOT_YET = Long.MIN_VALUE;
 
     private final DeadlockDetector deadlocks;
+
+    /** Null unless the run's sink is {@code forEachOnCaller}. Written before any stage is opened. */
+    @Nullable CallerFeeds feeds;
+
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
 
     /**
@@ -83,6 +87,9 @@ public final class Segment {
     /** Whether an action registered with {@link #onBeforeWaiting} has thrown; used only by the segment's thread. */
     private boolean hasSinkFailed;
 
+    /** Created on demand, if there are {@link #feeds}. */
+    private @Nullable SegmentSources sources;
+
     /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
@@ -91,7 +98,15 @@ public final class Segment {
     /** Creates a segment whose threads are started on demand by the thread of {@code starter}. */
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
+        this.feeds = starter.feeds;
         this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
+    }
+
+    public SegmentSources sources() {
+        if (sources == null) {
+            sources = new SegmentSources();
+        }
+        return sources;
     }
 
     /** Called before the threads of this segment are started. */
@@ -232,7 +247,7 @@ public final class Segment {
             waitingAt = gate;
             enterWait(wait);
             try {
-                gate.awaitOrCancel(() -> ready.getAsBoolean() || deadlock != null);
+                gate.awaitOrCancel(() -> feedUntil(ready) || deadlock != null);
             } finally {
                 leaveWait();
                 waitingAt = null;
@@ -245,6 +260,22 @@ public final class Segment {
                 throw new IllegalStateException(message);
             }
         }
+    }
+
+    /**
+     * Lets the caller of {@code forEachOnCaller} read the input that other segments need, until {@code ready} is true. Does nothing on
+     * other threads. Must be called before each time that the segment's thread parks to wait for another segment.
+     */
+    public void feed(BooleanSupplier ready) {
+        if (feeds != null && feeds.isCurrentThread()) {
+            feeds.serveUntil(ready);
+        }
+    }
+
+    /** Calls {@link #feed}, and returns the value of {@code ready}. */
+    public boolean feedUntil(BooleanSupplier ready) {
+        feed(ready);
+        return ready.getAsBoolean();
     }
 
     /** Registers a wait that is not at a gate. The deadlock detector sees such a wait but cannot abort it. */

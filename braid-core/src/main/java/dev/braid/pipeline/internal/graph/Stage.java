@@ -65,6 +65,12 @@ public interface Stage {
         /** The source emits the elements of an inner pipeline. The inner pipeline's sources already count these elements as read. */
         WRAPS_SOURCES,
 
+        /** The source reads an iterator or a stream, which {@code forEachOnCaller} keeps on the calling thread. */
+        READS_ITERATOR,
+
+        /** The source is a {@code using}, whose elements may turn out to come from an iterator or a stream. */
+        MAY_READ_ITERATOR,
+
         /** The stage runs tasks under a policy. */
         PARALLEL,
 

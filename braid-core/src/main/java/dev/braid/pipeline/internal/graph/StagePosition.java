@@ -2,6 +2,8 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.stream.StageMonitor;
 import dev.braid.pipeline.internal.graph.GraphPrinter.NumberedStage;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,20 @@ public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stag
     @Nullable StagePosition inside(Stage inner) {
         boolean wrapsSources = ownsSources && stage.inputs().isEmpty();
         return wrapsSources || run.plan().hasObservers() ? new StagePosition(run, this, inner, inner.unnamed(), wrapsSources) : null;
+    }
+
+    /** Returns whether this stage's pipeline has a single source, as have all the {@code using} pipelines around it up to the top level. */
+    boolean hasOneSource() {
+        if (!ownsSources) {
+            return false;
+        }
+        int sources = 0;
+        Deque<Stage> unvisited = new ArrayDeque<>(List.of(last));
+        for (Stage next = unvisited.poll(); next != null && sources < 2; next = unvisited.poll()) {
+            sources += next.inputs().isEmpty() ? 1 : 0;
+            unvisited.addAll(next.openedStages());
+        }
+        return sources == 1 && (outer == null || outer.hasOneSource());
     }
 
     /** Returns the stage's monitor; null if the pipeline has no observers. */

@@ -12,6 +12,7 @@
  *     {@link dev.braid.pipeline.internal.graph.Lane}, a bounded buffer; a {@link dev.braid.pipeline.internal.graph.LaneMerger} runs the
  *     tasks that fill lanes, and merges the contents of those lanes. Threads wait for one another at a
  *     {@link dev.braid.pipeline.internal.graph.Gate}.
+ * <li>Under {@code forEachOnCaller}, a {@code CallerFeed} moves a segment that reads an iterator to the calling thread.
  * <li>A {@link dev.braid.pipeline.internal.graph.SplitterStage} splits a stream into branches. Where the branches meet again, segments may
  *     wait for one another forever; the {@code DeadlockDetector} detects this and fails the run.
  * <li>Results that have a discard handler travel as {@code TrackedElement}s. Every stage and sink reports what it does with its elements to

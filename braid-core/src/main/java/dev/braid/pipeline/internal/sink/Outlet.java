@@ -95,7 +95,7 @@ final class Outlet {
         Context context = Context.current();
         var registration = context.onCancel(_ -> lane.close());
         try {
-            opened.run((pull, _) -> putAll(pull));
+            opened.runAhead((pull, _) -> putAll(pull));
         } catch (Throwable thrown) {
             if (context.isCancelled() && thrown != failure) {
                 unreported = thrown;

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.source;
 
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class IteratorPull extends SourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;
+    private final OpeningContext opening;
     private @Nullable Callable<?> closeAction;
     private @Nullable Iterator<?> iterator;
     private long count;
 
-    private IteratorPull(Supplier<? extends Iterator<?>> opener, @Nullable Callable<?> closeAction) {
+    private IteratorPull(OpeningContext opening, Supplier<? extends Iterator<?>> opener, @Nullable Callable<?> closeAction) {
+        this.opening = opening;
         this.opener = opener;
         this.closeAction = closeAction;
     }
@@ -33,9 +36,9 @@ public final class IteratorPull extends SourcePull {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, _) -> {
             once.use("from", label);
-            return new IteratorPull(iterator, closeAction == null ? null : opening.run().closeFailures().recording(closeAction));
+            return new IteratorPull(opening, iterator, closeAction == null ? null : opening.run().closeFailures().recording(closeAction));
         };
-        return StageDescription.source(label, opener, Trait.UNREPEATABLE).withDiscard(closing -> {
+        return StageDescription.source(label, opener, Trait.UNREPEATABLE, Trait.READS_ITERATOR).withDiscard(closing -> {
             if (closeAction != null && once.isFirstUse()) {
                 closing.run(closeAction);
             }
@@ -62,6 +65,9 @@ public final class IteratorPull extends SourcePull {
 
     @Override
     public void close(PipelineCloser closing) {
+        if (opening.isInner() && closing.keepsOpen(opening)) {
+            return; // the stream may be the resource of the enclosing using
+        }
         Callable<?> action = closeAction;
         closeAction = null;
         if (action != null) {

@@ -38,6 +38,7 @@ public final class LinePull extends SourcePull {
     public static Stage of(Path file) {
         return ResourcePull.of(
                 "lines of " + file,
+                ResourcePull.Kind.LINES,
                 () -> new BufferedReader(new Utf8Reader(Files.newInputStream(file))),
                 reader -> Files.isRegularFile(file)
                         ? of(file.toString(), (BufferedReader) reader)

@@ -26,7 +26,7 @@ public abstract class SourcePull extends Pull {
     }
 
     private void checkContextAndSlice() {
-        Context context = Context.current();
+        Context context = CurrentContext.node();
         if (context.isCancelled()) {
             context.throwIfCancelled(); // guarded by isCancelled(), because this call may yield the carrier if the context is not cancelled
         }

@@ -1,9 +1,11 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Ownership;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
@@ -19,6 +21,10 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
     private final Collector<?, A, ?> collector;
     private final ElementFailures failures;
     private final Truncation truncation;
+
+    /** Null unless this stage is in a branch or group, where closing its input does not reach the source. */
+    private final @Nullable OpeningContext branch;
+
     private @Nullable Container<A> container;
     private boolean emitted;
 
@@ -29,7 +35,16 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
         super(opening.withTruncation(truncation).open(input));
         this.truncation = truncation;
         this.collector = collector;
+        this.branch = readsBranchOrGroup(input) ? opening : null;
         this.failures = new ElementFailures("collecting", upstream, opening.failureHandling());
+    }
+
+    private static boolean readsBranchOrGroup(Stage input) {
+        Stage stage = input.unnamed();
+        while (!(stage instanceof BranchStage) && !stage.inputs().isEmpty()) {
+            stage = stage.inputs().getFirst().unnamed();
+        }
+        return stage instanceof BranchStage || GroupByPull.readsOnlyGroup(stage);
     }
 
     public static <A extends @Nullable Object> Stage of(Stage input, Collector<?, A, ?> collector) {
@@ -59,6 +74,10 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
             }
         }
         emitted = true;
+        PipelineCloser.closeConsumed(upstream).throwFailure(); // the next stage may read a file that the source has written
+        if (branch != null) {
+            branch.run().keptSource().close(branch.segment());
+        }
         if (truncation.hasOccurred()) {
             return Signal.END;
         }

@@ -171,7 +171,8 @@ final class RoutingBranches implements Branches {
     public void openInput(OpeningContext opening, Stage stage) {
         handled &= branches.size() == lanes.size();
         handled |= opening.areFailuresHandled();
-        input = (handled ? opening.handlingFailures() : opening).withSegment(inputSegment).withTruncation(truncation).open(stage);
+        OpeningContext ofInput = handled ? opening.handlingFailures() : opening;
+        input = ofInput.withSegment(inputSegment).withTruncation(truncation).openForBranches(stage);
     }
 
     @Override

@@ -115,7 +115,7 @@ public final class SamplePull extends Pull {
     private void awaitChange(Host host) throws InterruptedException {
         if (isHolding()) {
             segment.beforeWaiting();
-            gate.await(this::isReady, intervalEnd - host.nanoTime());
+            gate.await(() -> segment.feedUntil(this::isReady), intervalEnd - host.nanoTime());
         } else { // an element may never arrive, so use a wait that the deadlock detector can see
             BooleanSupplier hasInput = () -> isHolding() || isReady();
             segment.await(gate, hasInput, Wait.forElement(hasInput, List.of(inputSegment)));

@@ -127,8 +127,9 @@ class PipelinesTest {
 
     @Test
     @InVirtualTime
-    void a_stage_after_using_can_find_the_resource_closed() throws Exception {
-        Pipeline<String> texts = Pipeline.using(this::openZip, PipelinesTest::entries).buffer(4).parallel(POLICY, Entry::read);
+    void a_stage_after_flatMap_can_find_an_inner_resource_closed() throws Exception {
+        Pipeline<Entry> entries = Pipeline.of(1).flatMap(_ -> Pipeline.using(this::openZip, PipelinesTest::entries));
+        Pipeline<String> texts = entries.buffer(4).parallel(POLICY, Entry::read);
 
         assertThatThrownBy(texts::toList).hasMessage("zip file closed");
     }

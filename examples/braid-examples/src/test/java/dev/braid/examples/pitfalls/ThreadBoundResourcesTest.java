@@ -1,18 +1,12 @@
 package dev.braid.examples.pitfalls;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.Context;
-import dev.braid.FanOut;
-import dev.braid.Outcome;
-import dev.braid.Retry;
 import dev.braid.examples.Scenario;
 import dev.braid.examples.Scenario.Ending;
 import dev.braid.pipeline.Pipeline;
-import dev.braid.test.junit.InVirtualTime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +14,6 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,57 +121,5 @@ class ThreadBoundResourcesTest {
         try (var zip = new ZipFile(archive.toFile())) {
             assertThat(zip.size()).isEqualTo(added.get());
         }
-    }
-
-    @Test
-    @InVirtualTime
-    void an_executor_keeps_no_idle_threads_for_a_slow_submitter() throws Exception {
-        Set<Thread> threads = ConcurrentHashMap.newKeySet();
-        try (var executor = FanOut.limit(2).executor()) {
-            for (int task = 0; task < 20; task++) {
-                executor.execute(() -> threads.add(Thread.currentThread()));
-                Context.sleep(ofSeconds(1));
-            }
-        }
-
-        assertThat(threads).hasSize(20);
-    }
-
-    @Test
-    @SuppressWarnings("ThreadLocalUsage")
-    void a_task_timeout_closes_a_thread_local_socket_that_the_next_task_inherits() throws Exception {
-        var scenario = new Scenario(Ending.TASK_TIMEOUT);
-        var socket = new ThreadLocal<Socket>();
-        List<Boolean> closed = new ArrayList<>();
-        FanOut policy = scenario.policy().withLimit(1).withRetry(Retry.times(0));
-        try (var connection = Loopback.connect()) {
-            scenario.assertEnding(() -> assertThat(policy.outcomes(List.of("slow", "next"), request -> {
-                if (request.equals("slow")) {
-                    socket.set(connection.local());
-                    scenario.trigger();
-                }
-                closed.add(socket.get().isClosed());
-                return socket.get().getInputStream().read();
-            })).allMatch(Outcome.Failure.class::isInstance));
-        }
-
-        assertThat(closed).containsExactly(false, true);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void a_socket_that_the_task_opens_is_always_closed_and_never_inherited(Ending ending) throws Exception {
-        var scenario = new Scenario(ending);
-        List<Socket> sockets = new ArrayList<>();
-
-        scenario.run(() -> {
-            try (var connection = Loopback.connect()) {
-                sockets.add(connection.local());
-                scenario.triggerAndAwaitInterrupt();
-                connection.send("request");
-            }
-        });
-
-        assertThat(sockets).hasSize(ending == Ending.TASK_TIMEOUT ? 2 : 1).allMatch(Socket::isClosed);
     }
 }
