@@ -97,6 +97,10 @@
  * <p>A bean that cannot be proxied is left unchanged, and a warning gives the reason, such as a final class or method. Declare it as a
  * {@code DataSource} and return {@code CancellableJdbc.wrap(dataSource)}.
  *
+ * <p>The proxy also refuses connections to sources, sequential stages and sinks whose caller has a read-write transaction on the same data
+ * source. It does not refuse them to discard actions, {@code onCancel} actions, observers or the stages of a publisher. Nothing is refused
+ * without a proxy, and no bean is proxied if both {@code braid.jdbc.enabled} and {@code braid.transaction-warning} are false.
+ *
  * <p>For a native image, declare the bean by its concrete class, as Spring Boot does, so that AOT processing generates the proxy. In a
  * native image, only connections obtained in tasks are wrapped. The tests cover AOT processing but do not build an image.
  *

@@ -1,5 +1,6 @@
 package dev.braid.spring.transaction;
 
+import dev.braid.internal.guard.ResourceGuard;
 import dev.braid.spring.FanOutCustomizer;
 import dev.braid.spring.transaction.DataSourceInterceptor.Feature;
 import dev.braid.spring.transaction.ResourcePropagator.SessionFinder;
@@ -16,14 +17,15 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Cancels the JDBC statements of cancelled tasks, and rolls back the transactions that they abandon. Also warns when tasks use their
- * caller's Hibernate session or transactional data source.
+ * Cancels the JDBC statements of cancelled tasks, and rolls back the transactions that they abandon. Also keeps sources and sinks from
+ * leaving their caller's transaction, and warns when tasks use their caller's Hibernate session or transactional data source.
  */
 @AutoConfiguration
 @ConditionalOnClass(DataSource.class)
@@ -42,6 +44,17 @@ class BraidTransactionAutoConfiguration {
             features.add(Feature.TRANSACTION_WARNING);
         }
         return new DataSourcePostProcessor(beans, features);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConnectionHolder.class)
+    static class GuardConfiguration {
+
+        @Bean
+        @Lazy(false) // nothing injects this bean
+        static ResourceGuard braidTransactionGuard() {
+            return ResourceGuard.install(CallerTransactions::writableSources);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

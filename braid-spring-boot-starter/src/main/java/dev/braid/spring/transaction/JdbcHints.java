@@ -36,6 +36,8 @@ final class JdbcHints implements RuntimeHintsRegistrar {
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.ProxyConnection", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.PoolEntry", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD))
+                .registerTypeIfPresent(loader, "org.springframework.jdbc.datasource.ConnectionHolder",
+                        type -> type.withField(CallerTransactions.TRANSACTION_FIELD))
                 .registerTypeIfPresent(loader, "org.springframework.transaction.interceptor.TransactionAspectSupport")
                 .registerTypeIfPresent(loader, "org.springframework.orm.jpa.JpaTransactionManager$JpaTransactionObject",
                         type -> type.withField(SpringInternals.JPA_FIELD))

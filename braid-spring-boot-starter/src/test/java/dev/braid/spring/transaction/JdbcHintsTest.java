@@ -6,6 +6,7 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.refl
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.hibernate.HibernateTransactionManager;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -26,6 +27,11 @@ class JdbcHintsTest {
                 .matches(reflection().onType(Class.forName("org.postgresql.PGStatement")))
                 .matches(reflection().onMethodInvocation("org.postgresql.util.PSQLWarning", "getServerErrorMessage"))
                 .matches(reflection().onMethodInvocation("org.postgresql.util.ServerErrorMessage", "getRoutine"));
+    }
+
+    @Test
+    void the_hints_cover_the_field_that_identifies_a_transactional_connection() {
+        assertThat(hints).matches(reflection().onFieldAccess(ConnectionHolder.class, CallerTransactions.TRANSACTION_FIELD));
     }
 
     @Test
