@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -257,9 +258,9 @@ final class CheckedRun {
         int failed = shape.tasks() - done.size();
         require(!form.isFailFast() || failed <= shape.policies().toleratedFailures(), "P2 a failure was not thrown: " + failures.peek());
         switch (form) {
-            case MAP, COLLECT -> require(done.equals(result), "P7 results are out of order, or P12 not published");
+            case MAP, COLLECT -> require(matchesDone(listed(result), done), "P7 results are out of order, or P12 not published");
             case FOR_EACH, SCOPE -> {}
-            case STREAM -> require(done.equals(sorted(listed(result))), "P7 a stream is incomplete");
+            case STREAM -> require(matchesDone(sorted(listed(result)), done), "P7 a stream is incomplete");
             case OUTCOMES -> checkOutcomes(listed(result), partial);
             case FIRST_SUCCESS -> require(result instanceof Integer first && written[first] == first + 1, "P12 not published");
             case QUORUM -> require(listed(result).size() == shape.wanted(), "a quorum has the wrong size");
@@ -267,6 +268,12 @@ final class CheckedRun {
         if (!form.isQuorum() && form != Form.SCOPE && !partial) {
             require(startedTasks.get() == shape.tasks(), "P3 some tasks never started; started: " + startedTasks);
         }
+    }
+
+    /** Returns whether the results match the finished tasks, in order. A late result is discarded, and counts as a failure. */
+    private boolean matchesDone(List<?> results, List<Integer> done) {
+        boolean mayBeLate = shape.taskTimeout() != 0 && shape.tasks() - results.size() <= shape.policies().toleratedFailures();
+        return results.equals(mayBeLate ? done.stream().filter(Set.copyOf(results)::contains).toList() : done);
     }
 
     /** Returns whether the result may be incomplete because the deadline of this run or an enclosing run has passed. */
