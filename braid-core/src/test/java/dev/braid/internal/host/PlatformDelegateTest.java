@@ -3,7 +3,6 @@ package dev.braid.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.support.Polling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,16 +46,21 @@ class PlatformDelegateTest {
     }
 
     @Test
-    void at_most_256_idle_threads_are_kept_but_every_call_gets_a_thread() {
+    void at_most_256_idle_threads_are_kept_but_every_call_gets_a_thread() throws InterruptedException {
         List<PlatformDelegate> delegates = Stream.generate(() -> new PlatformDelegate("test", () -> true)).limit(260).toList();
         try {
             List<Thread> threads = delegates.stream().map(PlatformDelegateTest::threadOfCall).toList();
-            while (threads.stream().anyMatch(thread -> thread.isAlive() && thread.getState() != Thread.State.WAITING)) {
-                Polling.pause();
-            }
+
+            // A dismissed thread looks idle until it is scheduled again, so only a second call shows which threads were kept.
+            List<Thread> kept = delegates.stream().map(PlatformDelegateTest::threadOfCall).filter(threads::contains).toList();
 
             // Streams leaked by other tests count toward the same limit, so fewer than 256 threads may remain.
-            assertThat(threads).filteredOn(Thread::isAlive).hasSizeBetween(1, 256);
+            assertThat(kept).hasSizeBetween(1, 256);
+            for (Thread thread : threads) {
+                if (!kept.contains(thread)) {
+                    thread.join();
+                }
+            }
         } finally {
             delegates.forEach(PlatformDelegate::dismiss);
         }
