@@ -10,12 +10,14 @@ import dev.braid.Outcome;
 import dev.braid.internal.host.Timer;
 import dev.braid.support.ManualHost;
 import dev.braid.support.Observers;
+import dev.braid.support.Polling;
 import dev.braid.support.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -148,5 +150,43 @@ class CollectorTimeTest {
 
         Objects.requireNonNull(host.clock.get()).join();
         assertThat(host.pendingTimers()).isZero();
+    }
+
+    /** The worker is paused while it cancels the timer, so the caller finds the run finished and does not wait to be woken. */
+    @Test
+    void P5_no_timer_outlives_the_run_even_if_the_caller_overtakes_the_last_worker() throws InterruptedException {
+        Thread caller = Thread.currentThread();
+        var cancelling = new CountDownLatch(1);
+        var counted = new CountDownLatch(1);
+        var host = new ManualHost() {
+            @Override
+            public ThreadFactory threads(String name) {
+                return work -> new Thread(work) {
+                    @Override
+                    public void start() {
+                        super.start();
+                        awaitOrFail(cancelling);
+                    }
+                };
+            }
+
+            @Override
+            public Timer schedule(long delayNanos, Runnable action) {
+                Timer timer = super.schedule(delayNanos, action);
+                return () -> {
+                    cancelling.countDown();
+                    while (!caller.equals(Thread.currentThread()) && counted.getCount() > 0 && caller.getState() != Thread.State.BLOCKED) {
+                        Polling.pause();
+                    }
+                    timer.cancel();
+                };
+            }
+        };
+
+        host.run(() -> FanOut.limit(1).collect(List.of(1), i -> i, summing(_ -> {})));
+        int pending = host.pendingTimers();
+        counted.countDown();
+
+        assertThat(pending).isZero();
     }
 }

@@ -176,9 +176,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             }
             roster.joiners.await(this, enforcer);
         }
-        if (enforcing) {
-            enforcer.stop(); // the thread that closed the crew may not have done this yet
-        }
+        stopTimers(); // the thread that closed the crew may not have done this yet
     }
 
     @Override
@@ -620,10 +618,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /** Called by the thread that closed the crew. */
     private void afterClose() {
-        if (enforcing) {
-            enforcer.stop();
-        }
-        claimer.stop();
+        stopTimers();
         work.onClosed();
         roster.joiners.wake();
         if (idleThreads != null) {
@@ -632,6 +627,13 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         if (readers != null) {
             readers.dismiss();
         }
+    }
+
+    private void stopTimers() {
+        if (enforcing) {
+            enforcer.stop();
+        }
+        claimer.stop();
     }
 
     private static int active(long state) {

@@ -103,7 +103,7 @@ public final class CollectorFanIn<
     }
 
     @Override
-    public void onClosed() {
+    public void stopTimers() {
         if (watchdog != null) {
             watchdog.close();
         }

@@ -121,6 +121,14 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     /** Drops the results of a failed run, because they may be filling the heap. */
     public void discard() {}
 
+    @Override
+    public void onClosed() {
+        stopTimers();
+    }
+
+    /** Cancels this fan-in's timers for good. Called again after the join, which may return before {@link #onClosed} has run. */
+    public void stopTimers() {}
+
     // After the join
 
     /** Returns whether the result is complete although the run was cancelled, as in a race that has a winner. */

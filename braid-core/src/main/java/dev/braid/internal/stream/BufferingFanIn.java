@@ -97,10 +97,15 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     @Override
     public void onClosed() {
         closed = true;
+        stopTimers();
+        wake();
+    }
+
+    @Override
+    public void stopTimers() {
         if (batcher != null) {
             batcher.stop();
         }
-        wake();
     }
 
     /** Wakes the reader if it is waiting for a batch, because without new tasks the batch may not fill up soon. */
