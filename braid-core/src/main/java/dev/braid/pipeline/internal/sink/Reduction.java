@@ -15,7 +15,6 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageFailures;
-import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.stage.ParallelPull;
 import dev.braid.pipeline.internal.stage.StageFunction;
 import java.util.ArrayDeque;
@@ -143,13 +142,15 @@ public final class Reduction {
 
     // Called by tasks
 
+    /** Returns null if the function did. The stage then fails the task without retrying it. */
+    @SuppressWarnings("NullAway")
     private Object combine(ReduceTask task) throws Exception {
         Host host = CurrentContext.host();
         long start = host.nanoTime();
         List<Object> values = task.values;
         Object state = values.getFirst();
-        for (int i = 1; i < values.size(); i++) {
-            state = UserFunctions.requireElement(function.apply(Ownership.receive(state), Ownership.receive(values.get(i))), "reduce");
+        for (int i = 1; i < values.size() && state != null; i++) {
+            state = function.apply(Ownership.receive(state), Ownership.receive(values.get(i)));
         }
         task.size.adapt(values.size(), host.nanoTime() - start);
         return state;
