@@ -51,7 +51,7 @@ class StackFramesTest {
         StackTraceElement[] reading = stack(
                 frame("sun.nio.ch.FileChannelImpl", "read"),
                 frame("sun.nio.ch.ChannelInputStream", "read"),
-                frame("dev.braid.pipeline.internal.source.Utf8Reader", "fill"),
+                frame("dev.braid.pipeline.internal.source.LineReader", "fill"),
                 PERFORM);
         StackTraceElement[] idle = stack(frame("java.util.concurrent.locks.LockSupport", "park"), PERFORM);
 

@@ -3,7 +3,9 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.host.Interrupts;
 
 /** Distinguishes real failures from exceptions caused by cancellation, and rethrows stage exceptions unchanged. */
 public final class StageFailures {
@@ -23,6 +25,14 @@ public final class StageFailures {
     @SuppressWarnings("TypeParameterUnusedInFormals")
     public static <T> T rethrow(Throwable thrown) throws Exception {
         throw sneakyThrow(thrown);
+    }
+
+    /** Throws if the calling code is interrupted or cancelled. */
+    public static void throwIfStopped() throws InterruptedException {
+        if (Interrupts.interrupted()) {
+            throw new InterruptedException();
+        }
+        CurrentContext.node().throwIfCancelledWithoutYield();
     }
 
     /** Returns whether {@code thrown} merely reports that the calling code has been cancelled. */

@@ -7,31 +7,26 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Emits the lines of a text file or input stream. */
 public final class LinePull extends SourcePull {
 
-    private final String label;
-    private final BufferedReader reader;
+    private final LineReader reader;
 
-    private LinePull(String label, BufferedReader reader) {
-        this.label = label;
+    private LinePull(LineReader reader) {
         this.reader = reader;
     }
 
-    private static Stage of(String label, BufferedReader reader, Trait... traits) {
+    private static Stage of(LineReader reader, Trait... traits) {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (_, _) -> {
-            once.use("lines", label);
-            return new LinePull(label, reader);
+            once.use("lines", reader.label());
+            return new LinePull(reader);
         };
-        return StageDescription.source(label, opener, traits);
+        return StageDescription.source(reader.label(), opener, traits);
     }
 
     /** Returns a source for the lines of a file. Each run opens and closes the file. */
@@ -39,27 +34,20 @@ public final class LinePull extends SourcePull {
         return ResourcePull.of(
                 "lines of " + file,
                 ResourcePull.Kind.LINES,
-                () -> new BufferedReader(new Utf8Reader(Files.newInputStream(file))),
-                reader -> Files.isRegularFile(file)
-                        ? of(file.toString(), (BufferedReader) reader)
-                        : of(file.toString(), (BufferedReader) reader, Trait.UNREPEATABLE),
-                UserFunctions.untypedConsumer((BufferedReader reader) -> reader.close()));
+                () -> new LineReader(file.toString(), Files.newInputStream(file)),
+                reader -> Files.isRegularFile(file) ? of((LineReader) reader) : of((LineReader) reader, Trait.UNREPEATABLE),
+                UserFunctions.untypedConsumer((LineReader reader) -> reader.close()));
     }
 
     /** Returns a source for the lines of an input stream. The source does not close the stream. */
     public static Stage of(InputStream in) {
-        return of("input stream", new BufferedReader(new Utf8Reader(in)), Trait.UNREPEATABLE);
+        return of(new LineReader("input stream", in), Trait.UNREPEATABLE);
     }
 
     @Override
     public Object next() throws Exception {
         checkpoint();
-        String line;
-        try {
-            line = reader.readLine();
-        } catch (CharacterCodingException e) {
-            throw new IOException(label + ": line " + (emitted() + 1) + " is not valid UTF-8; convert the text, for example with iconv", e);
-        }
+        String line = reader.readLine();
         return line == null ? Signal.END : emit(line);
     }
 
