@@ -10,6 +10,7 @@ import dev.braid.channel.Receiver;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -154,6 +155,7 @@ class BadInputTest {
                 bad("all", "predicate", () -> PIPELINE.all(null)),
                 bad("into", "out", () -> PIPELINE.into(null)),
                 bad("writeTo", "out", () -> PIPELINE.writeTo((OutputStream) null)),
+                bad("writeTo", "out", () -> PIPELINE.writeTo((StringWriter) null)),
                 bad("writeTo", "encoder", () -> PIPELINE.writeTo(new ByteArrayOutputStream(), null)));
     }
 

@@ -10,6 +10,7 @@ import dev.braid.TaskConsumer;
 import dev.braid.channel.Channel;
 import dev.braid.pipeline.Pipeline;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ final class SinkPrograms {
                         flat("into", SinkPrograms::into),
                         flat("writeTo", in -> in.writeTo(OutputStream.nullOutputStream())),
                         flat("writeTo with an encoder", in -> in.writeTo(OutputStream.nullOutputStream(), _ -> new byte[8])),
+                        flat("writeTo a writer", in -> in.writeTo(Writer.nullWriter())),
                         flat("stream", in -> in.stream().forEach(_ -> {})),
                         flat("publisher", in -> Pipeline.from(in.publisher()).count()))
                 .flatMap(List::stream)
