@@ -1,5 +1,6 @@
 package dev.braid;
 
+import dev.braid.internal.context.ThreadLocalPropagator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -81,22 +82,6 @@ public interface Propagator {
      * value itself is shared, so it should be immutable or thread-safe.
      */
     static <V extends @Nullable Object> Propagator of(ThreadLocal<V> threadLocal) {
-        Objects.requireNonNull(threadLocal, "threadLocal");
-        return () -> {
-            V captured = threadLocal.get();
-            return () -> {
-                V before = threadLocal.get();
-                put(threadLocal, captured);
-                return () -> put(threadLocal, before);
-            };
-        };
-    }
-
-    private static <V extends @Nullable Object> void put(ThreadLocal<V> threadLocal, V value) {
-        if (value == null) {
-            threadLocal.remove();
-        } else {
-            threadLocal.set(value);
-        }
+        return new ThreadLocalPropagator<>(Objects.requireNonNull(threadLocal, "threadLocal"));
     }
 }

@@ -5,7 +5,7 @@ package dev.braid.pipeline;
 public interface FailureListener {
 
     /**
-     * Called for each dropped element. If this method throws, its exception replaces the original failure.
+     * Called for each dropped element. If this method throws, the run ends with that exception.
      *
      * @param element the input of the stage that failed. The input's type may differ from the pipeline's element type at {@code dropFailed}
      * @param failure the exception that the stage's function threw

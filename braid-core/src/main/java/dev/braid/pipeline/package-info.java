@@ -48,9 +48,20 @@
  * that is read during the run by a function, such as the one passed to {@link dev.braid.pipeline.Pipeline#using using}, is treated as not
  * handling failed elements.
  *
- * <p>When their input fails, branches and groups first finish processing the elements that they have received, as if the input had ended.
- * So {@code concat} in a group continues with its next pipeline, and a gatherer's finisher emits the elements that the gatherer holds. Use
- * {@link dev.braid.pipeline.Pipeline#collecting collecting} for totals, because it emits nothing in that case.
+ * <p>When their input fails, branches and groups first finish processing the elements that they have received. A partial {@code batch} is
+ * still emitted. However, after a failure or a cancellation, {@code collecting} and a gatherer's finisher emit nothing, and {@code concat}
+ * continues only with other branches.
+ *
+ * <h3 id="early-stops">Pipelines that may stop early</h3>
+ *
+ * <p>The reader of a stage may stop early if the stage is followed by {@code take}, {@code takeWhile}, {@code zip} or a gatherer that is
+ * not greedy, or if the sink is {@code first}, {@code any}, {@code all}, {@code stream} or {@code publisher}. The same holds inside a
+ * {@code processor} or {@code gatherer}. It does not hold if {@code collecting} comes in between. For a stage upstream of branches, all
+ * branches must be able to stop early, and a stage inside a function such as the one passed to {@code using} does not count.
+ *
+ * <p>A {@code parallel} stage with such a reader fails where a loop would: at the first element in input order whose failure is not
+ * tolerated. As soon as that element fails, the stage starts no later element and cancels those that are running. The earlier elements
+ * finish, and only then are the stages upstream cancelled. If the reader stops before it reaches the failure, the run succeeds.
  *
  * <h2 id="discarded-results">Discarded results</h2>
  *
@@ -58,6 +69,11 @@
  * result is discarded as soon as no stage can deliver it. That happens when a stage skips the result, or when the stage or buffer that
  * holds the result is closed. The stages before a {@code take} are closed when the reader of the {@code take} finishes. That reader may be
  * a sink, a branch, a group or an inner pipeline.
+ *
+ * <p>{@link dev.braid.FanOut#closingDiscarded() closingDiscarded} releases every discarded result. A {@code handlingDiscarded} action may
+ * undo work, so it gets only the results that a failure, a cancellation or an early stop leaves behind. It does not get those that
+ * {@code drop}, {@code distinct}, {@code sample} or {@code debounce} skips, even in one of several branches, or those that are too few for
+ * a {@code sliding} window.
  *
  * <h3>When a result counts as received</h3>
  *
@@ -67,9 +83,8 @@
  * {@link dev.braid.FanOut#handlingUnstarted} actions and the function of {@code flatMap} always receive their arguments. Receiving a batch
  * or an outcome means receiving the results in it.
  *
- * <p>For example, {@code filter} does not discard the results that its predicate rejects, whereas {@code drop}, {@code distinct},
- * {@code sample} and {@code debounce} discard the results that they skip. {@code toList} and {@code first} deliver their results only if
- * the call returns normally. When in doubt, Braid leaks a result rather than discard one that user code has received.
+ * <p>For example, {@code filter} does not discard the results that its predicate rejects. {@code toList} and {@code first} deliver their
+ * results only if the call returns normally. When in doubt, Braid leaks a result rather than discard one that user code has received.
  *
  * <p>A function passes a number on only if it returns the same boxed object, as {@code id -> id} does. The JDK caches the boxes of small
  * numbers, so a function that computes an equal number could return that object too. To tell the two cases apart, Braid gives the function
@@ -81,11 +96,11 @@
  *
  * <h3>Which handler is used</h3>
  *
- * <p>A result goes to the first handler that has an action for the result's type. Braid tries the handler of the producing stage, and then
- * the handler of {@link dev.braid.pipeline.Pipeline#under under}. If the stage is nested in {@code flatMap}, {@code groupBy} or
- * {@code using}, Braid next tries the handlers of the stages in the enclosing pipelines. An outer stage's handler never gets strings,
- * numbers or UUIDs, which may be another table's IDs. The handler of {@code under} does get them, so do not give {@code under} an action
- * that undoes a single stage's work. Finally, {@link dev.braid.FanOut#closingDiscarded()} on any stage covers the other stages of the same
+ * <p>A result goes to the first action that matches its type. Braid tries the actions of the producing stage first. A
+ * {@code handlingDiscarded} action never covers another stage. Next come the {@code closingDiscarded} actions of
+ * {@link dev.braid.pipeline.Pipeline#under under} and, if the stage is nested in {@code flatMap}, {@code groupBy} or {@code using}, those
+ * of the stages in the enclosing pipelines. An outer stage's action never gets strings, numbers or UUIDs, which may mean something else
+ * there. Finally, {@link dev.braid.FanOut#closingDiscarded()} without arguments, on any stage, covers the other stages of the same
  * pipeline, and the stages nested in that pipeline.
  *
  * <h2 id="size-limits">Size limits</h2>

@@ -132,7 +132,7 @@ class EqualIdsTest {
             List<Object> opened = new ArrayList<>();
             List<Object> closed = new ArrayList<>();
 
-            Object kept = call.run(undoing(closed), () -> {
+            Object kept = call.run(FanOut.limit(4).closingDiscarded(Object.class, closed::add), () -> {
                 opened.add(new Connection("db"));
                 return opened.getLast();
             });

@@ -42,6 +42,7 @@ class HandlingDiscardedTest {
     private final List<Object> discarded = Collections.synchronizedList(new ArrayList<>());
     private final FanOut policy = FanOut.unlimited().handlingDiscarded(Item.class, discarded::add);
     private final FanOut oneByOne = policy.withLimit(1);
+    private final FanOut releasing = FanOut.limit(1).closingDiscarded(Item.class, discarded::add);
 
     /** A result, compared by identity. */
     private static final class Item implements AutoCloseable {
@@ -376,9 +377,9 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_pipeline_discards_results_removed_by_drop_or_distinct_but_not_by_filter() throws Exception {
+    void a_pipeline_releases_results_removed_by_drop_or_distinct_but_not_by_filter() throws Exception {
         List<Item> got = Pipeline.range(1, 7)
-                .parallel(oneByOne, task -> new Item(task.intValue()))
+                .parallel(releasing, task -> new Item(task.intValue()))
                 .drop(2)
                 .peek(_ -> assertThat(discardedTasks()).as("results discarded during the run").startsWith(1, 2))
                 .distinct(item -> item.task % 3)
@@ -412,10 +413,10 @@ class HandlingDiscardedTest {
     }
 
     @Test
-    void a_discard_action_on_the_pipeline_policy_also_applies_to_its_stages() {
+    void a_release_action_on_the_pipeline_policy_also_applies_to_its_stages() {
         assertThatThrownBy(() -> Pipeline.of(1, 2, -1)
                         .parallel(FanOut.limit(1), HandlingDiscardedTest::itemBeforeFailure)
-                        .under(policy)
+                        .under(releasing)
                         .toList())
                 .hasRootCauseMessage("disk on fire");
 
@@ -426,7 +427,7 @@ class HandlingDiscardedTest {
     void a_pipeline_discards_neither_source_elements_nor_results_passed_to_a_function() throws Exception {
         List<Item> own = List.of(new Item(1), new Item(2));
 
-        assertThat(Pipeline.from(own).buffer(1).under(policy).first()).isPresent();
+        assertThat(Pipeline.from(own).buffer(1).under(releasing).first()).isPresent();
         Pipeline.of(1, 2).parallel(policy, Item::new).map(item -> item.task).filter(task -> task == 1).toList();
 
         assertThat(discarded).isEmpty();
@@ -442,7 +443,7 @@ class HandlingDiscardedTest {
     @Test
     void a_pipeline_discards_a_result_only_when_no_branch_passes_it_on() throws Exception {
         List<Item> got = Pipeline.of(1, 2, 3)
-                .parallel(oneByOne, Item::new)
+                .parallel(releasing, Item::new)
                 .broadcast(2, branches -> branches.get(0).drop(3).concat(branches.get(1).drop(1)))
                 .peek(_ -> assertThat(discardedTasks()).as("results discarded during the run").containsExactly(1))
                 .toList();

@@ -252,10 +252,10 @@ class BranchesTest {
     }
 
     @Test
-    void a_failure_in_an_inner_pipeline_of_flatMap_becomes_a_failed_element() throws Exception {
+    void an_inner_pipeline_of_flatMap_that_fails_before_its_first_element_becomes_a_failed_element() throws Exception {
         assertThat(upTo(4)
                         .flatMap(i -> i == 2
-                                ? Pipeline.of(20).concat(Pipeline.using(
+                                ? Pipeline.<Integer>empty().concat(Pipeline.using(
                                         () -> {
                                             throw new IOException("cannot open 2");
                                         },
@@ -264,7 +264,7 @@ class BranchesTest {
                                 : Pipeline.of(i))
                         .recover(failure -> -1)
                         .toList())
-                .containsExactly(0, 1, 20, -1, 3);
+                .containsExactly(0, 1, -1, 3);
     }
 
     @Test

@@ -262,13 +262,13 @@ class FailedElementsTest {
     }
 
     @Test
-    void a_failure_in_recover_is_thrown_or_handled_by_the_next_handler() throws Exception {
+    void a_failure_in_recover_is_thrown_even_if_another_handler_follows() {
         Pipeline<Integer> failing = oneToThree().map(i -> rejectTwo(i)).recover(failure -> {
             throw new IllegalStateException("worse", failure);
         });
 
         assertThatThrownBy(failing::toList).isInstanceOf(IllegalStateException.class).hasMessage("worse");
-        assertThat(failing.outcomes().map(Outcomes::text).toList()).containsExactly("1 at 1", "worse at 1", "3 at 1");
+        assertThatThrownBy(failing.outcomes()::toList).hasMessage("worse");
     }
 
     @Test

@@ -138,8 +138,8 @@ class ObservedPipelineTest {
     }
 
     @Test
-    void a_failure_that_one_handler_passes_to_the_next_is_reported_once() throws Exception {
-        rows().map(row -> failAt(2, row)).recover(_ -> failAt(9, 9)).dropFailed(_ -> {}).under(observed).count();
+    void a_failed_element_is_reported_once_even_if_its_handler_throws() {
+        assertThatThrownBy(rows().map(row -> failAt(2, row)).recover(_ -> failAt(9, 9)).under(observed)::count).hasMessage("row 9");
 
         assertThat(recorder.failedElements).containsExactly("map: row 2");
     }

@@ -7,10 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.support.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Flow;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -84,6 +91,100 @@ class PartialTotalsTest {
                     .dropFailed(_ -> {});
 
             assertThat(total(perFile).toList()).containsExactly(5L);
+        });
+    }
+
+    static Stream<Named<UnaryOperator<Pipeline<Long>>>> endings() {
+        return Stream.of(
+                named("collecting", PartialTotalsTest::total),
+                named("a finisher", in -> in.gather(Gatherers.fold(() -> 0L, Long::sum))),
+                named("a finisher that is pulled", in -> in.gather(Gatherers.fold(() -> 0L, Long::sum)).batch(1).map(List::getFirst)),
+                named("a trailer", in -> in.drop(9).concat(Pipeline.of(30L))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("endings")
+    void nothing_is_emitted_for_the_end_of_a_branch_or_group_whose_input_has_failed(UnaryOperator<Pipeline<Long>> ending) {
+        List<UnaryOperator<Pipeline<Long>>> splitters =
+                List.of(in -> inOneGroup(in, ending), in -> in.<Long>broadcast(ending), in -> in.balance(1, ending));
+        inFewSchedules(_ -> {
+            for (UnaryOperator<Pipeline<Long>> splitter : splitters) {
+                List<Long> emitted = new ArrayList<>();
+
+                assertThatThrownBy(() -> splitter.apply(amounts("10", "oops")).forEach(emitted::add))
+                        .isInstanceOf(NumberFormatException.class);
+
+                assertThat(emitted).isEmpty();
+                assertThat(splitter.apply(amounts("10", "20")).toList()).containsExactly(30L);
+            }
+        });
+    }
+
+    /** Emits one element, cancels {@code context}, and then ends as if it were exhausted, without a pending interrupt. */
+    private static Pipeline<Long> endingOnCancellation(CancellableContext context) {
+        return Pipeline.unfold(true, isFirst -> {
+            if (!isFirst) {
+                context.cancel();
+                boolean _ = Thread.interrupted();
+            }
+            return isFirst ? Optional.of(new Unfolded<>(10L, false)) : Optional.empty();
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("endings")
+    void nothing_is_emitted_for_the_end_of_a_source_that_cancellation_has_ended(UnaryOperator<Pipeline<Long>> ending) {
+        inFewSchedules(_ -> {
+            CancellableContext context = Context.current().withCancel();
+            List<Long> emitted = new ArrayList<>();
+
+            assertThatThrownBy(() -> context.run(() -> ending.apply(endingOnCancellation(context)).forEach(emitted::add)))
+                    .isInstanceOf(CancelledException.class);
+
+            assertThat(emitted).isEmpty();
+        });
+    }
+
+    @Test
+    void a_subscriber_gets_an_error_if_cancellation_has_ended_the_source() {
+        inFewSchedules(_ -> {
+            CancellableContext context = Context.current().withCancel();
+            List<String> signals = new ArrayList<>();
+
+            context.run(() -> endingOnCancellation(context).publisher().subscribe(new Flow.Subscriber<>() {
+                @Override
+                public void onSubscribe(Flow.Subscription subscription) {
+                    subscription.request(9);
+                }
+
+                @Override
+                public void onNext(Long amount) {}
+
+                @Override
+                public void onError(Throwable failure) {
+                    signals.add("error");
+                }
+
+                @Override
+                public void onComplete() {
+                    signals.add("complete");
+                }
+            }));
+            Simulation.awaitOthers();
+
+            assertThat(signals).containsExactly("error");
+        });
+    }
+
+    @Test
+    void a_partial_batch_of_a_group_still_flows_after_a_failure() {
+        inFewSchedules(_ -> {
+            List<List<Long>> emitted = new ArrayList<>();
+
+            assertThatThrownBy(() -> amounts("1", "2", "oops").groupBy(_ -> 0, 1, (_, group) -> group.batch(9)).forEach(emitted::add))
+                    .isInstanceOf(NumberFormatException.class);
+
+            assertThat(emitted).containsExactly(List.of(1L, 2L));
         });
     }
 }

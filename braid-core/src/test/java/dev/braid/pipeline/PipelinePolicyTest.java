@@ -228,7 +228,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void passing_a_function_to_under_adds_options_whereas_passing_a_policy_replaces_all_options() throws Exception {
+    void under_adds_options_whether_it_gets_a_function_or_a_policy() throws Exception {
         Pipeline<String> pipeline = Pipeline.of(1)
                 .under(FanOut.unlimited().withScopedValues(USER))
                 .map(_ -> USER.orElse("nobody") + ", deadline " + Context.current().deadline().isPresent())
@@ -237,7 +237,7 @@ class PipelinePolicyTest {
         var asAda = ScopedValue.where(USER, "Ada");
 
         assertThat(asAda.call(pipeline::toList)).containsExactly("Ada, deadline true");
-        assertThat(asAda.call(pipeline.under(FanOut.unlimited())::toList)).containsExactly("nobody, deadline false");
+        assertThat(asAda.call(pipeline.under(FanOut.unlimited())::toList)).containsExactly("Ada, deadline true");
     }
 
     @Test
@@ -323,7 +323,7 @@ class PipelinePolicyTest {
 
             assertThat(catchThrowable(pipeline::count)).isInstanceOf(DeadlineExceededException.class);
             assertThat(simulation.seconds()).isEqualTo(3);
-            assertThat(pipeline.under(FanOut.unlimited()).count()).isEqualTo(2);
+            assertThat(pipeline.under(FanOut.unlimited().withTimeout(ofSeconds(30))).count()).isEqualTo(2);
         });
     }
 

@@ -347,7 +347,7 @@ class DiscardedSpecTest {
     }
 
     private static FanOut policy(End end, Random random) {
-        FanOut policy = FanOut.limit(1 + random.nextInt(4)).handlingDiscarded(Item.class, item -> item.discarded.incrementAndGet());
+        FanOut policy = FanOut.limit(1 + random.nextInt(4)).closingDiscarded(Item.class, item -> item.discarded.incrementAndGet());
         if (random.nextInt(3) == 0) {
             var calls = new AtomicInteger();
             policy = policy.withRetry(Retry.times(2).onResult(_ -> calls.incrementAndGet() % 2 == 0));

@@ -57,8 +57,13 @@ public abstract class ContextTreeNode extends ContextState {
 
     /** Like {@link #cancel(Throwable)}, but user actions run on callback threads, so this does not block. */
     public final void cancelWithoutWaiting(Throwable reason) {
+        cancel(reason, host());
+    }
+
+    /** Like {@link #cancel(Throwable)}, but hands the user actions to {@code actions} before it returns. */
+    public final void cancel(Throwable reason, Executor actions) {
         if (end() == null) {
-            cancel(ContextEnd.cancelled(reason, host().nanoTime()), host());
+            cancel(ContextEnd.cancelled(reason, host().nanoTime()), actions);
         }
     }
 

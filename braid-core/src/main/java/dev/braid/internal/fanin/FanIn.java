@@ -71,6 +71,11 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
+    /** Returns whether this fan-in implements {@link #tryCutOff}. */
+    public boolean cutsOffTasks() {
+        return false;
+    }
+
     /** Returns whether this fan-in implements {@link #resultAtDeadline}. */
     public boolean hasResultAtDeadline() {
         return false;
@@ -90,6 +95,11 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     }
 
     // While tasks are running
+
+    /** Returns whether a claimed task must not start, although the run may not be cancelled yet. If so, the task is not reported again. */
+    public boolean tryCutOff(long index) {
+        return false;
+    }
 
     public abstract void onSucceeded(Object task, long index, R value);
 
@@ -114,6 +124,11 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
 
     /** Called when the number of tasks is known, either at the start or once the source is exhausted. May be called more than once. */
     public void onTaskCountKnown(long tasks) {}
+
+    /** Called when the number of tasks shows that too many have failed. {@code last} is the most recent failure. */
+    public void onToleranceExceeded(Throwable last) {
+        control().fail(last);
+    }
 
     /** Called when a thread has found no task to claim. */
     public void onNoTask() {}

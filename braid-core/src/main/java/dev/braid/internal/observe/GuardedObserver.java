@@ -36,6 +36,11 @@ public final class GuardedObserver {
         return new GuardedObserver(observer, true);
     }
 
+    /** Returns whether {@code other} wraps the same observer. */
+    public boolean hasSameObserver(GuardedObserver other) {
+        return observer == other.observer;
+    }
+
     boolean isRecorder() {
         return recorder;
     }

@@ -9,44 +9,57 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a policy's actions for objects that would otherwise be lost: results that no caller receives
  * ({@link dev.braid.FanOut#handlingDiscarded}), and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). The actions run
  * in a shield, like {@code onCancel} actions, because the calling task may have been cancelled. Exceptions from the actions are logged.
+ *
+ * <p>An action either <em>releases</em> a resource ({@link dev.braid.FanOut#closingDiscarded}), or may <em>undo</em> a task's work. A
+ * pipeline releases more results than it undoes.
  */
 public final class DiscardHandler {
 
     public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
     static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
 
-    /**
-     * The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, this action only releases a resource and never
-     * undoes a side effect.
-     */
+    /** The action of {@link dev.braid.FanOut#closingDiscarded()}. */
     public static final TaskConsumer<AutoCloseable, Exception> CLOSE = AutoCloseable::close;
 
-    public static final DiscardHandler CLOSING = NONE.with(AutoCloseable.class, CLOSE);
+    public static final DiscardHandler CLOSING = NONE.withRelease(AutoCloseable.class, CLOSE);
 
     /** The phrase that messages use for the handled objects. */
     private final String objects;
 
     private final List<Rule> rules;
+    private final boolean closes;
 
-    private record Rule(Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action) {}
+    private record Rule(Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action, Effect effect) {}
+
+    private enum Effect { RELEASE, UNDO }
 
     private DiscardHandler(String objects, List<Rule> rules) {
         this.objects = objects;
         this.rules = rules;
+        this.closes = !rules.isEmpty() && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
+    }
+
+    <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action) {
+        return with(type, action, Effect.UNDO);
+    }
+
+    <R> DiscardHandler withRelease(Class<R> type, TaskConsumer<? super R, ?> action) {
+        return with(type, action, Effect.RELEASE);
     }
 
     @SuppressWarnings("unchecked") // called only with results of this type
-    <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action) {
+    private <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action, Effect effect) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(action, "action");
         List<Rule> all = new ArrayList<>(rules);
-        all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action));
+        all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action, effect));
         return new DiscardHandler(objects, List.copyOf(all));
     }
 
@@ -55,26 +68,44 @@ public final class DiscardHandler {
         if (other == this || other == NONE) {
             return this;
         }
-        if (this == NONE) {
-            return other;
-        }
-        List<Rule> all = new ArrayList<>(rules);
-        all.addAll(other.rules);
-        return new DiscardHandler(objects, List.copyOf(all));
+        return this == NONE ? other : ofRules(Stream.concat(rules.stream(), other.rules.stream()));
+    }
+
+    /** Returns a handler that tries the actions of {@code handlers} that only release a resource, in order. */
+    public static DiscardHandler releasesOf(List<DiscardHandler> handlers) {
+        return ofRules(handlers.stream().flatMap(each -> each.rules.stream()).filter(rule -> rule.effect == Effect.RELEASE));
+    }
+
+    /** Returns a handler with only those of this handler's actions that release a resource. */
+    public DiscardHandler releases() {
+        return undoes() ? releasesOf(List.of(this)) : this;
+    }
+
+    private static DiscardHandler ofRules(Stream<Rule> rules) {
+        List<Rule> distinct = rules.distinct().toList();
+        return distinct.isEmpty() ? NONE : new DiscardHandler(NONE.objects, distinct);
     }
 
     /** Returns a handler that has no action for the results that {@code exempt} accepts. */
     public DiscardHandler except(Predicate<Object> exempt) {
-        if (this == NONE) {
-            return this;
-        }
-        return new DiscardHandler(
-                objects, rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action)).toList());
+        return this == NONE
+                ? this
+                : ofRules(rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action, rule.effect)));
     }
 
     /** Returns whether the policy uses {@link dev.braid.FanOut#closingDiscarded()}. */
     public boolean closes() {
-        return this != NONE && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
+        return closes;
+    }
+
+    /** Returns whether the policy uses {@link dev.braid.FanOut#handlingDiscarded}. */
+    public boolean undoes() {
+        return this != NONE && rules.stream().anyMatch(rule -> rule.effect == Effect.UNDO);
+    }
+
+    /** Returns whether this handler has all the actions of {@code other}. */
+    boolean includes(DiscardHandler other) {
+        return rules.containsAll(other.rules);
     }
 
     /** Returns the action for a result; null if there is none. */

@@ -6,6 +6,7 @@ import dev.braid.internal.context.ContextSupplier;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,6 +136,14 @@ public abstract class CancellableTask implements ContextSupplier {
     public final boolean cancel(Throwable cause) {
         ContextNode own = ownContext();
         return own != null && own.cancel(cause);
+    }
+
+    /** Like {@link #cancel(Throwable)}, but hands the {@code onCancel} actions to {@code actions}. */
+    final void cancel(Throwable cause, Executor actions) {
+        ContextNode own = ownContext();
+        if (own != null) {
+            own.cancel(cause, actions);
+        }
     }
 
     /** Returns whether this task's cancellation arrived inside a shield, which may belong to a task of a nested call. */

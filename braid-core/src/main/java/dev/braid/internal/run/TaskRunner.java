@@ -56,6 +56,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private final FanIn<R, ?> fanIn;
     private final boolean isRace; // cached to save a virtual call per task
+    private final boolean cutsOffTasks; // likewise
     private final TaskListener listener;
     private final UnstartedTasks unstarted;
 
@@ -81,6 +82,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         this.checksLateResults = unchecked != function;
         this.fanIn = fanIn;
         this.isRace = fanIn.isRace();
+        this.cutsOffTasks = fanIn.cutsOffTasks();
         this.listener = listener;
         this.unstarted = unstarted;
         this.sized = source.size().isPresent();
@@ -175,6 +177,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         Object task = KeyedTask.unwrap(claimed);
         if (claimed instanceof KeyedTask keyed) {
             failIfKeyIsRefused(keyed);
+        }
+        if (cutsOffTasks && fanIn.tryCutOff(index)) {
+            worker.end();
+            unstarted.add(task, index);
+            return false;
         }
         if (context.mustStop()) { // the run was cancelled after the task was claimed
             if (!run.mustStart(task) || (claimed instanceof KeyedTask keyed && keyed.isKeyBlocked() && termination.tryWithhold())) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The fan-in of a parallel stage, which buffers results for a single reader in input or completion order. After cancellation, completed
  * results can still be taken. If results are read in input order, reading stops at the first missing result.
  */
-final class ParallelFanIn extends BufferingFanIn<Object> {
+sealed class ParallelFanIn extends BufferingFanIn<Object> permits OrderedFailureFanIn {
 
     private final ParallelStageSpec stage;
     private final ParallelStageSpec.@Nullable Arrival arrival;

@@ -3,8 +3,10 @@ package dev.braid.pipeline.ownership;
 import static dev.braid.support.Simulation.inFewSchedules;
 import static dev.braid.support.Simulation.inManySchedules;
 import static dev.braid.support.Simulation.sleep;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +43,10 @@ class DiscardHandlersTest {
         private final List<String> all = new ArrayList<>();
 
         FanOut handler(String name) {
+            return PLAIN.closingDiscarded(Object.class, result -> all.add(name + " " + result));
+        }
+
+        FanOut undo(String name) {
             return PLAIN.handlingDiscarded(Object.class, result -> all.add(name + " " + result));
         }
 
@@ -218,6 +226,84 @@ class DiscardHandlersTest {
         });
     }
 
+    // Undo actions
+
+    static Stream<Named<UnaryOperator<Pipeline<Object>>>> skippingStages() {
+        return Stream.of(
+                named("drop", in -> in.drop(2)),
+                named("distinct", in -> in.distinct(_ -> "same")),
+                named("distinctWithin", in -> in.distinctWithin(1, _ -> "same")),
+                named("sample", in -> in.sample(ofSeconds(9))),
+                named("debounce", in -> in.debounce(ofSeconds(9))),
+                named("batches", in -> in.batch(2).drop(1).flatMapAll(batch -> batch)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("skippingStages")
+    void a_result_that_is_skipped_on_purpose_is_released_but_not_undone(UnaryOperator<Pipeline<Object>> skipping) {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+            FanOut both = calls.undo("undo").closingDiscarded(Long.class, id -> calls.all.add("release " + id));
+
+            List<Object> kept = skipping.apply(producing(both, 1L, 2L, 3L)).toList();
+
+            assertThat(kept).hasSize(1);
+            assertThat(calls.all).hasSize(2).allMatch(call -> call.startsWith("release") && !call.endsWith(kept.getFirst().toString()));
+        });
+    }
+
+    @Test
+    void results_that_are_too_few_for_a_sliding_window_are_undone_only_after_a_failure() {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> ids = producing(calls.undo("undo"), 1L, 2L);
+
+            assertThat(ids.sliding(3).toList()).isEmpty();
+            assertThat(calls.all).isEmpty();
+
+            Pipeline<Object> failing = ids.concat(Pipeline.of("x").map(Long::valueOf));
+            assertThatThrownBy(failing.groupBy(_ -> 0, 1, (_, group) -> group.sliding(3))::toList)
+                    .isInstanceOf(NumberFormatException.class);
+            assertThat(calls.all).containsExactly("undo 1", "undo 2");
+        });
+    }
+
+    @Test
+    void an_ID_that_distinct_has_kept_is_undone_once_if_the_run_fails_before_delivering_it() {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> ids = producing(calls.undo("undo"), 7000L, 7000L).distinct();
+
+            assertThatThrownBy(ids.concat(Pipeline.of("x").map(Long::valueOf))::toList).isInstanceOf(NumberFormatException.class);
+
+            assertThat(calls.all).containsExactly("undo 7000");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Nesting.class)
+    void an_undo_action_never_gets_the_results_of_a_nested_stage(Nesting nesting) {
+        inFewSchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> inner = producing(PLAIN, calls.open(1), calls.open(2));
+
+            producing(calls.undo("outer")).concat(nesting.around(inner)).peek(_ -> sleep(1)).first();
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    @Test
+    void under_rejects_an_undo_action_and_names_the_remedy() {
+        FanOut undoing = new Calls().undo("undo");
+
+        assertThatThrownBy(() -> Pipeline.of(1).under(undoing))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("handlingDiscarded", "its stage's policy", "closingDiscarded(type, action)");
+        assertThatThrownBy(() -> Pipeline.of(1).under(policy -> policy.handlingDiscarded(Long.class, _ -> {})))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
     // The count() sink
 
     @Test
@@ -225,7 +311,7 @@ class DiscardHandlersTest {
         inManySchedules(_ -> {
             var calls = new Calls();
 
-            assertThat(producing(calls.handler("undo"), "a.jpg", calls.open(1)).count()).isEqualTo(2);
+            assertThat(producing(calls.undo("undo"), "a.jpg", calls.open(1)).count()).isEqualTo(2);
 
             assertThat(calls.all).isEmpty();
         });
@@ -335,7 +421,7 @@ class DiscardHandlersTest {
         inManySchedules(_ -> {
             var calls = new Calls();
 
-            Pipeline.using(() -> calls.open("db"), _ -> producing(calls.handler("undo"), 1, 2)).peek(_ -> sleep(1)).first();
+            Pipeline.using(() -> calls.open("db"), _ -> producing(calls.undo("undo"), 1, 2)).peek(_ -> sleep(1)).first();
 
             assertThat(calls.all).containsExactly("undo 2", "close cdb");
         });
@@ -422,7 +508,7 @@ class DiscardHandlersTest {
             var calls = new Calls();
             Pipeline<Integer> seconds = Pipeline.of(1, 2, 3).under(calls.handler("pipeline"));
 
-            assertThatThrownBy(() -> seconds.forEach(calls.handler("sink").withLimit(3), each -> {
+            assertThatThrownBy(() -> seconds.forEach(calls.undo("sink").withLimit(3), each -> {
                 Context.shielded().run(() -> sleep(each));
                 if (each == 2) {
                     throw new IllegalStateException("disk full");

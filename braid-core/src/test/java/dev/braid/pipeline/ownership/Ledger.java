@@ -4,10 +4,12 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.pipeline.Pipeline;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Records every result of one pipeline run: which stage produced it, whether user code received it, and which handler discarded it.
@@ -32,8 +34,15 @@ final class Ledger {
 
         /** IDs small enough for the JDK's box cache. Equal IDs are then the same object, even if one of them is a source element. */
         SMALL_IDS,
-        HANDLED_BY_UNDER,
-        CLOSED_BY_ANOTHER_STAGE
+        RELEASED_OBJECTS,
+        RELEASED_IDS,
+        RELEASED_BY_UNDER,
+        CLOSED_BY_ANOTHER_STAGE;
+
+        /** Returns whether the handler undoes a result, rather than releasing it. */
+        boolean undoes() {
+            return this == OBJECTS || this == LARGE_IDS || this == SMALL_IDS;
+        }
     }
 
     private record Key(int table, long id) {}
@@ -44,6 +53,9 @@ final class Ledger {
         private final Object producer;
         private boolean received;
         private int discarded;
+
+        /** For each stage that skips elements, how often the row has entered it, minus how often the row has left it. */
+        private final Map<Object, Integer> skips = new HashMap<>();
 
         Row(Key key, Object producer) {
             this.key = key;
@@ -77,7 +89,9 @@ final class Ledger {
             return switch (kind) {
                 case OBJECTS -> policy.handlingDiscarded(Row.class, this::undo);
                 case LARGE_IDS, SMALL_IDS -> policy.handlingDiscarded(Long.class, this::undo);
-                case HANDLED_BY_UNDER, CLOSED_BY_ANOTHER_STAGE -> policy;
+                case RELEASED_OBJECTS -> policy.closingDiscarded(Row.class, this::undo);
+                case RELEASED_IDS -> policy.closingDiscarded(Long.class, this::undo);
+                case RELEASED_BY_UNDER, CLOSED_BY_ANOTHER_STAGE -> policy;
             };
         }
 
@@ -85,7 +99,7 @@ final class Ledger {
             synchronized (Ledger.this) {
                 var row = new Row(new Key(table, firstId() + ++sizes[table]), this);
                 rows.put(row.key, row);
-                return kind == Kind.LARGE_IDS || kind == Kind.SMALL_IDS ? (Object) row.key.id : row;
+                return kind == Kind.LARGE_IDS || kind == Kind.SMALL_IDS || kind == Kind.RELEASED_IDS ? (Object) row.key.id : row;
             }
         }
 
@@ -113,19 +127,29 @@ final class Ledger {
     /** Adds the discard handlers that are configured outside the producing stages. */
     Pipeline<Object> withOuterHandlers(Pipeline<Object> pipeline) {
         return switch (kind) {
-            case OBJECTS, LARGE_IDS, SMALL_IDS -> pipeline;
-            case HANDLED_BY_UNDER -> pipeline.under(FanOut.unlimited().handlingDiscarded(Row.class, Row::close));
+            case OBJECTS, LARGE_IDS, SMALL_IDS, RELEASED_OBJECTS, RELEASED_IDS -> pipeline;
+            case RELEASED_BY_UNDER -> pipeline.under(FanOut.unlimited().closingDiscarded(Row.class, Row::close));
             case CLOSED_BY_ANOTHER_STAGE -> pipeline.concat(Pipeline.empty().parallel(FanOut.limit(1).closingDiscarded(), none -> none));
         };
     }
 
     /** Records that user code has kept or consumed an element, including any results inside the element. Returns {@link #USED}. */
     synchronized Object receive(int table, Object element) {
+        forEachRow(table, element, row -> row.received = true);
+        return USED;
+    }
+
+    /** Records that an element has entered (1) or left (-1) a stage that skips elements. */
+    synchronized void addSkips(Object stage, int table, Object element, int change) {
+        forEachRow(table, element, row -> row.skips.merge(stage, change, Integer::sum));
+    }
+
+    private void forEachRow(int table, Object element, Consumer<Row> action) {
         switch (element) {
-            case Row row -> row.received = true;
-            case Long id -> receive(table, Objects.<Object>requireNonNullElse(rows.get(new Key(table, id)), "unknown ID " + id));
-            case List<?> list -> list.forEach(each -> receive(table, each));
-            case Outcome.Success<?>(var value, _) -> receive(table, value);
+            case Row row -> action.accept(row);
+            case Long id -> forEachRow(table, Objects.<Object>requireNonNullElse(rows.get(new Key(table, id)), "unknown ID " + id), action);
+            case List<?> list -> list.forEach(each -> forEachRow(table, each, action));
+            case Outcome.Success<?>(var value, _) -> forEachRow(table, value, action);
             case Outcome.Failure<?> _ -> {}
             default -> {
                 if (!element.equals(USED)) {
@@ -133,26 +157,18 @@ final class Ledger {
                 }
             }
         }
-        return USED;
     }
 
     /** Records that {@code count()} is about to count an element. Only {@code closingDiscarded()} may discard the element afterward. */
     void count(int table, Object element) {
-        if (kind != Kind.CLOSED_BY_ANOTHER_STAGE) {
+        if (kind.undoes()) {
             receive(table, element);
         }
     }
 
-    /**
-     * The discard handler of a parallel sink. The sink has no results of its own. But like a stage's handler, this handler also applies to
-     * the results of nested stages, except for IDs.
-     */
+    /** The undo action of a parallel sink, which has no results of its own. */
     synchronized void discardInSink(Object result) {
-        switch (result) {
-            case Row row -> row.close();
-            case List<?> _, Outcome<?> _ -> {} // the container itself became a result when a nested parallel stage returned it
-            default -> faults.add("the sink's handler got " + result);
-        }
+        faults.add("the sink's handler got " + result);
     }
 
     /** Returns a number that grows with each call, for functions that treat some elements differently. */
@@ -160,9 +176,19 @@ final class Ledger {
         return ++calls;
     }
 
-    /** Checks that every result so far has been either received or discarded exactly once, but not both. */
+    /** Checks that every result so far has been either received or discarded exactly once, unless a stage has skipped it. */
     synchronized void check(String when) {
-        rows.values().stream().filter(row -> row.discarded != (row.received ? 0 : 1)).forEach(row -> faults.add(when + ": " + row));
+        rows.values().stream().filter(this::hasWrongOwner).forEach(row -> faults.add(when + ": " + row));
+    }
+
+    /** A row that never came out of a skipping stage may also have been left behind inside it, so it may or may not be undone. */
+    private boolean hasWrongOwner(Row row) {
+        boolean mayBeSkipped = kind.undoes() && row.skips.values().stream().anyMatch(count -> count > 0);
+        return row.discarded != (row.received ? 0 : 1) && !(mayBeSkipped && row.discarded == 0);
+    }
+
+    synchronized int discarded() {
+        return rows.values().stream().mapToInt(row -> row.discarded).sum();
     }
 
     synchronized int size() {

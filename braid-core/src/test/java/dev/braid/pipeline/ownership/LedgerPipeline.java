@@ -66,6 +66,17 @@ record LedgerPipeline(Ledger ledger, Pipeline<Object> pipeline, int table) {
         return with(Pipeline.range(0, 5)).inserting(table, element -> element).pipeline;
     }
 
+    /** Applies a stage that skips elements on purpose, and records in the ledger which elements do not come out of it. */
+    Pipeline<Object> skipping(Pipeline<Object> in, Function<Pipeline<Object>, Pipeline<?>> stage) {
+        Object key = new Object();
+        Pipeline<?> kept = stage.apply(in.peek(each -> ledger.addSkips(key, table, each, 1)));
+        return widen(kept).peek(each -> ledger.addSkips(key, table, each, -1));
+    }
+
+    Pipeline<Object> dropAll(Pipeline<Object> in) {
+        return skipping(in, all -> all.drop(Long.MAX_VALUE));
+    }
+
     Object receive(Object element) {
         return ledger.receive(table, element);
     }

@@ -2,6 +2,7 @@ package dev.braid.pipeline.ownership;
 
 import static dev.braid.pipeline.ownership.Ledger.USED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -150,7 +152,80 @@ class ResultOwnerSpecTest {
         }
     }
 
+    /** The stages that neither stop early nor fail on an element. */
+    static Stream<StageShape> plainStages() {
+        return stages().stream().filter(stage -> !stage.stopsEarly() && !stage.name().contains("throws"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("plainStages")
+    void a_run_that_reads_its_whole_input_undoes_nothing(StageShape stage) {
+        Random random = randomFor("success", stage);
+        for (SinkShape sink : sinksThatReadAll()) {
+            Kind kind = anyOf(Stream.of(Kind.values()).filter(Kind::undoes).toArray(Kind[]::new), random);
+            var scenario = new Scenario(List.of(stage), anyOf(Nesting.values(), random), sink, Ending.SUCCESS, kind);
+            check(scenario, random, ledger -> assertThat(ledger.discarded()).as("%s", scenario).isZero());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void no_stage_or_sink_hides_a_listener_that_throws_or_a_source_that_fails_halfway(StageShape stage) {
+        Random random = randomFor("aborts", stage);
+        Pipeline<Object> halfway = Pipeline.generate(out -> {
+            out.emit(USED);
+            throw new Injected("abort");
+        });
+        Pipeline<Object> aborting = LedgerPipeline.widen(Pipeline.of("x").map(Integer::valueOf)).dropFailed(_ -> {
+            throw new Injected("abort");
+        });
+        for (SinkShape sink : sinksThatReadAll()) {
+            for (Pipeline<Object> inner : List.of(halfway.drop(1), aborting)) {
+                Simulation.withSchedule(random.nextLong(), _ -> {
+                    var ledger = new Ledger(anyOf(Kind.values(), random));
+                    LedgerPipeline line = stage.add().apply(new LedgerPipeline(ledger, Pipeline.of(1).flatMap(_ -> inner), 0));
+                    Pipeline<Object> handled = ledger.withOuterHandlers(line.pipeline().dropFailed(_ -> {}));
+
+                    assertThatThrownBy(() -> sink.call().run(line, handled), "%s", sink).hasMessage("abort");
+                    ledger.check("after the run");
+                    assertThat(ledger.faults()).as("%s", sink).isEmpty();
+                });
+            }
+        }
+    }
+
+    /** The stages that emit an element before they have read all their input. */
+    static Stream<StageShape> incrementalStages() {
+        return stages().stream().filter(stage -> !stage.method().equals("collecting"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("incrementalStages")
+    void no_stage_or_sink_reports_a_failure_that_lies_beyond_an_early_stop(StageShape stage) {
+        Random random = randomFor("beyond", stage);
+        for (SinkShape sink : sinksThatReadAll()) {
+            Simulation.withSchedule(random.nextLong(), _ -> {
+                var ledger = new Ledger(anyOf(Kind.values(), random));
+                LedgerPipeline producer = producer(Ending.TASK_FAILS, Lateness.NEVER_LATE, ledger, Context.current().withCancel());
+                LedgerPipeline line = stage.add().apply(producer);
+
+                sink.call().run(line, ledger.withOuterHandlers(line.pipeline().take(1)));
+
+                ledger.check("after the run");
+                assertThat(ledger.faults()).as("%s", sink).isEmpty();
+            });
+        }
+    }
+
+    private static List<SinkShape> sinksThatReadAll() {
+        return SinkShape.all().stream().filter(SinkShape::readsAll).toList();
+    }
+
     private static void check(Scenario scenario, Random random) {
+        check(scenario, random, _ -> {});
+    }
+
+    private static void check(Scenario scenario, Random random, Consumer<Ledger> moreChecks) {
         Simulation.withSchedule(random.nextLong(), _ -> {
             var ledger = new Ledger(scenario.kind);
             CancellableContext context = Context.current().withCancel();
@@ -166,6 +241,7 @@ class ResultOwnerSpecTest {
 
             assertThat(ledger.size()).as("results of %s", scenario).isPositive();
             assertThat(ledger.faults()).as("%s", scenario).isEmpty();
+            moreChecks.accept(ledger);
         });
     }
 
@@ -189,7 +265,7 @@ class ResultOwnerSpecTest {
             case STAGES_IN_A_GROUP -> results.groupBy(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
             case STAGES_IN_USING_IN_A_GROUP -> results.groupBy(
                     _ -> ledger.nextCall() % 3, 1, (_, group) -> Pipeline.using(StringWriter::new, _ -> onPart.apply(group)));
-            case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart, other -> other.drop(Long.MAX_VALUE));
+            case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart, producer::dropAll);
             case BOTH_BEFORE_MORE_WORK -> Pipeline.of(1)
                     .flatMap(_ -> both.pipeline())
                     .map(both::receive)

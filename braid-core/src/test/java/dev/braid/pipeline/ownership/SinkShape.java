@@ -146,6 +146,11 @@ record SinkShape(String name, Call call) {
         });
     }
 
+    /** Returns whether the sink reads every element, and throws only what the pipeline throws. */
+    boolean readsAll() {
+        return !name.matches("first|any|all|publisher|.*(throws|tolerating|early)");
+    }
+
     String method() {
         return name.split(" ", 2)[0];
     }

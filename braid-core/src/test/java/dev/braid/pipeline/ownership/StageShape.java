@@ -38,6 +38,10 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
         return new StageShape(name, line -> line.with(stage.apply(line, line.pipeline())));
     }
 
+    private static StageShape skipping(String name, BiFunction<LedgerPipeline, Pipeline<Object>, Pipeline<?>> stage) {
+        return of(name, (line, in) -> line.skipping(in, all -> stage.apply(line, all)));
+    }
+
     private static List<StageShape> sequential() {
         return List.of(
                 of("named", (_, in) -> in.named("stage")),
@@ -48,10 +52,10 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
                 of("takeWhile", (line, in) -> in.takeWhile(each -> line.ledger().size() < 9 || !rejects(line, each))),
                 of("dropWhile", (line, in) -> in.dropWhile(each -> rejects(line, each))),
                 of("take", (_, in) -> in.take(3)),
-                of("drop", (_, in) -> in.drop(2)),
-                of("distinct", (_, in) -> in.distinct()),
-                of("distinct by key", (line, in) -> in.distinct(_ -> line.ledger().nextCall() % 4)),
-                of("distinctWithin", (line, in) -> in.distinctWithin(2, _ -> line.ledger().nextCall() % 3)),
+                skipping("drop", (_, in) -> in.drop(2)),
+                skipping("distinct", (_, in) -> in.distinct()),
+                skipping("distinct by key", (line, in) -> in.distinct(_ -> line.ledger().nextCall() % 4)),
+                skipping("distinctWithin", (line, in) -> in.distinctWithin(2, _ -> line.ledger().nextCall() % 3)),
                 of("flatMap", (line, in) -> in.flatMap(each -> Pipeline.of(line.receive(each)))),
                 of("flatMapAll that receives", (line, in) -> in.flatMapAll(each -> List.of(line.receive(each), USED))),
                 of("flatMapAll that repeats", (_, in) -> in.flatMapAll(each -> List.of(each, USED, each))),
@@ -101,12 +105,12 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
                 of("batch", (_, in) -> in.batch(3)),
                 of("batch by time", (_, in) -> in.batch(3, ofMillis(2))),
                 of("batchByWeight", (_, in) -> in.batchByWeight(5, _ -> 2L)),
-                of("sliding", (_, in) -> in.sliding(3)),
+                skipping("sliding", (_, in) -> in.sliding(3)),
                 of("buffer", (_, in) -> in.buffer(2)),
                 of("buffer that drops", (line, in) -> in.buffer(1, Overflow.DROP_OLDEST, line::receive).throttle(1, ofMillis(2))),
                 of("throttle", (_, in) -> in.throttle(1, ofMillis(3))),
-                of("debounce", (_, in) -> in.debounce(ofMillis(2))),
-                of("sample", (_, in) -> in.sample(ofMillis(3))),
+                skipping("debounce", (_, in) -> in.debounce(ofMillis(2))),
+                skipping("sample", (_, in) -> in.sample(ofMillis(3))),
                 of("idleTimeout", (_, in) -> in.idleTimeout(ofDays(1))));
     }
 
@@ -125,9 +129,11 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
 
     private static List<StageShape> branching() {
         return List.of(
-                of("broadcast that keeps and samples", (_, in) -> in.<Object>broadcast(
-                        all -> all.parallel(TWO, each -> each), progress -> progress.sample(ofMillis(5)).drop(Long.MAX_VALUE))),
-                of("broadcast that stops early", (_, in) -> in.<Object>broadcast(first -> first.take(1), rest -> rest.drop(3).take(2))),
+                of("broadcast that keeps and samples", (line, in) -> in.<Object>broadcast(
+                        all -> all.parallel(TWO, each -> each),
+                        progress -> line.skipping(progress, all -> all.sample(ofMillis(5)).drop(Long.MAX_VALUE)))),
+                of("broadcast that stops early", (line, in) -> in.<Object>broadcast(
+                        first -> first.take(1), rest -> line.skipping(rest, all -> all.drop(3)).take(2))),
                 of("broadcast into zip", (_, in) -> in.broadcast(2, both -> both.get(0).zip(both.get(1), (left, _) -> left))),
                 of("balance", (_, in) -> in.balance(2, branch -> branch.batch(2).take(2))),
                 of("partition", (line, in) -> in.partition(_ -> line.sometimes(), (some, others) -> some.merge(others.take(1)))),
@@ -138,7 +144,7 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
     /** Returns the stages whose key function sometimes throws, combined with the different ways of handling those failures. */
     private static List<StageShape> throwingKeys() {
         List<Map.Entry<String, BiFunction<LedgerPipeline, Pipeline<Object>, Pipeline<?>>>> stages = List.of(
-                Map.entry("distinct", (line, in) -> in.distinct(_ -> key(line))),
+                Map.entry("distinct", (line, in) -> line.skipping(in, rows -> rows.distinct(_ -> key(line)))),
                 Map.entry("parallelPer", (line, in) -> in.parallelPer(_ -> key(line), TWO, each -> each)),
                 Map.entry("batchByWeight", (line, in) -> in.batchByWeight(5, _ -> key(line) % 2)),
                 Map.entry("partition", (line, in) -> in.partition(_ -> key(line) % 2 == 0, Pipeline::merge)),
@@ -157,7 +163,7 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
         all.add(of("parallelPer whose key throws, tolerated", (line, in) ->
                 in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
         all.add(of("distinct whose key throws, to recover", (line, in) ->
-                LedgerPipeline.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
+                line.skipping(in, rows -> rows.distinct(_ -> key(line))).recover(_ -> USED)));
         all.add(of("groupBy whose key throws, dropped", (line, in) ->
                 in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
         return all;
@@ -182,6 +188,11 @@ record StageShape(String name, UnaryOperator<LedgerPipeline> add) {
         if (rejects(line, element)) {
             throw new Injected("bad element");
         }
+    }
+
+    /** Returns whether the stage may leave some of its input unread. */
+    boolean stopsEarly() {
+        return name.matches("take.*|concat|zip.*|balance|partition|.* stops early");
     }
 
     String method() {

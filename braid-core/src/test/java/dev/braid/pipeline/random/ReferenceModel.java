@@ -49,7 +49,7 @@ final class ReferenceModel {
                 case Stage.Each each -> flowOfEach(each, flow, handled);
                 case Stage.CountStage counting -> Sequences.counting(counting, flow);
                 case Stage.TimeStage timed -> flowOfTimed(timed, flow);
-                case Stage.FailureStage failed -> flowOfFailed(failed, flow, handled, behindParallel);
+                case Stage.FailureStage failed -> flowOfFailed(failed, flow, behindParallel);
                 case Stage.Parallel parallel -> flowOfParallel(parallel, flow, handled);
                 case Stage.Join join -> ExpectedJoins.join(join.joinKind(), flow, of(join.other(), handled), join.fn(), handled);
                 case Stage.Split split -> flowOfSplit(split, flow, handled);
@@ -107,7 +107,7 @@ final class ReferenceModel {
         return failure.hashCode() * 5 + attempts;
     }
 
-    private static Flow flowOfFailed(Stage.FailureStage stage, Flow in, boolean handled, boolean behindParallel) {
+    private static Flow flowOfFailed(Stage.FailureStage stage, Flow in, boolean behindParallel) {
         Fn fn = stage.fn();
         return switch (stage.form()) {
             case OUTCOMES -> in.each(item -> {
@@ -120,7 +120,7 @@ final class ReferenceModel {
                 return failure == null
                         ? Step.of(item)
                         : fn.fails(failure.hashCode())
-                                ? Step.failing(fn.tag(failure.hashCode()), handled)
+                                ? Step.failing(fn.tag(failure.hashCode()), false)
                                 : Step.of(new Item(fn.recovered(failure)));
             });
             case DROP_FAILED -> in.each(item -> {
@@ -128,7 +128,7 @@ final class ReferenceModel {
                 return failure == null
                         ? Step.of(item)
                         : fn.fails(failure.hashCode())
-                                ? Step.failing(fn.tag(failure.hashCode()), handled)
+                                ? Step.failing(fn.tag(failure.hashCode()), false)
                                 : Step.of();
             });
             case MAP_ERROR -> in.each(item -> Step.of(item.isFailed() ? Item.failed("m:" + item.failure()) : item))
@@ -206,6 +206,16 @@ final class ReferenceModel {
         });
     }
 
+    /** Returns whether a branch appends another source, which it skips if its input has failed. */
+    private static boolean hasTrailer(List<Stage> stages) {
+        return stages.stream().anyMatch(stage -> switch (stage) {
+            case Stage.Join join -> join.joinKind() == Graph.JoinKind.CONCAT;
+            case Stage.Split split -> hasTrailer(split.first()) || hasTrailer(split.second());
+            case Stage.UniformBranches branches -> hasTrailer(branches.branch());
+            default -> false;
+        });
+    }
+
     /**
      * Returns the flow after the branches have joined. If the input fails, the branches first deliver the elements that they already have,
      * and then the failure is thrown.
@@ -222,6 +232,9 @@ final class ReferenceModel {
 
     private static Flow flowOfSplit(Stage.Split split, Flow in, boolean handled) {
         Flow routed = split.broadcast() ? in : in.each(values(split.fn(), Graph.handles(List.of(split), 0, handled), List::of));
+        if (!routed.failures().isEmpty() && hasTrailer(List.of(split))) {
+            return Flow.UNKNOWN;
+        }
         Flow clean = routed.withoutFailures();
         Flow one = split.broadcast() ? clean : clean.each(item -> isFirst(split, item) ? Step.of(item) : Step.of());
         Flow other = split.broadcast() ? clean : clean.each(item -> isFirst(split, item) ? Step.of() : Step.of(item));
@@ -252,6 +265,9 @@ final class ReferenceModel {
 
     private static Flow flowOfBranches(Stage.UniformBranches branches, Flow in, boolean handled) {
         Fn fn = branches.fn();
+        if ((!in.failures().isEmpty() || fn.failing() > 0) && hasTrailer(branches.branch())) {
+            return Flow.UNKNOWN;
+        }
         if (branches.balance()) {
             return flowAfterJoin(in, flowThrough(branches.branch(), in.withoutFailures().shuffled(), handled), false);
         }

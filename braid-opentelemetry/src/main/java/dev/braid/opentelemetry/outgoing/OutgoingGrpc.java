@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * the context is already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
  * <p>A call that outlives its task, such as a stream that the task returns, keeps its deadline but is no longer cancelled with the run.
- * Cancel the streams that you receive yourself, and the others with {@link dev.braid.FanOut#handlingDiscarded}.
+ * Cancel the streams that you receive yourself, and the others with {@link dev.braid.FanOut#closingDiscarded(Class, dev.braid.TaskConsumer)}.
  *
  * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are still governed by gRPC's own context.
  *

@@ -167,7 +167,7 @@ class CallerTransactionsTest {
                 named("parallel stage", () -> IDS.parallel(TWO, CallerTransactionsTest::store).count()),
                 named("task of a sink", () -> IDS.forEach(id -> TWO.run(() -> store(id)))),
                 named("pipeline of a task", () -> TWO.run(() -> IDS.forEach(CallerTransactionsTest::store))),
-                named("discard action", () -> IDS.parallel(TWO.handlingDiscarded(Integer.class, CallerTransactionsTest::store), id -> id)
+                named("discard action", () -> IDS.parallel(TWO.closingDiscarded(Integer.class, CallerTransactionsTest::store), id -> id)
                         .drop(3)
                         .count()),
                 named("new transaction on the caller", () -> IDS.forEachOnCaller(id -> {

@@ -20,7 +20,7 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
 
     /**
      * Opens the splitter's input. Called after the branches have been opened, because only then is it known which branches handle failed
-     * elements. A branch that is opened later is assumed not to handle failed elements.
+     * elements or may stop early. A branch that is opened later is assumed to do neither.
      */
     void openInput(OpeningContext opening, Stage input);
 

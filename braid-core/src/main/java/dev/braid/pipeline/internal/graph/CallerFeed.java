@@ -4,6 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.stream.CallerRun;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +44,9 @@ final class CallerFeed extends Pull {
     /** The upstream failure, until it has been reported. Set before the end signal is queued. */
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
+    /** Set by the caller before it reads. */
+    private @Nullable ContextNode readContext;
+
     // Whether the first pull has decided who reads the input, and whether that is the caller. Used by the pulling threads.
     private boolean isStarted;
     private boolean isFed;
@@ -61,7 +65,7 @@ final class CallerFeed extends Pull {
         if (!isStarted) {
             ContextNode stage = CurrentContext.node(); // stopping the stage must run the onCancel actions of its source
             runOnCaller(() -> {
-                CallerRun.stopReadingOnFailure(stage);
+                readContext = CallerRun.newInputContext(stage);
                 upstream.openResource(stage);
             });
             isStarted = true;
@@ -162,7 +166,7 @@ final class CallerFeed extends Pull {
     private Object read() throws Exception {
         Object next = Signal.END;
         try {
-            next = CallerRun.readInput(upstream::next);
+            next = CallerRun.readInput(Objects.requireNonNull(readContext), upstream::next);
         } catch (Throwable thrown) {
             if (CallerRun.isCancelledAfter(thrown)) {
                 throw thrown;

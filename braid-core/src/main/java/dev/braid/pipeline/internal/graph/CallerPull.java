@@ -1,7 +1,5 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.host.Interrupts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +21,26 @@ final class CallerPull extends FusedPull {
 
     @Override
     public Object next() throws Exception {
-        if (Interrupts.interrupted()) {
-            throw new InterruptedException();
-        }
-        CurrentContext.node().throwIfCancelledWithoutYield();
+        beforePulling();
+        return forward(upstream.next());
+    }
+
+    @Override
+    public void pushTo(Downstream to) throws Exception {
+        beforePulling();
+        upstream.pushTo(next -> {
+            boolean wantsMore = to.push(forward(next));
+            if (wantsMore) {
+                beforePulling();
+            }
+            return wantsMore;
+        });
+    }
+
+    private void beforePulling() throws InterruptedException {
+        StageFailures.throwIfStopped();
         if (feeds != null) {
             feeds.serveOnce();
         }
-        return forward(upstream.next());
     }
 }

@@ -7,18 +7,18 @@ import java.util.List;
  *
  * @param label the name in diagrams and messages
  * @param input the stage upstream
- * @param handlesFailures whether the stage handles elements that failed upstream
+ * @param stopsEarly whether the stage may finish without reading all of its input
  * @param factory creates the opened stage
  */
-public record FusedStage(String label, Stage input, boolean handlesFailures, PullFactory factory) implements Stage {
+public record FusedStage(String label, Stage input, boolean stopsEarly, PullFactory factory) implements Stage {
 
-    /** Describes a stage that does not handle failed elements. */
+    /** Describes a stage that reads its input for as long as it is read itself. */
     public FusedStage(String label, Stage input, PullFactory factory) {
         this(label, input, false, factory);
     }
 
-    /** Describes a stage that handles failed elements. */
-    public static FusedStage handlingFailures(String label, Stage input, PullFactory factory) {
+    /** Describes a stage that may finish without reading all of its input. */
+    public static FusedStage stoppingEarly(String label, Stage input, PullFactory factory) {
         return new FusedStage(label, input, true, factory);
     }
 
@@ -32,7 +32,7 @@ public record FusedStage(String label, Stage input, boolean handlesFailures, Pul
 
     @Override
     public Pull open(OpeningContext opening) {
-        OpeningContext upstream = handlesFailures ? opening.handlingFailures() : opening;
+        OpeningContext upstream = stopsEarly ? opening.stoppingEarly() : opening;
         return factory.create(upstream.open(input), opening.failureHandling(this));
     }
 

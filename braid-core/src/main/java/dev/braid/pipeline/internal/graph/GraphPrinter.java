@@ -1,8 +1,12 @@
 package dev.braid.pipeline.internal.graph;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Prints the graph of a pipeline. Numbers its visible stages, starting at the sources. */
@@ -22,35 +26,42 @@ public final class GraphPrinter {
 
     /** Numbers {@code last} and all stages upstream. */
     public GraphPrinter(Stage last) {
-        number(last);
+        Deque<Stage> path = new ArrayDeque<>(List.of(last)); // a long chain would overflow the stack if this were recursive
+        while (!path.isEmpty()) {
+            Stage stage = path.element();
+            List<Stage> inputs = stage.inputs();
+            int size = path.size();
+            for (Stage input : inputs.reversed()) {
+                if (!numbers.containsKey(input)) {
+                    path.push(input);
+                }
+            }
+            if (path.size() == size) {
+                path.pop();
+                numbers.computeIfAbsent(stage, _ -> number(stage, inputs));
+            }
+        }
     }
 
     /** Returns the visible stages, each after its inputs. */
     public List<NumberedStage> nodes() {
-        return List.copyOf(nodes);
+        return Collections.unmodifiableList(nodes);
     }
 
     /**
-     * Numbers a stage's inputs and then the stage, and returns the stage's number. A stage without a label is not visible, so the numbers
-     * of its inputs are returned instead.
+     * Numbers a stage whose inputs have been numbered, and returns its number. A stage without a label is not visible, so the numbers of
+     * its inputs are returned instead.
      */
-    private List<Integer> number(Stage stage) {
-        List<Integer> known = numbers.get(stage);
-        if (known != null) {
-            return known;
-        }
+    private List<Integer> number(Stage stage, List<Stage> inputStages) {
         List<Integer> inputs = new ArrayList<>();
-        for (Stage input : stage.inputs()) {
-            inputs.addAll(number(input));
+        for (Stage input : inputStages) {
+            inputs.addAll(Objects.requireNonNull(numbers.get(input)));
         }
-        List<Integer> own = inputs;
-        if (!stage.label().isEmpty()) {
-            NumberedStage node = new NumberedStage(nodes.size() + 1, stage, List.copyOf(inputs));
-            nodes.add(node);
-            own = List.of(node.number);
+        if (stage.label().isEmpty()) {
+            return inputs;
         }
-        numbers.put(stage, own);
-        return own;
+        nodes.add(new NumberedStage(nodes.size() + 1, stage, List.copyOf(inputs)));
+        return List.of(nodes.size());
     }
 
     /** Supplies the text that is printed next to a stage's label. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <li>{@linkplain #lendForInspection lend it for inspection} to a predicate or a consumer, and then {@linkplain #takeBack take it back} or
  *     release it,
  * <li>let user code {@linkplain #receive receive} it,
+ * <li>{@linkplain #skip skip} it, if dropping it is the stage's purpose,
  * <li>{@linkplain #release release} it. When a stage is {@linkplain PipelineCloser#release closed}, it releases the elements that it still
  *     holds.
  * </ul>
@@ -103,9 +104,15 @@ public final class Ownership {
         return element;
     }
 
-    /**
-     * Releases an element that {@code count()} has counted. The element's results may be closed, but no other discard action runs for them.
-     */
+    /** Releases an element that a stage drops on purpose. The element's results may be closed, but are never undone. */
+    public static void skip(@Nullable Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.tracker().markSkipped(tracked.results());
+            tracked.release();
+        }
+    }
+
+    /** Like {@link #skip}, for an element that {@code count()} has counted. */
     public static void count(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.tracker().markCounted(tracked.results());

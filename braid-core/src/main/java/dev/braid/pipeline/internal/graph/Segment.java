@@ -272,6 +272,11 @@ public final class Segment {
         }
     }
 
+    /** Returns whether the current thread is the caller of {@code forEachOnCaller}. */
+    public boolean isRunByCaller() {
+        return feeds != null && feeds.isCurrentThread();
+    }
+
     /** Calls {@link #feed}, and returns the value of {@code ready}. */
     public boolean feedUntil(BooleanSupplier ready) {
         feed(ready);

@@ -43,7 +43,7 @@ public interface Stage {
     /** Returns the stages from which this one gets its elements. */
     List<Stage> inputs();
 
-    /** If this stage merely renames another stage, returns that other stage. Otherwise returns this stage. */
+    /** If this stage merely renames another stage or attaches a policy to it, returns that other stage. Otherwise returns this stage. */
     default Stage unnamed() {
         return this;
     }

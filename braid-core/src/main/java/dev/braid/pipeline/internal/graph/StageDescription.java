@@ -40,7 +40,8 @@ public final class StageDescription implements Stage {
 
     /** Describes a stage without inputs. */
     public static StageDescription source(String label, Opener opener, Trait... traits) {
-        return new StageDescription(label, List.of(), opener, traits);
+        Opener guarded = (opening, capacity) -> opening.abortingOnceStarted(opener.open(opening, capacity));
+        return new StageDescription(label, List.of(), List.of(traits).contains(Trait.WRAPS_SOURCES) ? opener : guarded, traits);
     }
 
     public static StageDescription of(String label, Stage input, Opener opener, Trait... traits) {

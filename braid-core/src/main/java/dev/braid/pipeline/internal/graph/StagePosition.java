@@ -2,8 +2,6 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.stream.StageMonitor;
 import dev.braid.pipeline.internal.graph.GraphPrinter.NumberedStage;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +31,7 @@ public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stag
 
     /** Returns whether this stage's pipeline has a single source, as have all the {@code using} pipelines around it up to the top level. */
     boolean hasOneSource() {
-        if (!ownsSources) {
-            return false;
-        }
-        int sources = 0;
-        Deque<Stage> unvisited = new ArrayDeque<>(List.of(last));
-        for (Stage next = unvisited.poll(); next != null && sources < 2; next = unvisited.poll()) {
-            sources += next.inputs().isEmpty() ? 1 : 0;
-            unvisited.addAll(next.openedStages());
-        }
-        return sources == 1 && (outer == null || outer.hasOneSource());
+        return ownsSources && run.hasOneSource(last) && (outer == null || outer.hasOneSource());
     }
 
     /** Returns the stage's monitor; null if the pipeline has no observers. */

@@ -27,6 +27,16 @@ public final class Truncation {
         return hasOccurred;
     }
 
+    /**
+     * Returns whether a stage may emit what it emits at the end of its input. Called after the input has returned the end signal.
+     *
+     * @throws Exception if the calling code is cancelled or interrupted, because the source may have ended for that reason
+     */
+    public boolean isInputComplete() throws Exception {
+        StageFailures.throwIfStopped();
+        return !hasOccurred;
+    }
+
     void report() {
         for (Truncation each = this; each != null; each = each.downstream) {
             each.hasOccurred = true;

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The discard handlers that are in effect where a stage is opened. A result goes to the first of the following handlers that has a matching
- * action:
+ * action. Only the first can undo work; the others only release resources.
  *
  * <ol>
  * <li>the handler of the stage that produced it,
  * <li>the handler of the policy passed to {@code under},
- * <li>the handlers of the stages in enclosing pipelines, unless the result is an ID, which may belong to a different database table,
+ * <li>the handlers of the stages in enclosing pipelines, unless the result is an ID, which may mean something else there,
  * <li>{@code closingDiscarded()}, if any stage of this pipeline or an enclosing pipeline has that option.
  * </ol>
  */
@@ -81,12 +81,12 @@ public final class DiscardScope {
 
     /** Returns the result owner for a parallel stage whose policy has the handler {@code own}, or null if no handler applies. */
     public @Nullable ResultOwner ownerFor(DiscardHandler own) {
-        DiscardHandler outer = level.outerHandlers();
-        boolean closes = under.closes() || level.handlers().closes() || outer.closes();
-        DiscardHandler closing = closes ? DiscardHandler.CLOSING : DiscardHandler.NONE;
-        DiscardHandler all = own.and(under).and(outer == DiscardHandler.NONE ? outer : outer.except(ResultIds::isId)).and(closing);
-        boolean asksForClosing = own.closes() || under.closes();
-        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, own, all, closing, asksForClosing, kept, inBroadcast);
+        DiscardHandler outer = level.outerReleases();
+        boolean closes = level.releases().closes() || outer.closes();
+        DiscardHandler requested = own.releases().and(under);
+        DiscardHandler releases = requested.and(outer.except(ResultIds::isId)).and(closes ? DiscardHandler.CLOSING : DiscardHandler.NONE);
+        DiscardHandler all = own.and(releases);
+        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, own, all, releases, requested, kept, inBroadcast);
     }
 
     /** Called when this scope's group is evicted, so that the results kept by its {@code distinct} stages can be forgotten. */

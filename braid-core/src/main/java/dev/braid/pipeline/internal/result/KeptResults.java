@@ -57,15 +57,18 @@ public final class KeptResults {
     }
 
     /**
-     * Prevents the results in a dropped element from being discarded if they duplicate a kept result.
+     * Marks the results in a dropped element as skipped. A duplicate of a kept result is not even released. The kept result itself, if
+     * several tasks have returned it, is left alone, so that it is still undone if the run fails before delivering it.
      *
      * @param keptId an ID that the stage is known to have kept, possibly as an untracked element; null if there is none
      */
-    public void protectDuplicates(List<PendingResult> results, @Nullable Object keptId) {
+    public void skip(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
             Object value = tracker.valueOf(result);
             if (hasDuplicateOf(result, value) || (ResultIds.areSame(keptId, value) && !kept.containsKey(entryOf(value)))) {
                 tracker.lend(List.of(result));
+            } else if (!kept.containsKey(entryOf(value))) {
+                tracker.markSkipped(List.of(result));
             }
         }
     }

@@ -1,6 +1,8 @@
 package dev.braid.pipeline.internal.result;
 
 import dev.braid.internal.plan.DiscardHandler;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A set of stages that are opened together: either the top-level pipeline or an inner pipeline returned by a user function. */
@@ -8,11 +10,11 @@ final class NestingLevel {
 
     private final @Nullable NestingLevel outer;
 
-    /**
-     * The combined discard handlers of this level's parallel stages. Written while the stages are being opened, and not read until they are
-     * running.
-     */
-    private DiscardHandler handlers = DiscardHandler.NONE;
+    /** The discard handlers of this level's parallel stages. Written while the stages are being opened, and not read until they run. */
+    private final List<DiscardHandler> ofStages = new ArrayList<>(0);
+
+    /** The cached result of {@link #releases()}; written by any thread that starts a stage. */
+    private volatile @Nullable DiscardHandler releases;
 
     /** Whether this level is a group that has been evicted and receives no more elements. Written by the evicting task. */
     private volatile boolean evicted;
@@ -22,18 +24,25 @@ final class NestingLevel {
     }
 
     void add(DiscardHandler ofStage) {
-        handlers = handlers.and(ofStage);
+        if (ofStage != DiscardHandler.NONE) {
+            ofStages.add(ofStage);
+        }
     }
 
-    DiscardHandler handlers() {
-        return handlers;
+    /** Returns the actions of this level's stages that release a resource. Undo actions never cover another stage. */
+    DiscardHandler releases() {
+        DiscardHandler known = ofStages.isEmpty() ? DiscardHandler.NONE : releases;
+        if (known == null) {
+            releases = known = DiscardHandler.releasesOf(ofStages);
+        }
+        return known;
     }
 
-    /** Returns the combined handlers of the enclosing pipelines, innermost first. */
-    DiscardHandler outerHandlers() {
+    /** Like {@link #releases()}, but for the enclosing pipelines, innermost first. */
+    DiscardHandler outerReleases() {
         DiscardHandler all = DiscardHandler.NONE;
         for (NestingLevel each = outer; each != null; each = each.outer) {
-            all = all.and(each.handlers);
+            all = all.and(each.releases());
         }
         return all;
     }

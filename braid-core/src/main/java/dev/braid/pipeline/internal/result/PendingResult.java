@@ -27,6 +27,9 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     /** Whether {@code count()} has counted this result. */
     boolean counted;
 
+    /** Whether a stage has skipped this result on purpose. */
+    boolean skipped;
+
     /**
      * The result into which this one was merged, or null. Merged results refer to the same object, and the target holds their combined
      * state.

@@ -11,8 +11,8 @@ public final class ResultOwner {
 
     private final ResultTracker tracker;
     private final DiscardHandler handler;
-    private final DiscardHandler closing;
-    private final boolean asksForClosing;
+    private final DiscardHandler releases;
+    private final DiscardHandler requested;
     private final boolean inBroadcast;
 
     /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
@@ -29,8 +29,8 @@ public final class ResultOwner {
      *
      * @param own the handler of the stage's own policy
      * @param handler the handler for the stage's results, which falls back to the other handlers in scope
-     * @param closing the handler for results that {@code count()} has counted
-     * @param asksForClosing whether the stage's own policy or the pipeline's policy has {@code closingDiscarded()}
+     * @param releases the actions of {@code handler} that only release a resource, for results that were skipped or counted
+     * @param requested the actions of {@code releases} that come from the stage's own policy or the pipeline's policy
      * @param kept the results kept by the nearest downstream {@code distinct} stage
      * @param inBroadcast whether other branches may have received the stage's inputs
      */
@@ -38,14 +38,14 @@ public final class ResultOwner {
             ResultTracker tracker,
             DiscardHandler own,
             DiscardHandler handler,
-            DiscardHandler closing,
-            boolean asksForClosing,
+            DiscardHandler releases,
+            DiscardHandler requested,
             @Nullable KeptResults kept,
             boolean inBroadcast) {
         this.tracker = tracker;
         this.handler = handler;
-        this.closing = closing;
-        this.asksForClosing = asksForClosing;
+        this.releases = releases;
+        this.requested = requested;
         this.inBroadcast = inBroadcast;
         this.duplicateScope = kept == null ? null : own;
         for (KeptResults each = kept; each != null; each = each.downstream()) {
@@ -102,7 +102,7 @@ public final class ResultOwner {
      * may return an object that its tasks still share, such as the {@code PrintWriter} returned by {@code printf}.
      */
     boolean closesCountedAtEnd(Object value) {
-        return !asksForClosing && closing.handles(value);
+        return !requested.handles(value) && releases.handles(value);
     }
 
     /** Called when a {@code distinct} stage keeps one of this owner's results. */
@@ -120,6 +120,6 @@ public final class ResultOwner {
                 return;
             }
         }
-        (result.counted ? closing : handler).discard(value);
+        (result.counted || result.skipped ? releases : handler).discard(value);
     }
 }

@@ -90,6 +90,7 @@ public final class ResultTracker {
         result.borrowers += later.borrowers;
         result.returned |= later.returned;
         result.counted |= later.counted;
+        result.skipped |= later.skipped;
         later.mergedInto = result;
         later.key = null;
         pending.remove(later);
@@ -102,7 +103,7 @@ public final class ResultTracker {
         }
     }
 
-    /** Records that {@code count()} has counted these results. They may then be closed, but no other discard action runs for them. */
+    /** Records that {@code count()} has counted these results. They may then be released, but are never undone. */
     public synchronized void markCounted(List<PendingResult> results) {
         for (PendingResult each : results) {
             PendingResult result = each.current();
@@ -110,6 +111,13 @@ public final class ResultTracker {
                 result.references++; // released by discardRest
             }
             result.counted = true;
+        }
+    }
+
+    /** Records that a stage has skipped these results on purpose. They may then be released, but are never undone. */
+    public synchronized void markSkipped(List<PendingResult> results) {
+        for (PendingResult result : results) {
+            result.current().skipped = true;
         }
     }
 

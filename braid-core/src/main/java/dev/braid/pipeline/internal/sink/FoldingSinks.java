@@ -74,8 +74,9 @@ public final class FoldingSinks {
     /** Returns the first element, if any. */
     @SuppressWarnings("unchecked")
     public static <T> Optional<T> first(Pull pull) throws Exception {
-        Object next = pull.next();
-        return next == Signal.END ? Optional.empty() : Optional.of((T) Ownership.keepForCaller(next));
+        List<T> found = new ArrayList<>(1);
+        pull.pushTo(element -> !found.add((T) Ownership.keepForCaller(element)));
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
     }
 
     /** Combines all elements from left to right; empty if there are none. */
@@ -127,17 +128,20 @@ public final class FoldingSinks {
     /** Returns whether {@code predicate} accepts any element. Stops pulling at the first match. */
     public static boolean any(Pull pull, ElementPredicate predicate, String form) throws Exception {
         ElementFailures failures = ElementFailures.ofSink(form, pull);
-        boolean accepted;
-        for (Object next = pull.next(); next != Signal.END; next = pull.next()) {
-            try {
-                accepted = predicate.accepts(Ownership.receive(next));
-            } catch (Throwable t) {
-                throw failures.rethrow(t, next);
+        var search = new Downstream() {
+            private boolean isFound;
+
+            @Override
+            public boolean push(Object element) throws Exception {
+                try {
+                    isFound = predicate.accepts(Ownership.receive(element));
+                    return !isFound;
+                } catch (Throwable t) {
+                    throw failures.rethrow(t, element);
+                }
             }
-            if (accepted) {
-                return true;
-            }
-        }
-        return false;
+        };
+        pull.pushTo(search);
+        return search.isFound;
     }
 }

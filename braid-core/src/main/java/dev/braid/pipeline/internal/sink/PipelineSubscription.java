@@ -177,6 +177,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         while (!phase.get().ended) {
             Object next = next(pull);
             if (next == Signal.END) {
+                Context.current().throwIfCancelled(); // the source may have ended only because it was cancelled
                 break;
             }
             awaitDemand();

@@ -5,6 +5,7 @@ import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.stream.CallerRun;
+import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
@@ -72,11 +73,20 @@ public final class ResourcePull extends Pull {
 
     @Override
     public Object next() throws Exception {
+        return forward(elements().next());
+    }
+
+    @Override
+    public void pushTo(Downstream to) throws Exception {
+        elements().pushTo(next -> to.push(forward(next)));
+    }
+
+    private Pull elements() throws Exception {
         if (failure != null) {
             throw StageFailures.sneakyThrow(failure);
         }
         Pull from = elements;
-        return forward((from == null ? open() : from).next());
+        return from == null ? open() : from;
     }
 
     private Pull open() throws Exception {

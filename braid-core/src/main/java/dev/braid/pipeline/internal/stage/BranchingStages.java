@@ -46,6 +46,15 @@ public final class BranchingStages {
                 });
     }
 
+    /** Returns whether the first source of {@code input} is a branch or a group. */
+    static boolean readsBranchOrGroup(Stage input) {
+        Stage stage = input.unnamed();
+        while (!(stage instanceof BranchStage) && !stage.inputs().isEmpty()) {
+            stage = stage.inputs().getFirst().unnamed();
+        }
+        return stage instanceof BranchStage || GroupByPull.readsOnlyGroup(stage);
+    }
+
     private static Stage splitAndJoin(
             String method,
             SplitterStage splitter,

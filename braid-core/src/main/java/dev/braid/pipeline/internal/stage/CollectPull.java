@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -32,19 +31,11 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
     private record Container<A extends @Nullable Object>(A value) {}
 
     private CollectPull(OpeningContext opening, Stage input, Truncation truncation, Collector<?, A, ?> collector) {
-        super(opening.withTruncation(truncation).open(input));
+        super(opening.readingAll().withTruncation(truncation).open(input));
         this.truncation = truncation;
         this.collector = collector;
-        this.branch = readsBranchOrGroup(input) ? opening : null;
+        this.branch = BranchingStages.readsBranchOrGroup(input) ? opening : null;
         this.failures = new ElementFailures("collecting", upstream, opening.failureHandling());
-    }
-
-    private static boolean readsBranchOrGroup(Stage input) {
-        Stage stage = input.unnamed();
-        while (!(stage instanceof BranchStage) && !stage.inputs().isEmpty()) {
-            stage = stage.inputs().getFirst().unnamed();
-        }
-        return stage instanceof BranchStage || GroupByPull.readsOnlyGroup(stage);
     }
 
     public static <A extends @Nullable Object> Stage of(Stage input, Collector<?, A, ?> collector) {
@@ -74,11 +65,12 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
             }
         }
         emitted = true;
+        boolean isComplete = truncation.isInputComplete();
         PipelineCloser.closeConsumed(upstream).throwFailure(); // the next stage may read a file that the source has written
         if (branch != null) {
             branch.run().keptSource().close(branch.segment());
         }
-        if (truncation.hasOccurred()) {
+        if (!isComplete) {
             return Signal.END;
         }
         try {

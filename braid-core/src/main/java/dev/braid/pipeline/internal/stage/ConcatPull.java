@@ -1,21 +1,30 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.Truncation;
 import java.util.List;
 
-/** Returns the elements of several inputs, one input at a time. */
+/**
+ * Returns the elements of several inputs, one input at a time. After a truncated branch or group, only other branches follow. An input with
+ * a source of its own might be a trailer, which would make the output look complete.
+ */
 public final class ConcatPull extends Pull {
 
+    private final List<Stage> stages;
     private final List<Pull> inputs;
+    private final Truncation truncation;
     private int current;
 
-    private ConcatPull(List<Pull> inputs) {
-        this.inputs = inputs;
+    private ConcatPull(OpeningContext opening, List<Stage> stages) {
+        this.stages = stages;
+        this.truncation = opening.newTruncation();
+        this.inputs = opening.withTruncation(truncation).openAll(stages);
     }
 
     /**
@@ -25,7 +34,7 @@ public final class ConcatPull extends Pull {
         return StageDescription.of(
                 "concat",
                 parts,
-                (opening, _) -> new ConcatPull(opening.openAll(StageDescription.flatten("concat", parts))),
+                (opening, _) -> new ConcatPull(opening, StageDescription.flatten("concat", parts)),
                 Trait.ASSOCIATIVE);
     }
 
@@ -37,6 +46,9 @@ public final class ConcatPull extends Pull {
                 return forward(next);
             }
             PipelineCloser.close(inputs.get(current++)).throwFailure();
+            while (current < inputs.size() && !truncation.isInputComplete() && !BranchingStages.readsBranchOrGroup(stages.get(current))) {
+                current++;
+            }
         }
         return Signal.END;
     }

@@ -48,7 +48,7 @@ public final class DebouncePull extends PrefetchingPull {
             Object next = deferred.next(() -> latest.isHolding() ? take(remaining) : take());
             now = host.nanoTime();
             if (next != null) {
-                Ownership.release(latest.add(next));
+                Ownership.skip(latest.add(next));
                 quietEnd = now + quietNanos;
             } else if (deferred.isFailedElement()) {
                 latest.add(deferred.release());

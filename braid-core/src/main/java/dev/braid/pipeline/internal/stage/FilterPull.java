@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Emits some elements and drops the others. This class implements {@code filter}, {@code drop}, {@code dropWhile}, {@code distinct} and
- * {@code distinctWithin}. An element dropped by a user's predicate counts as received by user code. Other dropped elements are discarded.
+ * {@code distinctWithin}. An element dropped by a user's predicate counts as received by user code. Other dropped elements are skipped.
  */
 public final class FilterPull extends FusedPull {
 
@@ -66,6 +66,7 @@ public final class FilterPull extends FusedPull {
                     return true;
                 }
                 remaining--;
+                Ownership.skip(element);
                 return false;
             }
         }));

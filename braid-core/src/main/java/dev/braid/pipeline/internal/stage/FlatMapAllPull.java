@@ -2,22 +2,26 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ElementFailures;
-import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
-import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 
-/** Replaces each element with the contents of the collection that a function returns for it. */
+/**
+ * Replaces each element with the contents of the collection that a function returns for it. As in {@link FlatMapPull}, a collection that
+ * fails after its first element ends the run.
+ */
 public final class FlatMapAllPull extends FusedPull {
 
     private final TaskFunction<Object, Object, Exception> function;
+    private final OpeningContext opening;
     private final ElementFailures failures;
     private final ExpansionTracker expanded = new ExpansionTracker();
     private Iterator<?> inner = Collections.emptyIterator();
@@ -25,15 +29,19 @@ public final class FlatMapAllPull extends FusedPull {
     /** The element from which {@link #inner} was built, or the end signal if there is none. */
     private Object outer = Signal.END;
 
-    private FlatMapAllPull(Pull upstream, FailureHandling handling, TaskFunction<Object, Object, Exception> function) {
+    /** How many elements this stage had emitted when {@link #inner} was created. */
+    private long emittedBefore;
+
+    private FlatMapAllPull(Pull upstream, OpeningContext opening, TaskFunction<Object, Object, Exception> function) {
         super(upstream);
         this.function = function;
-        this.failures = new ElementFailures("flatMapAll", upstream, handling);
+        this.opening = opening;
+        this.failures = new ElementFailures("flatMapAll", upstream, opening.failureHandling());
     }
 
     public static Stage of(Stage input, TaskFunction<?, ? extends Collection<?>, ?> function) {
         var untyped = UserFunctions.untyped(function);
-        return new FusedStage("flatMapAll", input, (upstream, handling) -> new FlatMapAllPull(upstream, handling, untyped));
+        return StageDescription.of("flatMapAll", input, (opening, _) -> new FlatMapAllPull(opening.open(input), opening, untyped));
     }
 
     @Override
@@ -47,6 +55,10 @@ public final class FlatMapAllPull extends FusedPull {
             } catch (Throwable t) {
                 inner = Collections.emptyIterator();
                 expanded.fail();
+                if (emitted() > emittedBefore) {
+                    opening.abortRun();
+                    throw failures.rethrow(t, outer);
+                }
                 return failures.toSignal(t, outer);
             }
             expanded.end();
@@ -56,6 +68,7 @@ public final class FlatMapAllPull extends FusedPull {
                 return next;
             }
             outer = next;
+            emittedBefore = emitted();
             try {
                 inner = ((Collection<?>) UserFunctions.requireResult(
                                 function.apply(expanded.begin(next)),

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
+import dev.braid.pipeline.internal.graph.AbortFlag;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.LateReader;
@@ -12,17 +13,19 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
-import dev.braid.pipeline.internal.graph.StageFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps each element to an inner pipeline and emits that pipeline's elements. Inner pipelines run one at a time. If an inner pipeline fails,
- * the outer element fails.
+ * Maps each element to an inner pipeline and emits that pipeline's elements. Inner pipelines run one at a time. If an inner pipeline fails
+ * before it has produced anything, the outer element fails. A later failure ends the run, because the element can no longer be skipped as
+ * a whole.
  */
 public final class FlatMapPull extends FusedPull {
 
     private final TaskFunction<Object, Stage, Exception> function;
     private final OpeningContext opening;
+    private final OpeningContext ofInner;
+    private final AbortFlag abort = new AbortFlag();
     private final ElementFailures failures;
     private final LateReader reader;
     private @Nullable Pull inner;
@@ -30,9 +33,13 @@ public final class FlatMapPull extends FusedPull {
     /** The element from which {@link #inner} was built, or the end signal if there is none. */
     private Object outer = Signal.END;
 
+    /** How many elements this stage had emitted when {@link #inner} was opened. */
+    private long emittedBefore;
+
     private FlatMapPull(Pull upstream, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
         super(upstream);
         this.opening = opening;
+        this.ofInner = opening.areFailuresHandled() ? opening.withAbortFlag(abort) : opening;
         this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
         this.function = function;
         this.reader = opening.newLateReader();
@@ -58,8 +65,10 @@ public final class FlatMapPull extends FusedPull {
                     return next;
                 }
                 outer = Ownership.receive(next);
+                emittedBefore = emitted();
+                abort.clear();
                 try {
-                    inner = opening.openInner(function.apply(outer));
+                    inner = ofInner.openInner(function.apply(outer));
                 } catch (Throwable t) {
                     return failures.toSignal(t, outer);
                 }
@@ -68,28 +77,32 @@ public final class FlatMapPull extends FusedPull {
             Object next;
             try {
                 next = open.next();
-                if (next == Signal.END) {
-                    closeInner(open);
-                }
             } catch (Throwable t) {
-                return failElement(open, t);
+                if (opening.segment().hasSinkFailed()) {
+                    throw t; // the sink failed, so do not blame the element
+                }
+                return abort.isSet() || emitted() > emittedBefore ? abortRun(t) : failElement(open, t);
             }
             if (next != Signal.END) {
                 return forward(next);
             }
+            try {
+                inner = null;
+                PipelineCloser.close(open).throwFailure();
+            } catch (Throwable t) {
+                return failElement(open, t); // no element is missing, so the run can continue
+            }
         }
     }
 
-    private void closeInner(Pull open) throws Exception {
-        inner = null;
-        PipelineCloser.close(open).throwFailure();
+    /** Throws {@code thrown} past the stages that handle failed elements. */
+    private Object abortRun(Throwable thrown) throws Exception {
+        opening.abortRun();
+        throw failures.rethrow(thrown, outer);
     }
 
     /** Closes an inner pipeline that has failed, and returns the outer element as a failed element. */
     private Object failElement(Pull open, Throwable thrown) throws Exception {
-        if (opening.segment().hasSinkFailed()) {
-            throw StageFailures.sneakyThrow(thrown); // the sink failed, so do not blame the element
-        }
         Signal failed = failures.toSignal(thrown, outer);
         inner = null;
         PipelineCloser.close(open).attachTo(thrown);

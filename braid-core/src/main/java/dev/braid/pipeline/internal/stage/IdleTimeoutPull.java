@@ -19,11 +19,13 @@ import java.time.Duration;
  */
 public final class IdleTimeoutPull extends PrefetchingPull {
 
+    private final OpeningContext opening;
     private final Duration silence;
     private final long silenceNanos;
 
     private IdleTimeoutPull(OpeningContext opening, Stage input, Duration silence, long silenceNanos) {
         super(opening, "idleTimeout", input);
+        this.opening = opening;
         this.silence = silence;
         this.silenceNanos = silenceNanos;
     }
@@ -39,6 +41,9 @@ public final class IdleTimeoutPull extends PrefetchingPull {
         while (next == null) {
             long silentNanos = Backpressure.nanosSince(writers(), silenceNanos);
             if (silentNanos >= silenceNanos) {
+                if (emitted() > 0) {
+                    opening.abortRun(); // a source that falls silent has failed
+                }
                 throw Exceptions.taskTimeout(
                         "Pipeline.idleTimeout: no element arrived for " + Durations.text(silenceNanos) + " after " + emitted()
                                 + (emitted() == 1 ? " element" : " elements") + "; check the source, or increase the timeout",

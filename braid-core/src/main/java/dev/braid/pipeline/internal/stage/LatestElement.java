@@ -26,7 +26,7 @@ final class LatestElement {
     private final Queue<Object> behind = new ArrayDeque<>();
 
     /**
-     * Adds a regular or failed element. Returns the previously held element if it was replaced, and otherwise null. The caller must release
+     * Adds a regular or failed element. Returns the previously held element if it was replaced, and otherwise null. The caller must skip
      * the replaced element.
      */
     @Nullable Object add(Object next) {

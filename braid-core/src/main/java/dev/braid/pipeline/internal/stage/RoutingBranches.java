@@ -39,6 +39,9 @@ final class RoutingBranches implements Branches {
     /** Whether failed elements are handled by every branch that receives them. */
     private boolean handled = true;
 
+    /** Whether every branch may stop early. */
+    private boolean mayStopEarly = true;
+
     /** The failure handling to use if {@link #handled} is true. */
     private final FailureHandling handling;
 
@@ -58,6 +61,9 @@ final class RoutingBranches implements Branches {
     /** The failure of the input; written by the task, read after the task has finished. */
     private @Nullable Throwable inputFailure;
 
+    /** Whether the branches have received all of the input that they want; written by the task, read after it has finished. */
+    private boolean isComplete;
+
     private RoutingBranches(OpeningContext opening, String label, List<String> edges, Routing routing) {
         this.handling = opening.handlingFailures().failureHandling();
         this.label = label;
@@ -75,6 +81,9 @@ final class RoutingBranches implements Branches {
     /** Ends all lanes. Allocates nothing: if memory ran out here, the branches would wait forever. */
     private void endLanes() {
         for (int i = 0; i < lanes.size(); i++) {
+            if (!isComplete) {
+                lanes.get(i).truncate();
+            }
             lanes.get(i).end();
         }
     }
@@ -147,9 +156,7 @@ final class RoutingBranches implements Branches {
             }
             inputFailure = t;
         }
-        if (inputFailure != null || truncation.hasOccurred()) {
-            lanes.forEach(Lane::truncate);
-        }
+        isComplete = inputFailure == null && truncation.isInputComplete();
         return true;
     }
 
@@ -170,8 +177,10 @@ final class RoutingBranches implements Branches {
     @Override
     public void openInput(OpeningContext opening, Stage stage) {
         handled &= branches.size() == lanes.size();
+        mayStopEarly &= branches.size() == lanes.size();
         handled |= opening.areFailuresHandled();
         OpeningContext ofInput = handled ? opening.handlingFailures() : opening;
+        ofInput = mayStopEarly ? ofInput.stoppingEarly() : ofInput;
         input = ofInput.withSegment(inputSegment).withTruncation(truncation).openForBranches(stage);
     }
 
@@ -179,6 +188,7 @@ final class RoutingBranches implements Branches {
     public Pull branch(int number, OpeningContext opening, int capacity) {
         if (input == null) {
             handled &= number >= routing.failureRecipients || opening.areFailuresHandled();
+            mayStopEarly &= opening.mayStopEarly();
         }
         LanePull branch = new LanePull(lanes.get(number), gates.get(number), opening, capacity);
         branches.add(branch);

@@ -62,7 +62,7 @@ public final class SamplePull extends Pull {
         for (Object next = input.next(); next != Signal.END; next = input.next()) {
             Object replaced = add(next);
             gate.wake();
-            Ownership.release(replaced);
+            Ownership.skip(replaced);
             if (!hasRoom()) { // the downstream stages cannot keep up with the failed elements
                 inputSegment.await(writerGate, this::hasRoom, Wait.forElement(this::hasRoom, List.of(segment)));
             }

@@ -30,22 +30,22 @@ public final class Steps {
     /** Calls a consumer with each element, and then emits the element. */
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
-        return forElements("peek", input, element -> {
+        return new FusedStage("peek", input, forElements("peek", element -> {
             untyped.accept(Ownership.lendForInspection(element));
             return Ownership.takeBack(element);
-        });
+        }));
     }
 
     /** Ends the stream at the first element that a predicate rejects, and drops that element. */
     public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
-        return forElements("takeWhile", input, element -> {
+        return FusedStage.stoppingEarly("takeWhile", input, forElements("takeWhile", element -> {
             if (UserFunctions.test(untyped, Ownership.lendForInspection(element), "takeWhile")) {
                 return Ownership.takeBack(element);
             }
             Ownership.release(element);
             return Signal.END;
-        });
+        }));
     }
 
     /** Applies a function to the exception of each failed element, and emits the result in place of that element. */
@@ -92,15 +92,23 @@ public final class Steps {
         });
     }
 
-    /** Describes a stage that applies a step to regular elements and passes failed elements through. */
-    private static Stage forElements(String name, Stage input, ElementStep<Object> step) {
-        return new FusedStage(name, input, (upstream, handling) ->
-                new StepPull(upstream, new ElementFailures(name, upstream, handling), step, failed -> failed));
+    /** Returns the factory of a stage that applies a step to regular elements and passes failed elements through. */
+    private static FusedStage.PullFactory forElements(String name, ElementStep<Object> step) {
+        return (upstream, handling) -> new StepPull(upstream, new ElementFailures(name, upstream, handling), step, failed -> failed);
     }
 
-    /** Describes a stage that applies a step to failed elements and passes all others through. */
+    /** Describes a stage that applies a step to failed elements and passes all others through. An exception from the step ends the run. */
     private static Stage forFailures(String name, Stage input, ElementStep<Signal> step) {
-        return FusedStage.handlingFailures(name, input, (upstream, handling) ->
-                new StepPull(upstream, new ElementFailures(name, upstream, handling), element -> element, step));
+        return StageDescription.of(name, input, (opening, _) -> {
+            Pull upstream = opening.handlingFailures().open(input);
+            return new StepPull(upstream, new ElementFailures(name, upstream, FailureHandling.NONE), element -> element, failed -> {
+                try {
+                    return step.apply(failed);
+                } catch (Throwable thrown) {
+                    opening.abortRun();
+                    throw thrown;
+                }
+            });
+        });
     }
 }

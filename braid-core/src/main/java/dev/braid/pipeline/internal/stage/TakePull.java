@@ -21,7 +21,7 @@ public final class TakePull extends FusedPull {
         if (count < 0) {
             throw new IllegalArgumentException("Pipeline.take(" + count + "): the number of elements must be at least 0");
         }
-        return new FusedStage("take " + count, input, (upstream, _) -> new TakePull(upstream, count));
+        return FusedStage.stoppingEarly("take " + count, input, (upstream, _) -> new TakePull(upstream, count));
     }
 
     @Override

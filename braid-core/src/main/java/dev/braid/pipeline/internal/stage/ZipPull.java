@@ -26,8 +26,8 @@ public final class ZipPull extends Pull {
     private final Of2<Object, Object, Object, Exception> function;
 
     private ZipPull(OpeningContext opening, Stage first, Stage second, Of2<Object, Object, Object, Exception> function) {
-        this.left = opening.open(first);
-        this.right = opening.open(second);
+        this.left = opening.stoppingEarly().open(first);
+        this.right = opening.stoppingEarly().open(second);
         this.failures = new ElementFailures("zip", left, opening.failureHandling());
         this.function = function;
     }

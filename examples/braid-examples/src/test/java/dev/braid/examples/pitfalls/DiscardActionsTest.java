@@ -1,6 +1,7 @@
 package dev.braid.examples.pitfalls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
@@ -36,12 +37,10 @@ class DiscardActionsTest {
     }
 
     @Test
-    void passing_a_stages_policy_to_under_applies_its_undo_action_to_other_stages() throws Exception {
+    void passing_a_stages_policy_to_under_is_rejected_because_of_its_undo_action() {
         FanOut invoicing = invoicing(FanOut.limit(2));
 
-        assertThat(createInvoices(invoicing).under(invoicing).toList()).containsExactly(1_002L, 1_003L, 1_004L);
-
-        assertThat(deletedInvoices).as("the ID of the skipped customer").containsExactly(1L);
+        assertThatThrownBy(() -> createInvoices(invoicing).under(invoicing)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest

@@ -72,7 +72,7 @@ class GrpcStreamsTest {
     @EnumSource
     void a_stream_is_either_returned_open_or_cancelled_by_the_discard_action(Ending ending) throws Exception {
         var scenario = new Scenario(ending);
-        FanOut policy = scenario.policy().handlingDiscarded(PriceStream.class, stream -> stream.call().cancel("discarded", null));
+        FanOut policy = scenario.policy().closingDiscarded(PriceStream.class, stream -> stream.call().cancel("discarded", null));
 
         List<PriceStream> returned = scenario.call(policy, () -> {
             PriceStream stream = open();

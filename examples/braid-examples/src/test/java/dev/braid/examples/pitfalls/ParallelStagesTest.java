@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Outcome;
 import dev.braid.Rate;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.VirtualTime;
@@ -24,20 +23,6 @@ import org.junit.jupiter.api.Test;
 class ParallelStagesTest {
 
     private static final FanOut POLICY = FanOut.limit(4);
-
-    @Test
-    void a_failure_beyond_the_last_page_fails_the_run_unless_outcomes_defers_it() throws Exception {
-        Pipeline<String> pages = Pipeline.range(0, 100).parallel(POLICY, page -> {
-            if (page > 2) {
-                throw new IOException("404");
-            }
-            Context.sleep(ofSeconds(1));
-            return page == 2 ? "" : "rows";
-        });
-
-        assertThatThrownBy(pages.takeWhile(page -> !page.isEmpty())::count).hasRootCauseMessage("404");
-        assertThat(pages.outcomes().map(Outcome::getOrThrow).takeWhile(page -> !page.isEmpty()).count()).isEqualTo(2);
-    }
 
     @Test
     void a_busy_key_stalls_other_keys_unless_the_window_exceeds_its_backlog() throws Exception {

@@ -10,6 +10,7 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.FanOutException;
 import dev.braid.Propagator;
 import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.pipeline.Pipeline;
@@ -229,6 +230,24 @@ class PipelinesTest {
 
         assertThatThrownBy(count::get).hasCauseInstanceOf(CancelledException.class);
         assertThat(process.waitFor()).isNotZero();
+    }
+
+    @Test
+    void a_generator_accepts_part_of_a_file_and_does_not_mistake_an_early_stop_for_damage() throws Exception {
+        Path corrupt = Files.write(directory.resolve("corrupt"), new byte[] {'a', '\n', (byte) 0xff, '\n'});
+        Pipeline<Path> files = Pipeline.of(corrupt, Files.writeString(directory.resolve("good"), "b\n".repeat(999)));
+        List<Path> damaged = new ArrayList<>();
+
+        Pipeline<String> lines = files.flatMap(file -> Pipeline.<String>generate(out -> {
+            try {
+                Pipeline.lines(file).forEach(out::emit);
+            } catch (FanOutException e) {
+                damaged.add(file);
+            }
+        }));
+
+        assertThat(lines.take(3).toList()).containsExactly("a", "b", "b");
+        assertThat(damaged).containsExactly(corrupt);
     }
 
     private static Pipeline<String> lines(Process process, InputStream stdout) {
