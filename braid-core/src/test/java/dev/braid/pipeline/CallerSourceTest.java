@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static dev.braid.support.Simulation.inManySchedules;
 import static dev.braid.support.Simulation.sleep;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -275,5 +276,23 @@ class CallerSourceTest {
     private static int work(int row) throws InterruptedException {
         sleep(1);
         return row;
+    }
+
+    @Test
+    void P4_the_caller_does_not_read_for_a_later_stage_while_it_waits_in_that_stages_input() {
+        inManySchedules(_ -> {
+            UnaryOperator<Pipeline<Long>> withIterator =
+                    in -> in.zip(Pipeline.from(Stream.generate(() -> 1L)), Long::sum).parallel(FanOut.limit(9), n -> n);
+            Pipeline<Long> slow = Pipeline.range(0, 9).parallel(FanOut.limit(1), n -> {
+                Simulation.sleep(1);
+                return n + 1;
+            });
+            Pipeline<Long> stages = withIterator.apply(withIterator.apply(slow));
+            List<Long> read = new ArrayList<>();
+
+            stages.forEachOnCaller(read::add);
+
+            assertThat(read).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L);
+        });
     }
 }

@@ -29,7 +29,7 @@ final class CallerFeed extends Pull {
     private final BooleanSupplier hasElement = () -> !queue.isEmpty();
     private final Gate gate = new Gate();
 
-    /** Held by the caller while it uses {@link #upstream}. If an upstream stage waits, the caller meanwhile serves the other feeds. */
+    /** Held by the caller while it uses {@link #upstream}. If an upstream stage waits, the caller meanwhile serves other feeds. */
     private final ReentrantLock reading = new ReentrantLock();
 
     /** Work that another thread has left for the caller. */
@@ -143,7 +143,12 @@ final class CallerFeed extends Pull {
 
     boolean needsCaller() {
         boolean isHungry = isOpen && ((isAwaited && queue.isEmpty()) || hasRoom.test(queued.get()));
-        return (isHungry || !requests.isEmpty()) && !reading.isHeldByCurrentThread();
+        return isHungry || !requests.isEmpty();
+    }
+
+    /** Returns whether serving {@code other} may have to wait for this feed, because the caller is in the middle of reading it. */
+    boolean blocks(CallerFeed other) {
+        return reading.isHeldByCurrentThread() && segment.flowsInto(other.segment);
     }
 
     /** Serves one request, or reads one element. */

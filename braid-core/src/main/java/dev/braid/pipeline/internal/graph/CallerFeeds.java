@@ -64,12 +64,16 @@ final class CallerFeeds extends Watchdog {
     boolean serveOnce() {
         boolean served = false;
         for (CallerFeed feed : feeds) {
-            if (feed.needsCaller()) {
+            if (feed.needsCaller() && !isBlocked(feed)) {
                 serve(feed);
                 served = true;
             }
         }
         return served;
+    }
+
+    private boolean isBlocked(CallerFeed feed) {
+        return servingSince != NOT_SERVING && feeds.stream().anyMatch(other -> other.blocks(feed));
     }
 
     private void serve(CallerFeed feed) {

@@ -35,6 +35,9 @@ public final class Segment {
     /** Null unless the run's sink is {@code forEachOnCaller}. Written before any stage is opened. */
     @Nullable CallerFeeds feeds;
 
+    /** The segment that reads this one, if the caller of {@code forEachOnCaller} opened it. Otherwise, groups would retain one another. */
+    private final @Nullable Segment reader;
+
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
 
     /**
@@ -93,12 +96,14 @@ public final class Segment {
     /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
+        this.reader = null;
     }
 
     /** Creates a segment whose threads are started on demand by the thread of {@code starter}. */
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
         this.feeds = starter.feeds;
+        this.reader = isRunByCaller() ? starter : null;
         this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
     }
 
@@ -275,6 +280,15 @@ public final class Segment {
     /** Returns whether the current thread is the caller of {@code forEachOnCaller}. */
     public boolean isRunByCaller() {
         return feeds != null && feeds.isCurrentThread();
+    }
+
+    /** Returns whether this segment's elements flow into {@code other}, or it is that segment. Only for the segments of caller feeds. */
+    boolean flowsInto(Segment other) {
+        Segment next = this;
+        while (next != null && next != other) {
+            next = next.reader;
+        }
+        return next != null;
     }
 
     /** Calls {@link #feed}, and returns the value of {@code ready}. */
