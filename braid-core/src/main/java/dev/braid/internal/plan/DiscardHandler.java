@@ -76,7 +76,7 @@ public final class DiscardHandler {
         return ofRules(handlers.stream().flatMap(each -> each.rules.stream()).filter(rule -> rule.effect == Effect.RELEASE));
     }
 
-    /** Returns a handler with only those of this handler's actions that release a resource. */
+    /** Returns a handler without this handler's undo actions. */
     public DiscardHandler releases() {
         return undoes() ? releasesOf(List.of(this)) : this;
     }

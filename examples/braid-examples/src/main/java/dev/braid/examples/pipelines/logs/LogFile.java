@@ -35,6 +35,7 @@ record LogFile(Path path, long checksum) {
     /** Emits the file's lines. The file is closed even if it turns out not to be in gzip format. */
     Pipeline<LogLine> lines() {
         return Pipeline.using(() -> Files.newInputStream(path), LogFile::unzipped)
+                .mapError(failure -> new IOException("cannot read " + this + ": " + failure, failure))
                 .zip(Pipeline.range(1, Long.MAX_VALUE), (text, number) -> new LogLine(this, number, text));
     }
 

@@ -4,6 +4,7 @@ import dev.braid.FanOut;
 import dev.braid.FanOutException;
 import dev.braid.Retry;
 import dev.braid.TaskConsumer;
+import dev.braid.pipeline.FailureListener;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -46,7 +47,7 @@ public final class LogsToDatabase {
      * Imports all logs in {@code directory} and returns the number of hits stored.
      *
      * @param base a policy that propagates the values that {@code table} and {@code onSkipped} need
-     * @param onSkipped receives the exception for each malformed line
+     * @param onSkipped receives the exception for each malformed line; may be called concurrently
      */
     static long load(FanOut base, Path directory, HitStore table, TaskConsumer<Throwable, RuntimeException> onSkipped)
             throws IOException, SQLException, InterruptedException {
@@ -54,17 +55,14 @@ public final class LogsToDatabase {
         // There is only one connection, and an interrupt would close an embedded database's file.
         FanOut storing = base.withName("store").withLimit(1).withoutInterrupts().withRetry(RETRY);
         var badLines = new AtomicInteger();
+        FailureListener skipping = (_, failure) -> {
+            onSkipped.accept(failure);
+            if (badLines.incrementAndGet() > MAX_BAD_LINES) {
+                throw new IOException("more than " + MAX_BAD_LINES + " malformed lines", failure);
+            }
+        };
         long stored = Pipeline.from(logs)
-                .balance(READERS, files -> files.flatMap(LogFile::lines).map(Hit::of))
-                .dropFailed((input, failure) -> {
-                    if (!(failure instanceof BadLineException)) {
-                        throw new IOException("cannot read " + input + ": " + failure, failure);
-                    }
-                    onSkipped.accept(failure);
-                    if (badLines.incrementAndGet() > MAX_BAD_LINES) {
-                        throw new IOException("more than " + MAX_BAD_LINES + " malformed lines", failure);
-                    }
-                })
+                .balance(READERS, files -> files.flatMap(log -> log.lines().map(Hit::of).dropFailed(skipping)))
                 .groupBy(Hit::host, MAX_OPEN_GROUPS, (_, hits) -> hits.batch(BATCH))
                 .parallel(storing, table::upsert)
                 .under(base)
