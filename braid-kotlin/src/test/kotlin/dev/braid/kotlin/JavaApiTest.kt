@@ -115,10 +115,11 @@ class JavaApiTest {
     }
 
     @VirtualTimeTest
-    fun under_with_a_policy_replaces_options() {
-        numbers.under { it.withTimeout(ofSeconds(2)) }.under(policy).forEach { Context.sleep(ofHours(1)) }
+    fun under_with_a_policy_keeps_earlier_options() {
+        val pipeline = numbers.under { it.withTimeout(ofSeconds(2)) }.under(policy)
 
-        assertThat(VirtualTime.elapsed()).isEqualTo(ofHours(3))
+        assertThatThrownBy { pipeline.forEach { Context.sleep(ofHours(1)) } }.isInstanceOf(DeadlineExceededException::class.java)
+        assertThat(VirtualTime.elapsed()).isEqualTo(ofSeconds(2))
     }
 
     private fun storeAndReturnNull(number: Int): String? {

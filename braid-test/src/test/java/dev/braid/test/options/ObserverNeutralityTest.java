@@ -84,7 +84,7 @@ class ObserverNeutralityTest {
     private static FanOut policy(OptionScenario probe) throws Exception {
         FanOut policy = probe.setOption().apply(probe.base().withRetry(RETRY));
         FanOut retrying = MORE_PROBES.contains(probe) ? policy : policy.withRetry(RETRY);
-        return probe.option().endsWith("Discarded") ? retrying : retrying.handlingDiscarded(Result.class, Result::close);
+        return probe.option().endsWith("Discarded") ? retrying : retrying.closingDiscarded(Result.class, Result::close);
     }
 
     static Stream<OptionScenario> probes() {
