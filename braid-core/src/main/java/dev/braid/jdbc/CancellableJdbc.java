@@ -2,6 +2,9 @@ package dev.braid.jdbc;
 
 import dev.braid.Context;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.CapturedState;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.jdbc.DriverQuirks;
 import dev.braid.internal.jdbc.JdbcProxy;
@@ -153,11 +156,11 @@ public final class CancellableJdbc {
             S statement, TaskFunction<? super S, ? extends R, X> function) throws X, InterruptedException {
         Objects.requireNonNull(statement, "statement");
         Objects.requireNonNull(function, "function");
-        Context context = Context.current();
+        ContextNode context = CurrentContext.publicNode();
         context.throwIfCancelled();
         R result;
         try (var canceller = new StatementCanceller(Host.ofCaller(), statement)) {
-            Context.Registration registration = context.onCancel(_ -> canceller.start());
+            Context.Registration registration = context.onCancel(_ -> canceller.start(), CapturedState.NONE);
             try {
                 result = function.apply(statement);
             } finally {

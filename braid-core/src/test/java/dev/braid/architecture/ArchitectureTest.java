@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,8 +66,8 @@ class ArchitectureTest {
     /** The layers of {@code dev.braid.internal}, lowest first. A layer may use only the layers that precede it in this list. */
     private static final List<String> LAYERS =
             List.of(
-                    "host", "text", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form",
-                    "executor", "stream", "jdbc", "wire", "member", "remote", "throttle", "guard");
+                    "host", "text", "crew", "flight", "propagation", "context", "observe", "fanin", "plan", "run", "limit", "attempt",
+                    "form", "executor", "stream", "jdbc", "wire", "member", "remote", "throttle", "guard");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "text", "crew", "flight");
@@ -331,11 +332,13 @@ class ArchitectureTest {
                 .containsExactly("java.base");
         assertThat(module.exports())
                 .filteredOn(export -> export.source().contains("internal"))
-                .as("an internal package must be exported only to the one module that needs it")
-                .extracting(export -> export.source() + " to " + export.targets())
+                .as("an internal package must be exported only to the modules that need it")
+                .extracting(export -> export.source() + " to " + new TreeSet<>(export.targets()))
                 .containsExactlyInAnyOrder(
                         "dev.braid.internal.guard to [dev.braid.spring]",
                         "dev.braid.internal.host to [dev.braid.test]",
+                        "dev.braid.internal.propagation to"
+                                + " [dev.braid.micrometer, dev.braid.opentelemetry, dev.braid.slf4j, dev.braid.spring]",
                         "dev.braid.internal.text to [dev.braid.view]",
                         "dev.braid.internal.throttle to [dev.braid.view]");
     }

@@ -15,6 +15,7 @@ import dev.braid.engine.Engine;
 import dev.braid.engine.TaskServer;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.SystemHost;
+import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.stream.PipelineMonitor;
@@ -197,7 +198,7 @@ class TimerThreadTest {
                 userCode();
             }
         });
-        RunPlan plan = PipelineRuns.planOf(observed);
+        RunPlan plan = PipelineRuns.planOf(Policy.planOf(observed));
         var pipeline = new PipelineMonitor(plan, () -> 0, () -> 0);
         withoutCarriers.run(() -> PipelineRuns.background(pipeline, PipelineRuns.capture(plan), "publisher", () -> 1, () -> {}).start());
 

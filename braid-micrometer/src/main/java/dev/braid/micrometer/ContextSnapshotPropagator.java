@@ -1,8 +1,11 @@
 package dev.braid.micrometer;
 
 import dev.braid.Propagator;
+import dev.braid.internal.propagation.CopyingPropagator;
+import dev.braid.micrometer.internal.RegistryPropagator;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Propagates the caller's thread-locals to tasks using Micrometer Context Propagation. This covers every thread-local that has a
@@ -17,13 +20,15 @@ import java.util.Objects;
  *
  * @see <a href="https://docs.micrometer.io/context-propagation/reference/">Context Propagation</a>
  */
-public final class ContextSnapshotPropagator implements Propagator {
+@SuppressWarnings("exports") // users need only the public supertype, Propagator
+public final class ContextSnapshotPropagator implements CopyingPropagator {
 
-    private final ContextSnapshotFactory snapshots;
+    /** Null for the global registry, whose thread-locals are faster to set without Micrometer's snapshot. */
+    private final @Nullable ContextSnapshotFactory snapshots;
 
     /** Creates a propagator for all accessors in the global registry. Thread-locals that are unset in the caller are cleared in tasks. */
     public ContextSnapshotPropagator() {
-        this(ContextSnapshotFactory.builder().clearMissing(true).build());
+        this.snapshots = null;
     }
 
     /**
@@ -36,7 +41,17 @@ public final class ContextSnapshotPropagator implements Propagator {
 
     @Override
     public Snapshot capture() {
-        return new CapturedThreadLocals(snapshots.captureAll());
+        return snapshots == null ? RegistryPropagator.ALL.capture() : new CapturedThreadLocals(snapshots.captureAll());
+    }
+
+    /**
+     * Returns what this propagator copies.
+     *
+     * @hidden
+     */
+    @Override
+    public Object subject() {
+        return snapshots == null ? RegistryPropagator.ALL.subject() : snapshots;
     }
 
     @Override

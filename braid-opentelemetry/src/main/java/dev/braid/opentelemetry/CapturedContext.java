@@ -1,6 +1,7 @@
 package dev.braid.opentelemetry;
 
 import dev.braid.Propagator;
+import dev.braid.internal.propagation.CopyingPropagator;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.baggage.BaggageBuilder;
 import io.opentelemetry.api.trace.Span;
@@ -54,7 +55,7 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
 
     /** The serialized form in which a context is sent to cluster members. It contains the span's IDs and the baggage. */
     record SentTrace(String trace, String span, byte flags, HashMap<String, String> state, HashMap<String, String> baggage)
-            implements Propagator.Snapshot, Serializable {
+            implements CopyingPropagator.ReceivedCopy, Serializable {
 
         private static final long serialVersionUID = 1;
 
@@ -77,6 +78,11 @@ final class CapturedContext implements Propagator.Snapshot, Serializable {
                 carried.put(entry.getKey(), entry.getValue());
             }
             return OtelContext.makeCurrent(Context.root().with(Span.wrap(parent)).with(carried.build()));
+        }
+
+        @Override
+        public CopyingPropagator propagator() {
+            return new TracePropagator();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.braid.opentelemetry;
 
-import dev.braid.Propagator;
+import dev.braid.internal.propagation.CopyingPropagator;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.context.Context;
@@ -16,7 +16,7 @@ import java.io.Serializable;
  * <p>The propagated context carries a marker that allows a {@link CapturedContext} to replace it. Without the marker, the spans in a traced
  * pipeline would become children of the caller's span instead of the pipeline's span.
  */
-final class TracePropagator implements Propagator {
+final class TracePropagator implements CopyingPropagator {
 
     /**
      * Marks a context as propagated. The value is the propagated span rather than a flag, because child spans' contexts inherit the entry.

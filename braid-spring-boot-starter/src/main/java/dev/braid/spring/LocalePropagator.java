@@ -1,6 +1,6 @@
 package dev.braid.spring;
 
-import dev.braid.Propagator;
+import dev.braid.internal.propagation.CopyingPropagator;
 import java.io.Serializable;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -14,7 +14,7 @@ import org.springframework.context.i18n.TimeZoneAwareLocaleContext;
  * Propagates the caller's locale and time zone to tasks. The values are copied on the caller's thread, because Spring MVC's
  * {@link LocaleContext} reads the request on every access. A request is not thread-safe, and cannot be read after it has completed.
  */
-final class LocalePropagator implements Propagator {
+final class LocalePropagator implements CopyingPropagator {
 
     @Override
     public Snapshot capture() {
@@ -27,16 +27,30 @@ final class LocalePropagator implements Propagator {
      *
      * @param known whether the thread had a locale context
      */
-    private record LocaleSnapshot(boolean known, @Nullable Locale locale, @Nullable TimeZone timeZone) implements Snapshot, Serializable {
+    private record LocaleSnapshot(boolean known, @Nullable Locale locale, @Nullable TimeZone timeZone)
+            implements ReceivedCopy, Serializable {
 
         private static final long serialVersionUID = 1;
 
         @Override
         public Restore set() {
-            LocaleContext before = LocaleContextHolder.getLocaleContext();
-            LocaleContextHolder.setLocaleContext(known ? new SimpleTimeZoneAwareLocaleContext(locale, timeZone) : null);
-            return () -> LocaleContextHolder.setLocaleContext(before);
+            LocaleContext before = swap(known ? new SimpleTimeZoneAwareLocaleContext(locale, timeZone) : null);
+            return () -> swap(before);
         }
+
+        @Override
+        public CopyingPropagator propagator() {
+            return new LocalePropagator();
+        }
+    }
+
+    /** Writes only if the context differs, because that costs several times as much as reading it. */
+    private static @Nullable LocaleContext swap(@Nullable LocaleContext next) {
+        LocaleContext before = LocaleContextHolder.getLocaleContext();
+        if (before != next) {
+            LocaleContextHolder.setLocaleContext(next);
+        }
+        return before;
     }
 
     private static @Nullable TimeZone timeZone(LocaleContext caller) {

@@ -1,6 +1,6 @@
 package dev.braid.spring;
 
-import dev.braid.Propagator;
+import dev.braid.internal.propagation.CopyingPropagator;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.springframework.web.context.request.async.CallableProcessingIntercept
  * <p>Spring MVC never completes the attributes that it binds for a returned {@code Callable} or {@code StreamingResponseBody}, so request
  * beans created there are never destroyed. As an interceptor, this class completes them if the callable has started a run.
  */
-final class RequestPropagator implements Propagator, CallableProcessingInterceptor {
+final class RequestPropagator implements CopyingPropagator, CallableProcessingInterceptor {
 
     /** Whether the {@code Callable} on this thread has started a run. Unset if the thread is not running a {@code Callable}. */
     private static final ThreadLocal<Boolean> STARTED_RUN = new ThreadLocal<>();
@@ -30,10 +30,18 @@ final class RequestPropagator implements Propagator, CallableProcessingIntercept
         RequestAttributes callers = RequestContextHolder.getRequestAttributes();
         RequestAttributes shared = callers instanceof ServletRequestAttributes servlet ? SharedRequestAttributes.of(servlet) : callers;
         return () -> {
-            RequestAttributes before = RequestContextHolder.getRequestAttributes();
-            RequestContextHolder.setRequestAttributes(shared);
-            return () -> RequestContextHolder.setRequestAttributes(before);
+            RequestAttributes before = swap(shared);
+            return () -> swap(before);
         };
+    }
+
+    /** Writes only if the attributes differ, because that costs several times as much as reading them. */
+    private static @Nullable RequestAttributes swap(@Nullable RequestAttributes next) {
+        RequestAttributes before = RequestContextHolder.getRequestAttributes();
+        if (before != next) {
+            RequestContextHolder.setRequestAttributes(next);
+        }
+        return before;
     }
 
     @Override

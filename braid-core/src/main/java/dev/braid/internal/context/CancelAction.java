@@ -19,12 +19,14 @@ public final class CancelAction extends CancelListener implements Context.Regist
     private final ContextNode context;
     private final ContextNode shield;
     private final Consumer<? super Throwable> action;
+    private final CapturedState state;
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
 
     /** Set once, by the thread that starts the action or by the one that removes it. */
     private final AtomicBoolean decided = new AtomicBoolean();
 
-    CancelAction(ContextNode context, Consumer<? super Throwable> action) {
+    CancelAction(ContextNode context, Consumer<? super Throwable> action, CapturedState state) {
+        this.state = state;
         this.context = context;
         this.shield = context.shield();
         this.action = action;
@@ -53,12 +55,17 @@ public final class CancelAction extends CancelListener implements Context.Regist
             // Unlike shield.run, this installs the registering thread's propagated state even if the cancelling thread has state of its
             // own.
             Cleanup.runUnrecorded(() -> new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
-                ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(context.ownCause())));
+                state.runCleanup(this::callAction);
                 return true;
             })));
         } catch (Throwable t) {
             BraidLog.log(Level.WARNING, "an onCancel action failed", t);
         }
+    }
+
+    private boolean callAction() {
+        ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(context.ownCause())));
+        return true;
     }
 
     /** Runs the action if it is due, because an interrupted task often gets here before the cancelling thread does. */

@@ -249,9 +249,16 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     // Listening
 
     @Override
-    public Registration onCancel(Consumer<? super Throwable> action) {
-        var listener = new CancelAction(this, Objects.requireNonNull(action, "action"));
-        addListener(listener);
+    public final Registration onCancel(Consumer<? super Throwable> action) {
+        return onCancel(Objects.requireNonNull(action, "action"), StateCapture.forCancelAction());
+    }
+
+    /** Like {@link #onCancel(Consumer)}, but with the given state. Braid's own frequent actions need none, which saves a capture. */
+    public final Registration onCancel(Consumer<? super Throwable> action, CapturedState state) {
+        var listener = new CancelAction(this, action, state);
+        if (!hasDroppedActions()) {
+            addListener(listener);
+        }
         return listener;
     }
 

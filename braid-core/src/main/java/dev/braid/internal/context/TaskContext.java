@@ -1,8 +1,5 @@
 package dev.braid.internal.context;
 
-import java.util.Objects;
-import java.util.function.Consumer;
-
 /**
  * One task's view of the context that it shares with the other tasks of its run. The view is cancelled exactly if the run is, even after
  * the task has finished, but its {@code onCancel} actions end with the task. It is created only if the task asks for its context.
@@ -24,11 +21,6 @@ public final class TaskContext extends ContextNode {
     @Override
     boolean hasDroppedActions() {
         return hasEnded;
-    }
-
-    @Override
-    public Registration onCancel(Consumer<? super Throwable> action) {
-        return hasEnded ? new CancelAction(this, Objects.requireNonNull(action, "action")) : super.onCancel(action);
     }
 
     /** Drops the task's actions, unless they are due. */

@@ -14,7 +14,9 @@
  *     {@code CancelAction}s last.
  * <li>{@code CancellableContextNode} implements {@code withCancel()}, {@code HoldingContext} is the context of code that holds a resource,
  *     and {@code ContextBinding} implements {@code Context.call}.
- * <li>{@code ContextPropagators} holds the propagators that a context adds to the calls made in it.
+ * <li>{@link dev.braid.internal.context.StateCapture} decides what a call propagates, and {@code CapturedState} installs it around user
+ *     code. {@code ContextPropagators}, {@code DefaultPropagation} and {@code InheritedPropagation} add to the policy's
+ *     {@code Propagation}.
  * <li>{@code ThreadContext}, {@code RunningTask} and {@code Shieldable} are this layer's interfaces to the layers above.
  * <li>{@code InternalAccess} exposes hidden members of public classes to the internal layers; {@code ExceptionAccess} does the same for
  *     exceptions.

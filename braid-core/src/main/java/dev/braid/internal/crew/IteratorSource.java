@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,8 @@ public final class IteratorSource implements ElementSource {
         }
     }
 
-    /** Returns null when there are no more tasks, and is not called again after that. */
-    private final Supplier<?> tasks;
+    /** Returns null when there are no more tasks, and is not called again after that. Written before the first claim. */
+    private Supplier<?> tasks;
 
     /** Returns whether the next tasks may be pulled as a group; null if this source never uses groups. */
     private final @Nullable BooleanSupplier inGroups;
@@ -130,6 +131,12 @@ public final class IteratorSource implements ElementSource {
     @Override
     public void boundBy(ClaimBound room) {
         this.room = room;
+    }
+
+    @Override
+    public void readThrough(Function<Supplier<?>, ? extends @Nullable Object> reader) {
+        Supplier<?> input = tasks;
+        tasks = () -> reader.apply(input);
     }
 
     @Override

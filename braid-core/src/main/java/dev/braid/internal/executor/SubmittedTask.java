@@ -1,5 +1,6 @@
 package dev.braid.internal.executor;
 
+import dev.braid.internal.context.CapturedState;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.Exceptions;
@@ -100,6 +101,11 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         return submittedAt;
     }
 
+    @Override
+    public final CapturedState callerState() {
+        return snapshot.state();
+    }
+
     /** Treats each task as a separate call, because successive tasks may run on behalf of different users. */
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
@@ -133,7 +139,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     /** Returns the handler for this task's undelivered results. */
     DiscardHandler discardHandler() {
-        return policy.discardHandler();
+        return policy.discardHandler().with(callerState());
     }
 
     /** Handles an exception from the task or its policy, while the task's context is still current. By default, rethrows the exception. */

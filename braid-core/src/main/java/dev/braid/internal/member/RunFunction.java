@@ -128,7 +128,7 @@ final class RunFunction {
         try {
             List<Payload> parts = bytes.split();
             Object function = Objects.requireNonNull(read(parts.getFirst()));
-            return new Loaded(typed(function), readContext(parts.getLast()));
+            return new Loaded(typed(function), readContext(parts.getLast()).toSnapshot());
         } catch (IOException | RuntimeException e) {
             throw new RefusedException("cannot read the function: " + SafeText.of(e), e);
         } catch (OutOfMemoryError e) {
@@ -174,14 +174,12 @@ final class RunFunction {
         Payload payload = task.observed();
         Observed last = lastObserved;
         if (last == null || !last.payload.equals(payload)) {
-            lastObserved = last = new Observed(payload, readContext(payload));
+            lastObserved = last = new Observed(payload, readContext(payload).toSnapshotOfObservers());
         }
         return last.context;
     }
 
-    private ContextSnapshot readContext(Payload payload) throws IOException, RefusedException {
-        return payload.isEmpty()
-                ? ContextSnapshot.of(null, List.of())
-                : ((SentContext) Objects.requireNonNull(read(payload))).toSnapshot();
+    private SentContext readContext(Payload payload) throws IOException, RefusedException {
+        return payload.isEmpty() ? new SentContext(List.of(), List.of()) : (SentContext) Objects.requireNonNull(read(payload));
     }
 }

@@ -1,6 +1,7 @@
 package dev.braid.internal.plan;
 
 import dev.braid.TaskConsumer;
+import dev.braid.internal.context.CapturedState;
 import dev.braid.internal.context.Cleanup;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiscardHandler {
 
-    public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
-    static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
+    public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of(), CapturedState.NONE);
+    static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of(), CapturedState.NONE);
 
     /** The action of {@link dev.braid.FanOut#closingDiscarded()}. */
     public static final TaskConsumer<AutoCloseable, Exception> CLOSE = AutoCloseable::close;
@@ -36,11 +37,15 @@ public final class DiscardHandler {
     private final List<Rule> rules;
     private final boolean closes;
 
+    /** The state of the caller on whose behalf the actions run. A handler that combines others starts without any. */
+    private final CapturedState state;
+
     private record Rule(Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action, Effect effect) {}
 
     private enum Effect { RELEASE, UNDO }
 
-    private DiscardHandler(String objects, List<Rule> rules) {
+    private DiscardHandler(String objects, List<Rule> rules, CapturedState state) {
+        this.state = state;
         this.objects = objects;
         this.rules = rules;
         this.closes = !rules.isEmpty() && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
@@ -60,7 +65,12 @@ public final class DiscardHandler {
         Objects.requireNonNull(action, "action");
         List<Rule> all = new ArrayList<>(rules);
         all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action, effect));
-        return new DiscardHandler(objects, List.copyOf(all));
+        return new DiscardHandler(objects, List.copyOf(all), state);
+    }
+
+    /** Returns a handler whose actions run with {@code captured} installed. */
+    public DiscardHandler with(CapturedState captured) {
+        return rules.isEmpty() || captured == state ? this : new DiscardHandler(objects, rules, captured);
     }
 
     /** Returns a handler that tries this handler's actions first, and falls back to {@code other} if no action matches the result. */
@@ -83,14 +93,15 @@ public final class DiscardHandler {
 
     private static DiscardHandler ofRules(Stream<Rule> rules) {
         List<Rule> distinct = rules.distinct().toList();
-        return distinct.isEmpty() ? NONE : new DiscardHandler(NONE.objects, distinct);
+        return distinct.isEmpty() ? NONE : new DiscardHandler(NONE.objects, distinct, CapturedState.NONE);
     }
 
     /** Returns a handler that has no action for the results that {@code exempt} accepts. */
     public DiscardHandler except(Predicate<Object> exempt) {
         return this == NONE
                 ? this
-                : ofRules(rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action, rule.effect)));
+                : ofRules(rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action, rule.effect)))
+                        .with(state);
     }
 
     /** Returns whether the policy uses {@link dev.braid.FanOut#closingDiscarded()}. */
@@ -131,7 +142,10 @@ public final class DiscardHandler {
         }
         try {
             Cleanup.run(() -> {
-                action.accept(value);
+                state.runCleanup(() -> {
+                    action.accept(value);
+                    return value;
+                });
                 return value;
             });
         } catch (Throwable thrown) {

@@ -1,6 +1,9 @@
 package dev.braid.internal.plan;
 
 import dev.braid.FanOut;
+import dev.braid.internal.context.CapturedState;
+import dev.braid.internal.context.InheritedPropagation;
+import dev.braid.internal.context.Propagation;
 import dev.braid.internal.observe.GuardedObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +40,11 @@ public final class PipelinePolicies {
     }
 
     private static ThreadOptions merge(ThreadOptions earlier, ThreadOptions later) {
-        var propagation = new Propagation(
-                join(earlier.propagation().scopedValues(), later.propagation().scopedValues(), Object::equals),
-                join(earlier.propagation().propagators(), later.propagation().propagators(), Object::equals));
         return new ThreadOptions(
                 earlier.threadPerTask() || later.threadPerTask(),
                 earlier.computing() || later.computing(),
-                propagation,
+                earlier.propagation().and(later.propagation()),
+                CapturedState.NONE,
                 merge(earlier.interruption(), later.interruption()));
     }
 
@@ -78,8 +79,9 @@ public final class PipelinePolicies {
         addUnless(isAtMost(run.deadline(), part.run().deadline()), "withDeadline", missing);
         addUnless(isAtMost(part.run().margin(), run.margin()), "withMargin", missing);
         addUnless(part.run().baseContext() == null || part.run().baseContext().equals(run.baseContext()), "withBaseContext", missing);
-        addUnless(threads.propagation().propagators().containsAll(wanted.propagators()), "withPropagator", missing);
-        addUnless(threads.propagation().scopedValues().containsAll(wanted.scopedValues()), "withScopedValues", missing);
+        Propagation propagated = InheritedPropagation.effective(threads.propagation());
+        addUnless(wanted.propagators().stream().allMatch(propagated::includes), "withPropagator", missing);
+        addUnless(propagated.scopedValues().containsAll(wanted.scopedValues()), "withScopedValues", missing);
         addUnless(interruption.interruptsTasks() || !whole.interruptsTasks(), "withoutInterrupts", missing);
         boolean hasCleanupTime = threads.interruption().chosenCleanupTime() != null;
         addUnless(interruption.chosenCleanupTime() == null || hasCleanupTime, "withCleanUpTime", missing);

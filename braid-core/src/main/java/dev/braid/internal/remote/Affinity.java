@@ -3,9 +3,9 @@ package dev.braid.internal.remote;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.host.BraidLog;
+import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
-import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
 import java.util.function.Function;
@@ -36,10 +36,10 @@ final class Affinity {
 
     /**
      * Returns the per-key limit that defers tasks while the owner of their key is at capacity. The key function runs with the same
-     * propagated state that it would have in an attempt.
+     * observer state that it would have in an attempt.
      */
     KeyLimit limitPerOwner(RunPlan plan) {
-        ContextSnapshot state = ContextSnapshot.capture(plan.with(plan.threads().forWaiting())).betweenTasks(plan);
+        ObserverSnapshot state = plan.captureObservers();
         return new KeyLimit.PerMember(element -> tryLookUp(element, state), key -> limitOf((OwnedKey) key));
     }
 
@@ -48,13 +48,13 @@ final class Affinity {
         return ownerOfKey(task.task() instanceof KeyedTask keyed && keyed.key() instanceof OwnedKey known ? known.key : keyOf(element));
     }
 
-    private @Nullable OwnedKey tryLookUp(Object element, ContextSnapshot state) {
+    private @Nullable OwnedKey tryLookUp(Object element, ObserverSnapshot state) {
         try {
-            Object key = state.<@Nullable Object, RuntimeException>call(() -> keyOf(element));
+            Object key = state.<@Nullable Object>call(() -> keyOf(element));
             return new OwnedKey(key, ownerOfKey(key));
         } catch (RuntimeException _) {
             return null; // Each attempt then recomputes the key, so the exception is thrown inside the attempt and can be retried.
-        } catch (InterruptedException e) {
+        } catch (Exception e) {
             throw Exceptions.<RuntimeException>sneakyThrow(e);
         }
     }

@@ -11,7 +11,9 @@ import dev.braid.internal.run.EnclosingRun;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,6 +141,11 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     }
 
     // Delegated to the underlying source
+
+    @Override
+    public void readThrough(Function<Supplier<?>, ? extends @Nullable Object> reader) {
+        tasks.readThrough(reader);
+    }
 
     @Override
     public void boundBy(ClaimBound room) {

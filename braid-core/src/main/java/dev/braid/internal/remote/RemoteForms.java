@@ -4,12 +4,13 @@ import dev.braid.EngineException;
 import dev.braid.FanOut;
 import dev.braid.Propagator;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.CapturedState;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.StateCapture;
 import dev.braid.internal.member.ResourceContext;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
-import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.text.Durations;
 import dev.braid.internal.text.SafeText;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -151,17 +151,17 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
                 values.add(new SentValue(key, value.get()));
             }
         }
-        Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureForCluster(plan()).snapshots();
-        snapshots.forEach((propagator, snapshot) -> {
-            if (!(snapshot instanceof Serializable)) {
-                throw new EngineException(plan().label() + ": the state captured by the propagator " + SafeText.of(propagator)
+        List<Propagator.Snapshot> snapshots = new ArrayList<>();
+        for (CapturedState.Part part : StateCapture.forCluster(plan().label(), plan().threads().propagation())) {
+            if (!(part.snapshot() instanceof Serializable)) {
+                throw new EngineException(plan().label() + ": the state captured by the propagator " + SafeText.of(part.source())
                         + " cannot be sent to other machines; its Snapshot must be Serializable");
             }
-        });
+            snapshots.add(part.snapshot());
+        }
         if (values.isEmpty() && snapshots.isEmpty()) {
             return new FunctionCodec.FunctionBytes(Payload.EMPTY, List.of());
         }
-        return FunctionCodec.write(
-                plan().label() + ": the state propagated to its tasks", new SentContext(values, new ArrayList<>(snapshots.values())));
+        return FunctionCodec.write(plan().label() + ": the state propagated to its tasks", new SentContext(values, snapshots));
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import dev.braid.internal.context.CapturedState;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.plan.ElementOptions;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,14 @@ public interface ForkedTask extends Wrapper {
     /** Returns the values to propagate to this task. A scope captures these values separately for each fork. */
     default ContextSnapshot snapshot(ContextSnapshot ofRun) {
         return ofRun;
+    }
+
+    /** Returns the state of the thread that forked or submitted this task. Available until the task finishes. */
+    CapturedState callerState();
+
+    /** Returns the state of the caller of {@code task}, which is {@code ofRun} unless the task was forked or submitted. */
+    static CapturedState stateOf(Object task, CapturedState ofRun) {
+        return task instanceof ForkedTask fork ? fork.callerState() : ofRun;
     }
 
     /** Adapts {@code options} to a run of forked tasks, so that each fork's argument is treated as its element. */

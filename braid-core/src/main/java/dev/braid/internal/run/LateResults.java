@@ -30,7 +30,10 @@ public final class LateResults implements LateResultOwner {
     /** A string counts as one more ID for every this many characters. */
     private static final int CHARS_PER_ID = 128;
 
-    private enum Fate { RETURNED_IN_TIME, HELD }
+    /** What has become of a result. {@code heldFor} is the handler that a late result is waiting for, and null for any other result. */
+    private record Fate(@Nullable DiscardHandler heldFor) {
+        static final Fate RETURNED_IN_TIME = new Fate(null);
+    }
 
     private final DiscardHandler handler;
     private final Map<Object, Fate> ids = new ConcurrentHashMap<>();
@@ -74,7 +77,7 @@ public final class LateResults implements LateResultOwner {
 
     @Override
     public void hold(Object task, Object late) {
-        (isRememberedId(late) ? ids : objects).putIfAbsent(late, Fate.HELD);
+        (isRememberedId(late) ? ids : objects).putIfAbsent(late, new Fate(handlerOf(task)));
         recent.add(late);
     }
 
@@ -83,8 +86,12 @@ public final class LateResults implements LateResultOwner {
         if (isRace || isRememberedId(late)) {
             hold(task, late);
         } else if (!objects.containsKey(late)) {
-            handler.discard(late);
+            handlerOf(task).discard(late);
         }
+    }
+
+    private DiscardHandler handlerOf(Object task) {
+        return task instanceof ForkedTask fork ? handler.with(fork.callerState()) : handler;
     }
 
     private static boolean isRememberedId(Object result) {
@@ -116,9 +123,14 @@ public final class LateResults implements LateResultOwner {
     /** Discards the held results other than IDs. An ID keeps waiting, because another task may still return an equal one. */
     public void discardObjects() {
         for (Object late = recent.poll(); late != null; late = recent.poll()) {
-            if (objects.remove(late, Fate.HELD)) {
-                handler.discard(late);
-            }
+            discardIfHeld(objects, late);
+        }
+    }
+
+    private static void discardIfHeld(Map<? super Object, Fate> results, Object result) {
+        Fate fate = results.get(result);
+        if (fate != null && fate.heldFor != null && results.remove(result, fate)) {
+            fate.heldFor.discard(result);
         }
     }
 
@@ -132,7 +144,7 @@ public final class LateResults implements LateResultOwner {
     public void leave() {
         if (users.decrementAndGet() == 0) {
             discardObjects();
-            ids.keySet().stream().filter(id -> ids.remove(id, Fate.HELD)).forEach(handler::discard);
+            ids.keySet().forEach(id -> discardIfHeld(ids, id));
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.braid.internal.plan.RunPlan;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collector;
@@ -41,11 +42,21 @@ public final class UndeliveredResults {
     private final @Nullable LateResults late;
 
     /**
-     * The reference count of each in-flight result, keyed by identity. A count is needed because several tasks may return the same object.
-     * A result is discarded when the last reference is dropped.
+     * The references to one result. A count is needed because several tasks may return the same object. A result is discarded when the
+     * last reference is dropped.
+     *
+     * @param handler the handler with the state of the task's caller, which differs between the forks of a scope
      */
+    private record References(int count, DiscardHandler handler) {
+
+        References plus(References more) {
+            return new References(count + more.count, handler);
+        }
+    }
+
+    /** The in-flight results, keyed by identity. */
     @GuardedBy("this")
-    private IdentityHashMap<Object, Integer> undelivered = new IdentityHashMap<>();
+    private IdentityHashMap<Object, References> undelivered = new IdentityHashMap<>();
 
     @GuardedBy("this")
     private Set<Object> discarded = Collections.emptySet();
@@ -71,7 +82,7 @@ public final class UndeliveredResults {
         }
         TaskFunction<T, R, Exception> tracked = task -> {
             R result = function.apply(task);
-            add(result);
+            add(result, task instanceof ForkedTask fork ? handler.with(fork.callerState()) : handler);
             return result;
         };
         return late == null ? tracked : LateAttempts.<T, R>track(tracked, late);
@@ -79,15 +90,19 @@ public final class UndeliveredResults {
 
     /** Adds a result that the caller may get. */
     public void add(@Nullable Object value) {
+        add(value, handler);
+    }
+
+    private void add(@Nullable Object value, DiscardHandler ofCaller) {
         if (value == null || !handler.handles(value)) {
             return;
         }
         try {
             synchronized (this) {
-                undelivered.merge(value, 1, Integer::sum);
+                undelivered.merge(value, new References(1, ofCaller), References::plus);
             }
         } catch (OutOfMemoryError full) {
-            handler.discard(value);
+            ofCaller.discard(value);
             throw full;
         }
     }
@@ -113,17 +128,18 @@ public final class UndeliveredResults {
         if (this == NONE) {
             return;
         }
+        References known;
         synchronized (this) {
-            Integer count = undelivered.remove(value);
-            if (count == null) {
+            known = undelivered.remove(value);
+            if (known == null) {
                 return;
             }
-            if (count > 1) {
-                undelivered.put(value, count - 1);
+            if (known.count > 1) {
+                undelivered.put(value, new References(known.count - 1, known.handler));
                 return;
             }
         }
-        handler.discard(value);
+        known.handler.discard(value);
     }
 
     /**
@@ -175,19 +191,19 @@ public final class UndeliveredResults {
         if (late != null) {
             late.leave();
         }
-        Set<Object> rest;
+        Map<Object, References> rest;
         synchronized (this) {
-            rest = undelivered.keySet();
+            rest = undelivered;
             if (rest.isEmpty()) {
                 return;
             }
-            discarded = rest;
+            discarded = rest.keySet();
             undelivered = new IdentityHashMap<>();
         }
         if (late != null) {
-            rest.forEach(late::onDelivered); // the other tasks of an invokeAll may still be running
+            rest.keySet().forEach(late::onDelivered); // the other tasks of an invokeAll may still be running
         }
-        rest.forEach(handler::discard);
+        rest.forEach((value, references) -> references.handler.discard(value));
     }
 
     /** Stops tracking all results without discarding them, because the caller can still retrieve them, for example from a scope's forks. */

@@ -1,8 +1,10 @@
 package dev.braid.internal.wire;
 
 import dev.braid.Propagator;
+import dev.braid.internal.context.StateCapture;
 import dev.braid.internal.run.ContextSnapshot;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +32,22 @@ public record SentContext(List<SentValue> scopedValues, List<Propagator.Snapshot
     /** Converts this state to a snapshot that local tasks can install. */
     public ContextSnapshot toSnapshot() {
         ScopedValue.Carrier bound = null;
+        List<ScopedValue<?>> keys = new ArrayList<>();
         for (SentValue sent : scopedValues) {
-            bound = bind(bound, sent.key().get(), sent.value());
+            keys.add(sent.key().get());
+            bound = bind(bound, keys.getLast(), sent.value());
         }
-        return ContextSnapshot.of(bound, snapshots);
+        return ContextSnapshot.of(StateCapture.received(bound, keys, snapshots));
+    }
+
+    /** Like {@link #toSnapshot}, for the state that observers have captured. */
+    public ContextSnapshot toSnapshotOfObservers() {
+        return ContextSnapshot.of(StateCapture.receivedFromObservers(snapshots));
     }
 
     @SuppressWarnings("unchecked") // the caller had bound this value to the same ScopedValue
     private static <V extends @Nullable Object> ScopedValue.Carrier bind(
             ScopedValue.@Nullable Carrier bound, ScopedValue<?> key, V value) {
-        var typed = (ScopedValue<V>) key;
-        return bound == null ? ScopedValue.where(typed, value) : bound.where(typed, value);
+        return StateCapture.bind(bound, (ScopedValue<V>) key, value);
     }
 }

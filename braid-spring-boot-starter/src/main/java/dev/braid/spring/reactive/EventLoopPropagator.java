@@ -1,6 +1,6 @@
 package dev.braid.spring.reactive;
 
-import dev.braid.Propagator;
+import dev.braid.internal.propagation.PropagationCheck;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.Log;
@@ -8,10 +8,10 @@ import org.apache.commons.logging.LogFactory;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Logs a warning the first time a call to a policy blocks an event loop. It implements {@link Propagator} only to be invoked on the
- * caller's thread, and propagates nothing.
+ * Logs a warning the first time a call to a policy blocks an event loop. It is a propagator only to be invoked on the caller's
+ * thread, and propagates nothing.
  */
-final class EventLoopPropagator implements Propagator {
+final class EventLoopPropagator implements PropagationCheck {
 
     private static final Log LOG = LogFactory.getLog(EventLoopPropagator.class);
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

@@ -1,6 +1,6 @@
 package dev.braid.spring.transaction;
 
-import dev.braid.Propagator;
+import dev.braid.internal.propagation.PropagationCheck;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  * Records the caller's data sources and Hibernate sessions, and logs a warning if a task uses them too. The resources themselves are not
  * propagated, because connections and sessions are not thread-safe.
  */
-final class ResourcePropagator implements Propagator {
+final class ResourcePropagator implements PropagationCheck {
 
     private static final Log LOG = LogFactory.getLog(ResourcePropagator.class);
 

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.GroupRun;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
@@ -38,6 +39,7 @@ public final class LaneMerger {
     private static final int ELEMENTS_PER_TURN = 64;
 
     private final OpeningContext opening;
+    private final ContextSnapshot snapshot;
     private final String name;
     private final int capacity;
     private final Gate gate = new Gate();
@@ -145,6 +147,7 @@ public final class LaneMerger {
      */
     public LaneMerger(OpeningContext opening, String name, int capacity) {
         this.opening = opening;
+        this.snapshot = opening.contextSnapshot();
         this.name = name;
         this.capacity = capacity;
         this.maxBacklog = capacity;
@@ -284,7 +287,7 @@ public final class LaneMerger {
 
     private void startOnce() {
         if (run == null) {
-            GroupRun starting = opening.run().newGroup(name, firstFeeders, this::onClosed);
+            GroupRun starting = opening.run().newGroup(name, snapshot, firstFeeders, this::onClosed);
             run = starting;
             firstSegments.forEach(Segment::markStarted);
             starting.start();

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.context.Propagation;
 import dev.braid.internal.plan.PipelinePolicies;
 import dev.braid.internal.plan.RunPlan;
 import java.util.List;
@@ -52,6 +53,11 @@ public record PolicyStage(Stage stage, RunPlan policy) implements Stage {
     @Override
     public boolean has(Trait trait) {
         return stage.has(trait);
+    }
+
+    @Override
+    public Propagation propagation() {
+        return stage.propagation().and(policy.threads().propagation());
     }
 
     @Override

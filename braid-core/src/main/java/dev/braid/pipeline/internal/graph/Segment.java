@@ -35,6 +35,9 @@ public final class Segment {
     /** Null unless the run's sink is {@code forEachOnCaller}. Written before any stage is opened. */
     @Nullable CallerFeeds feeds;
 
+    /** Whether a stage in this segment has opened an inner pipeline. Used by the thread that runs the segment. */
+    private boolean hasOpenedInner;
+
     /** The segment that reads this one, if the caller of {@code forEachOnCaller} opened it. Otherwise, groups would retain one another. */
     private final @Nullable Segment reader;
 
@@ -112,6 +115,14 @@ public final class Segment {
             sources = new SegmentSources();
         }
         return sources;
+    }
+
+    void onInnerOpened() {
+        hasOpenedInner = true;
+    }
+
+    boolean hasOpenedInner() {
+        return hasOpenedInner;
     }
 
     /** Called before the threads of this segment are started. */

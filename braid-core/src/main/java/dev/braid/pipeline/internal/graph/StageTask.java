@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.GroupRun;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StageTask {
 
     private final OpeningContext opening;
+    private final ContextSnapshot snapshot;
     private final Segment inputs;
     private final String name;
     private final Callable<?> body;
@@ -30,6 +32,7 @@ public final class StageTask {
      */
     public StageTask(OpeningContext opening, Segment inputs, String name, Callable<?> body, Runnable wake) {
         this.opening = opening;
+        this.snapshot = opening.contextSnapshot();
         this.inputs = inputs;
         this.name = name;
         this.body = () -> {
@@ -45,7 +48,7 @@ public final class StageTask {
     /** Starts the task, unless it was started before. Does not block. */
     public void startOnce() {
         if (run == null) {
-            GroupRun starting = opening.run().newGroup(name, List.of(body), this::onEnded);
+            GroupRun starting = opening.run().newGroup(name, snapshot, List.of(body), this::onEnded);
             run = starting;
             inputs.markStarted();
             starting.start();

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.result;
 
+import dev.braid.internal.context.CapturedState;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import org.jspecify.annotations.Nullable;
@@ -79,14 +80,19 @@ public final class DiscardScope {
 
     // Called once the stages are running
 
-    /** Returns the result owner for a parallel stage whose policy has the handler {@code own}, or null if no handler applies. */
-    public @Nullable ResultOwner ownerFor(DiscardHandler own) {
+    /**
+     * Returns the result owner for a parallel stage whose policy has the handler {@code own}, or null if no handler applies. The actions
+     * run with the stage's {@code state}.
+     */
+    public @Nullable ResultOwner ownerFor(DiscardHandler own, CapturedState state) {
         DiscardHandler outer = level.outerReleases();
         boolean closes = level.releases().closes() || outer.closes();
         DiscardHandler requested = own.releases().and(under);
         DiscardHandler releases = requested.and(outer.except(ResultIds::isId)).and(closes ? DiscardHandler.CLOSING : DiscardHandler.NONE);
         DiscardHandler all = own.and(releases);
-        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, own, all, releases, requested, kept, inBroadcast);
+        return all == DiscardHandler.NONE
+                ? null
+                : new ResultOwner(tracker, own, all.with(state), releases.with(state), requested, kept, inBroadcast);
     }
 
     /** Called when this scope's group is evicted, so that the results kept by its {@code distinct} stages can be forgotten. */

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.internal.context.Propagation;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -27,6 +28,11 @@ public record NamedStage(Stage stage, String name) implements Stage {
     @Override
     public boolean has(Trait trait) {
         return trait == Trait.NAMED;
+    }
+
+    @Override
+    public Propagation propagation() {
+        return stage.propagation();
     }
 
     @Override
