@@ -46,8 +46,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The policy applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in transit. Each
  * member runs at most one task per slot for each call. If the policy has no limit, only the slots bound concurrency. Retries, permits, rate
  * limits and observers are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values must be
- * declared with {@link #withScopedValue}. The state that a propagator captures must be serializable. An observer's serializable state, such
- * as a trace context, is propagated too.
+ * declared with {@link #withScopedValue}. The state that a propagator captures must be serializable, unless the propagator is merely
+ * inherited from an enclosing call or another stage, in which case it is omitted. An observer's serializable state, such as a trace
+ * context, is propagated too.
  *
  * <p>A deadline is sent as the remaining time, so clock skew does not matter. A task timeout is measured on the member.
  *

@@ -241,7 +241,7 @@ class PipelinePolicyTest {
     }
 
     @Test
-    void P11_a_parallel_stage_propagates_only_the_values_listed_in_its_own_policy() throws Exception {
+    void P11_a_parallel_stage_gets_the_values_of_the_pipelines_policy() throws Exception {
         var bound = new AtomicInteger();
 
         ScopedValue.where(USER, "ann").call(() -> Pipeline.range(0, 100_000)
@@ -254,7 +254,7 @@ class PipelinePolicyTest {
                 .under(FanOut.unlimited().withScopedValues(USER))
                 .count());
 
-        assertThat(bound).hasValue(0);
+        assertThat(bound).hasValue(100_000);
     }
 
     @ParameterizedTest

@@ -31,14 +31,15 @@ class SeveralPoliciesTest {
     private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "default");
     private static final ScopedValue<String> USER = ScopedValue.newInstance();
 
+    private static final Propagator HANDWRITTEN = () -> Propagator.Snapshot.NOTHING;
+
     static Stream<Named<UnaryOperator<FanOut>>> bindingOptions() {
         return Stream.of(
                 named("withTimeout", policy -> policy.withTimeout(ofDays(1))),
                 named("withDeadline", policy -> policy.withDeadline(Instant.parse("2100-01-01T00:00:00Z"))),
                 named("withMargin", policy -> policy.withMargin(ofSeconds(1))),
                 named("withBaseContext", policy -> policy.withBaseContext(Context::current)),
-                named("withPropagator", policy -> policy.withPropagator(Propagator.of(TENANT))),
-                named("withScopedValues", policy -> policy.withScopedValues(USER)),
+                named("withPropagator", policy -> policy.withPropagator(HANDWRITTEN)),
                 named("withoutInterrupts", FanOut::withoutInterrupts),
                 named("withCleanUpTime", policy -> policy.withCleanUpTime(ofSeconds(2))),
                 named("closingDiscarded", FanOut::closingDiscarded));
@@ -107,6 +108,17 @@ class SeveralPoliciesTest {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("call under on the outermost pipeline");
             assertThat(pipeline.under(option).count()).isPositive();
+        }
+    }
+
+    @Test
+    void an_inner_part_is_rejected_if_the_value_that_it_copies_has_not_left_the_caller() throws Exception {
+        for (FanOut copying : List.of(PLAIN.withPropagator(Propagator.of(TENANT)), PLAIN.withScopedValues(USER))) {
+            Pipeline<Integer> pipeline = Pipeline.of(1).flatMap(_ -> Pipeline.of(2).under(copying));
+
+            assertThatThrownBy(pipeline::count).hasMessageContaining("call under on the outermost pipeline");
+            assertThat(pipeline.parallel(copying, n -> n).count()).isOne();
+            assertThat(copying.call(pipeline::count)).isOne();
         }
     }
 

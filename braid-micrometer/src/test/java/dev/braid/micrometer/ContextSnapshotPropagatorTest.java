@@ -8,8 +8,10 @@ import dev.braid.FanOut;
 import dev.braid.test.TestCluster;
 import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.ContextSnapshotFactory;
+import io.micrometer.context.ThreadLocalAccessor;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,5 +108,68 @@ class ContextSnapshotPropagatorTest {
             ContextRegistry.getInstance().removeThreadLocalAccessor("connection");
             CONNECTION.remove();
         }
+    }
+
+    /** An accessor that opens a scope in {@code setValue} and closes it in {@code restore}. */
+    private static final class ScopedAccessor implements ThreadLocalAccessor<String> {
+
+        final AtomicInteger opened = new AtomicInteger();
+        final AtomicInteger closed = new AtomicInteger();
+
+        @Override
+        public Object key() {
+            return KEY;
+        }
+
+        @Override
+        public String getValue() {
+            return SPAN.get();
+        }
+
+        @Override
+        public void setValue(String value) {
+            opened.incrementAndGet();
+            SPAN.set(value);
+        }
+
+        @Override
+        public void setValue() {
+            opened.incrementAndGet();
+            SPAN.remove();
+        }
+
+        @Override
+        public void restore(String before) {
+            closed.incrementAndGet();
+            SPAN.set(before);
+        }
+
+        @Override
+        public void restore() {
+            closed.incrementAndGet();
+            SPAN.remove();
+        }
+    }
+
+    @Test
+    void a_remote_task_ends_with_the_accessor_s_restore() throws InterruptedException {
+        var accessor = new ScopedAccessor();
+        ContextRegistry.getInstance().registerThreadLocalAccessor(accessor);
+        SPAN.set("crawl");
+
+        FanOut.limit(1).withPropagator(new ContextSnapshotPropagator()).on(TestCluster.of("a")).map(List.of(1, 2, 3), n -> n);
+
+        assertThat(accessor.closed).hasValue(accessor.opened.get()).hasValueGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void two_instances_set_each_value_once_and_unset_values_not_at_all() throws InterruptedException {
+        var accessor = new ScopedAccessor();
+        ContextRegistry.getInstance().registerThreadLocalAccessor(accessor);
+        FanOut policy = FanOut.limit(1).withPropagator(new ContextSnapshotPropagator()).withPropagator(new ContextSnapshotPropagator());
+
+        assertThat(policy.call(accessor.opened::get)).isZero();
+        SPAN.set("crawl");
+        assertThat(policy.call(accessor.opened::get)).isOne();
     }
 }

@@ -24,8 +24,7 @@ import org.slf4j.MDC;
  * messages, and in threads that a task starts.
  *
  * <p>The previous values are restored afterward, and other keys are left untouched. A nested run sets its own names if its policy also has
- * this observer. To propagate the caller's other MDC values, add an {@link MdcPropagator} as well, in either order. This class is stateless
- * and thread-safe.
+ * this observer. This class is stateless and thread-safe.
  */
 public final class MdcObserver implements Observer {
 

@@ -20,7 +20,6 @@ class LogsPageTest {
 
     private static final FanOut CRAWL = FanOut.limit(64)
             .withName("crawl")
-            .withPropagator(new MdcPropagator())
             .withObserver(new MdcObserver());
 
     @Test

@@ -3,6 +3,7 @@ package dev.braid.slf4j;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
+import dev.braid.Propagator;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.TestCluster;
 import java.util.ArrayList;
@@ -121,5 +122,48 @@ class MdcPropagatorTest {
         TestCluster cluster = TestCluster.of("a", "b");
 
         assertThat(ONE.on(cluster).map(List.of(1, 2), _ -> MDC.get("request"))).containsExactly("r-17", "r-17");
+    }
+
+    @Test
+    void P11_a_plain_policy_and_a_plain_pipeline_propagate_the_mdc() throws InterruptedException {
+        MDC.put("request", "r-17");
+
+        assertThat(FanOut.limit(2).call(() -> MDC.get("request"))).isEqualTo("r-17");
+        assertThat(Pipeline.of(1).map(_ -> MDC.get("request")).buffer(1).toList()).containsExactly("r-17");
+    }
+
+    @Test
+    void P11_a_value_that_a_task_pushes_is_not_visible_to_later_tasks() throws InterruptedException {
+        List<String> found = FanOut.limit(1).map(List.of("alice", "bob", "carol"), user -> {
+            String before = String.valueOf(MDC.popByKey("user"));
+            MDC.pushByKey("user", user);
+            return before;
+        });
+
+        assertThat(found).containsOnly("null");
+    }
+
+    @Test
+    void a_thread_gets_its_own_stacks_back() {
+        MDC.pushByKey("user", "alice");
+
+        Propagator.Restore restore = new MdcPropagator().capture().set();
+        MDC.pushByKey("user", "bob");
+        restore.restore();
+
+        assertThat(MDC.getMDCAdapter().getCopyOfDequeByKey("user")).containsExactly("alice");
+        MDC.getMDCAdapter().clearDequeByKey("user");
+    }
+
+    @Test
+    void P11_a_remote_task_passes_its_own_values_on_to_nested_calls() throws InterruptedException {
+        MDC.put("request", "r-17");
+
+        List<String> found = FanOut.limit(1).on(TestCluster.of("a")).map(List.of(1), _ -> {
+            MDC.put("step", "load");
+            return FanOut.limit(1).call(() -> MDC.get("request") + " " + MDC.get("step"));
+        });
+
+        assertThat(found).containsExactly("r-17 load");
     }
 }

@@ -23,21 +23,21 @@ public final class CapturedState {
     public static final CapturedState NONE = new CapturedState(null, List.of());
 
     /** The snapshot taken by one propagator. */
-    public record Part(Propagator source, Propagator.Snapshot snapshot) {}
+    public record Capture(Propagator source, Propagator.Snapshot snapshot) {}
 
     /** The scoped values to bind, which include the {@link InheritedPropagation}; null if there are none. */
     private final ScopedValue.@Nullable Carrier bound;
 
-    private final Part[] parts;
+    private final Capture[] parts;
     private final long capturingThread = Thread.currentThread().threadId();
 
-    CapturedState(ScopedValue.@Nullable Carrier bound, List<Part> parts) {
+    CapturedState(ScopedValue.@Nullable Carrier bound, List<Capture> parts) {
         this.bound = bound;
-        this.parts = parts.toArray(new Part[0]);
+        this.parts = parts.toArray(new Capture[0]);
     }
 
     /** Returns the snapshots in the order in which they are applied. */
-    public List<Part> parts() {
+    public List<Capture> parts() {
         return List.of(parts);
     }
 
@@ -64,7 +64,7 @@ public final class CapturedState {
             if (this == NONE) {
                 return code.call();
             }
-            Part[] due = partsOutsideTask();
+            Capture[] due = partsOutsideTask();
             return bound == null ? callWith(due, code, null) : bound.<R, Exception>call(() -> callWith(due, code, null));
         } catch (Exception e) {
             throw Exceptions.<RuntimeException>sneakyThrow(e);
@@ -73,7 +73,7 @@ public final class CapturedState {
 
     /** Like {@link #call}, but only logs a propagator's failure, because cleanup must run regardless. */
     public void runCleanup(TaskCallable<?, ?> action) throws Exception {
-        Part[] due = partsOutsideTask();
+        Capture[] due = partsOutsideTask();
         if (bound == null) {
             runLeniently(due, action);
         } else {
@@ -85,20 +85,20 @@ public final class CapturedState {
      * Omits a handwritten propagator on the caller's thread, and on a thread where it is already applied. Such a propagator often restores
      * by clearing, which would take the state from the code that continues on that thread.
      */
-    private Part[] partsOutsideTask() {
-        List<Part> due = null;
-        for (Part part : parts) {
+    private Capture[] partsOutsideTask() {
+        List<Capture> due = null;
+        for (Capture part : parts) {
             if (Propagation.isHandwritten(part.source)
                     && (Thread.currentThread().threadId() == capturingThread || InheritedPropagation.current().hasApplied(part.source))) {
                 due = due == null ? new ArrayList<>(List.of(parts)) : due;
                 due.remove(part);
             }
         }
-        return due == null ? parts : due.toArray(new Part[0]);
+        return due == null ? parts : due.toArray(new Capture[0]);
     }
 
     private static <R extends @Nullable Object> R callWith(
-            Part[] parts, TaskCallable<? extends R, ?> code, @Nullable Consumer<@Nullable Object> lostResults) throws Exception {
+            Capture[] parts, TaskCallable<? extends R, ?> code, @Nullable Consumer<@Nullable Object> lostResults) throws Exception {
         Propagator.Restore[] restores = new Propagator.Restore[parts.length];
         R result;
         try {
@@ -120,7 +120,7 @@ public final class CapturedState {
         throw Exceptions.<Exception>sneakyThrow(failure);
     }
 
-    private static @Nullable Object runLeniently(Part[] parts, TaskCallable<?, ?> action) throws Exception {
+    private static @Nullable Object runLeniently(Capture[] parts, TaskCallable<?, ?> action) throws Exception {
         Propagator.Restore[] restores = new Propagator.Restore[parts.length];
         try {
             for (int i = 0; i < parts.length; i++) {
@@ -142,7 +142,7 @@ public final class CapturedState {
         }
     }
 
-    private static Propagator.Restore set(Part part) {
+    private static Propagator.Restore set(Capture part) {
         try {
             return Objects.requireNonNull(part.snapshot.set(), "set() returned null");
         } catch (Exception e) {
@@ -154,7 +154,7 @@ public final class CapturedState {
     }
 
     /** Restores the parts that were set, in reverse order. Returns the first failure, which is {@code earlier} unless that is null. */
-    private static @Nullable Throwable restoreAll(Part[] parts, Propagator.Restore[] restores, @Nullable Throwable earlier) {
+    private static @Nullable Throwable restoreAll(Capture[] parts, Propagator.Restore[] restores, @Nullable Throwable earlier) {
         Throwable first = earlier;
         for (int i = parts.length - 1; i >= 0; i--) {
             try {
@@ -172,7 +172,7 @@ public final class CapturedState {
         return first;
     }
 
-    private static void restore(Part part, Propagator.Restore restore) {
+    private static void restore(Capture part, Propagator.Restore restore) {
         try {
             restore.restore();
         } catch (Exception e) {

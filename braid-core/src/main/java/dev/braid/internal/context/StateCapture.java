@@ -1,7 +1,7 @@
 package dev.braid.internal.context;
 
 import dev.braid.Propagator;
-import dev.braid.internal.context.CapturedState.Part;
+import dev.braid.internal.context.CapturedState.Capture;
 import dev.braid.internal.propagation.CopyingPropagator;
 import dev.braid.internal.propagation.PropagationCheck;
 import dev.braid.internal.text.SafeText;
@@ -49,7 +49,7 @@ public enum StateCapture {
         if (all == Propagation.NONE && ofContext == ContextPropagators.NONE) {
             return CapturedState.NONE;
         }
-        List<Part> parts = new ArrayList<>();
+        List<Capture> parts = new ArrayList<>();
         for (Propagator propagator : ofContext.list()) {
             add(parts, label, propagator);
         }
@@ -83,8 +83,8 @@ public enum StateCapture {
 
     /** Captures the same thread-bound state as {@code earlier} again. The scoped values cannot have changed. */
     public CapturedState recapture(String label, CapturedState earlier) {
-        List<Part> parts = new ArrayList<>();
-        for (Part part : earlier.parts()) {
+        List<Capture> parts = new ArrayList<>();
+        for (Capture part : earlier.parts()) {
             add(parts, label, part.source());
         }
         return new CapturedState(earlier.bound(), parts);
@@ -94,7 +94,7 @@ public enum StateCapture {
      * Captures the snapshots to send to cluster members. Omits the context's propagators, and inherited ones whose snapshots are not
      * serializable, because the caller did not choose them for a remote call and cannot remove them.
      */
-    public static List<Part> forCluster(String label, Propagation own) {
+    public static List<Capture> forCluster(String label, Propagation own) {
         Propagation chosen = DefaultPropagation.get().and(own);
         return DETACHED.capture(label, own, ContextPropagators.NONE).parts().stream()
                 .filter(part -> !(part.source() instanceof PropagationCheck) && part.snapshot() != Propagator.Snapshot.NOTHING)
@@ -108,11 +108,11 @@ public enum StateCapture {
      */
     public static CapturedState received(
             ScopedValue.@Nullable Carrier bound, List<ScopedValue<?>> scopedValues, List<Propagator.Snapshot> snapshots) {
-        List<Part> parts = new ArrayList<>();
+        List<Capture> parts = new ArrayList<>();
         Propagation sent = Propagation.of(scopedValues, List.of());
         for (Propagator.Snapshot snapshot : snapshots) {
             Propagator source = snapshot instanceof CopyingPropagator.ReceivedCopy copy ? copy.propagator() : new SentSnapshot(snapshot);
-            parts.add(new Part(source, snapshot));
+            parts.add(new Capture(source, snapshot));
             sent = sent.with(source);
         }
         return stateOf(bound, parts, sent.inheritable());
@@ -120,7 +120,7 @@ public enum StateCapture {
 
     /** Returns the state that a cluster member has received from observers. It is not inherited. */
     public static CapturedState receivedFromObservers(List<Propagator.Snapshot> snapshots) {
-        return new CapturedState(null, snapshots.stream().map(snapshot -> new Part(new SentSnapshot(snapshot), snapshot)).toList());
+        return new CapturedState(null, snapshots.stream().map(snapshot -> new Capture(new SentSnapshot(snapshot), snapshot)).toList());
     }
 
     private record SentSnapshot(Propagator.Snapshot capture) implements Propagator {
@@ -140,7 +140,7 @@ public enum StateCapture {
             return CapturedState.NONE;
         }
         Propagation copies = InheritedPropagation.effective(Propagation.NONE).copies();
-        List<Part> parts = new ArrayList<>();
+        List<Capture> parts = new ArrayList<>();
         for (Propagator propagator : copies.propagators()) {
             try {
                 DETACHED.add(parts, "onCancel", propagator);
@@ -153,7 +153,7 @@ public enum StateCapture {
         return new CapturedState(bind(bindAll(copies.scopedValues()), InheritedPropagation.CURRENT, inherited), parts);
     }
 
-    private void add(List<Part> parts, String label, Propagator propagator) {
+    private void add(List<Capture> parts, String label, Propagator propagator) {
         Propagator.Snapshot snapshot;
         try {
             snapshot = this == ATTACHED ? propagator.capture() : propagator.captureDetached();
@@ -164,12 +164,12 @@ public enum StateCapture {
                             + SafeText.of(e),
                     e);
         }
-        parts.add(new Part(propagator, snapshot));
+        parts.add(new Capture(propagator, snapshot));
     }
 
-    private static CapturedState stateOf(ScopedValue.@Nullable Carrier bound, List<Part> parts, Propagation inheritable) {
+    private static CapturedState stateOf(ScopedValue.@Nullable Carrier bound, List<Capture> parts, Propagation inheritable) {
         List<Propagator> handwritten = new ArrayList<>(0);
-        for (Part part : parts) {
+        for (Capture part : parts) {
             if (Propagation.isHandwritten(part.source())) {
                 handwritten.add(part.source());
             }

@@ -152,7 +152,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
             }
         }
         List<Propagator.Snapshot> snapshots = new ArrayList<>();
-        for (CapturedState.Part part : StateCapture.forCluster(plan().label(), plan().threads().propagation())) {
+        for (CapturedState.Capture part : StateCapture.forCluster(plan().label(), plan().threads().propagation())) {
             if (!(part.snapshot() instanceof Serializable)) {
                 throw new EngineException(plan().label() + ": the state captured by the propagator " + SafeText.of(part.source())
                         + " cannot be sent to other machines; its Snapshot must be Serializable");

@@ -35,11 +35,6 @@ public interface ForkedTask extends Wrapper {
         return runContext;
     }
 
-    /** Returns the values to propagate to this task. A scope captures these values separately for each fork. */
-    default ContextSnapshot snapshot(ContextSnapshot ofRun) {
-        return ofRun;
-    }
-
     /** Returns the state of the thread that forked or submitted this task. Available until the task finishes. */
     CapturedState callerState();
 

@@ -85,7 +85,7 @@ class ContextSnapshotTest {
     }
 
     @Test
-    void P11_nested_runs_see_the_values_that_their_own_policy_lists() throws Exception {
+    void P11_nested_runs_see_the_values_of_their_task() throws Exception {
         FanOut carrying = FanOut.limit(2).withScopedValues(USER);
 
         List<List<String>> users = ScopedValue.where(USER, "ada").call(() -> carrying.map(List.of(1, 2), task -> List.of(
@@ -94,7 +94,7 @@ class ContextSnapshotTest {
                 ONE.map(List.of(1), inner -> user()).getFirst(),
                 user())));
 
-        assertThat(users).containsOnly(List.of("eve/none", "ada/none", "none/none", "ada/none"));
+        assertThat(users).containsOnly(List.of("eve/none", "ada/none", "ada/none", "ada/none"));
     }
 
     @Test
@@ -132,11 +132,10 @@ class ContextSnapshotTest {
     @Test
     void a_function_is_not_wrapped_if_nothing_was_captured() throws InterruptedException {
         TaskFunction<Integer, Integer, RuntimeException> function = task -> task;
-        RunPlan named = Policy.planOf(ONE.withScopedValues(USER));
+        RunPlan plain = Policy.planOf(ONE);
 
-        assertThat(ContextSnapshot.capture(Policy.planOf(ONE)).wrap(function)).isSameAs(function);
-        assertThat(ContextSnapshot.capture(named).wrap(function)).as("the function when the scoped value is unbound").isSameAs(function);
-        assertThat(ContextSnapshot.capture(named).<String, RuntimeException>call(() -> "called")).isEqualTo("called");
+        assertThat(ContextSnapshot.capture(plain).wrap(function)).isSameAs(function);
+        assertThat(ContextSnapshot.capture(plain).<String, RuntimeException>call(() -> "called")).isEqualTo("called");
     }
 
     @Test
