@@ -19,16 +19,19 @@ import org.springframework.util.ClassUtils;
  */
 public final class SpringPropagators implements Propagator.Provider {
 
+    static final String SPAN = "io.opentelemetry.api.trace.Span";
+    static final String REQUEST_HOLDER = "org.springframework.web.context.request.RequestContextHolder";
+
     /** Called by the service loader. */
     public SpringPropagators() {}
 
     @Override
     public List<Propagator> propagators() {
         List<Propagator> all = new ArrayList<>(List.of(RegistryPropagator.ALL, new LocalePropagator()));
-        if (isPresent("io.opentelemetry.api.trace.Span")) {
+        if (isPresent(SPAN)) {
             all.add(Tracing.propagator());
         }
-        if (isPresent("org.springframework.web.context.request.RequestContextHolder")) {
+        if (isPresent(REQUEST_HOLDER)) {
             all.add(Web.propagator());
         }
         return all;
