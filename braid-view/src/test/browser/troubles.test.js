@@ -53,7 +53,7 @@ test('a pipeline report lists failed elements and links to the tasks that exhaus
   await page.click('#stages-table a');
   await page.click('#states [data-only=exhausted]');
   await awaitText(page, '#tasks output', '1–2 of 2');
-  await awaitText(page, '#tasks-table', 'retries exhausted after 3 attempts: returned 503');
+  await awaitText(page, '#tasks-table', 'retries exhausted after 3 attempts: returned a java.lang.Integer');
 });
 
 test('the maximum duration includes a task that hung until the deadline', async () => {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when a deadline passes before the work is done. The message reports how many tasks had finished, which tasks were still running
  * (for how long, and in which method), and how many had not started. For a pipeline, the message reports how many elements had been read
- * and delivered, and what the stages were still running. Here is an example from {@code map}:
+ * and delivered, and what the stages were still running. Here is an example from {@code map}, with a policy that
+ * {@linkplain FanOut#withTaskNames names its tasks}:
  *
  * <pre>{@code
  * crawl: deadline of 30 s passed with 412 of 500 tasks done; still running: crawl/17 (https://example.org/a, 12.4 s, in

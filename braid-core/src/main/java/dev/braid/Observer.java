@@ -180,7 +180,8 @@ public interface Observer {
          * {@link #taskStarted(Task)}, which is not called otherwise.
          *
          * @param element the element passed to the task function. This is the entry if the input is a map, and the callable itself if the
-         *     task takes no argument
+         *     task takes no argument. It may be a secret or personal data, so log or export only the task's
+         *     {@linkplain #taskStarted(Task, Object, Supplier) name}
          */
         default OfTask taskStarted(Task task, Object element) {
             return taskStarted(task);
@@ -238,9 +239,10 @@ public interface Observer {
         default void optional() {}
 
         /**
-         * Reports the task's {@linkplain FanOut#withLimitPer key}. Called once, on the task's thread, before the task function.
+         * Reports the task's {@linkplain FanOut#withLimitPer key}. Called at most once, on the task's thread, before the task function.
          *
-         * @param key the key as text; only strings, numbers, URIs and similar JDK value types are reported
+         * @param key the key as text. By default, only enum constants are reported. If the system property {@code braid.element-text} is
+         *     {@code true}, so are strings, numbers, URIs and similar JDK value types
          */
         default void keyed(String key) {}
 

@@ -101,7 +101,11 @@ public final class Outcomes {
         return successes(outcomes);
     }
 
-    /** Like {@link #getOrThrow(Collection)}, for outcomes in a map. Each value keeps the key of its outcome. */
+    /**
+     * Like {@link #getOrThrow(Collection)}, for outcomes in a map. Each value keeps the key of its outcome. The exception's message
+     * identifies a task by its index, unless its key is an enum constant or {@linkplain FanOut#withTaskNames element text} is enabled for
+     * the application. To get the failed keys, call {@link #failures(Map)}.
+     */
     public static <K, R extends @Nullable Object> Map<K, R> getOrThrow(Map<? extends K, ? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(Objects.requireNonNull(outcomes, "outcomes").keySet().iterator(), outcomes.values());
         return successes(outcomes);
@@ -114,7 +118,7 @@ public final class Outcomes {
         List<Throwable> cancels = new ArrayList<>();
         StringJoiner named = new StringJoiner(", ");
         for (Outcome<?> outcome : outcomes) {
-            String text = ElementText.brief(ElementText.of(keys.next(), ElementText.BRIEF));
+            String text = ElementText.brief(ElementText.of(keys.next()));
             String name = text.isEmpty() ? String.valueOf(index) : text;
             index++;
             switch (outcome) {

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Retry#returningLastResult}, the task returns that result instead, and only {@linkplain Observer.OfTask#exhausted observers}
  * receive this exception, provided that the result was tested.
  *
- * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows the status of an {@code HttpResponse}, but
- * never shows a result that could contain a secret.
+ * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows a boolean, an enum constant or the status
+ * of an {@code HttpResponse}, and a number if the system property {@code braid.element-text} is {@code true}. For other results, it shows
+ * only the class.
  */
 public final class RetriesExhaustedException extends RuntimeException {
 

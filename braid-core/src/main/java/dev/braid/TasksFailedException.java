@@ -1,5 +1,6 @@
 package dev.braid;
 
+import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.Portable;
 import java.io.Serial;
@@ -21,6 +22,7 @@ public final class TasksFailedException extends RuntimeException {
         super(message);
         this.failures = new ArrayList<>(failures);
         Failures.suppress(this, failures);
+        FailureNote.keepOneHint(this);
     }
 
     /** Returns the exceptions of all failed tasks, in input order. */

@@ -4,7 +4,7 @@ import dev.braid.EngineException;
 import dev.braid.internal.remote.Cluster;
 import dev.braid.internal.remote.Rendezvous;
 import dev.braid.internal.remote.Transport;
-import dev.braid.internal.text.SafeText;
+import dev.braid.internal.text.ElementText;
 import dev.braid.internal.wire.RequestSigner;
 import java.io.ObjectInputFilter;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ public abstract class Engine {
         for (K key : keys) {
             String owner = memberOwning(Objects.requireNonNull(key, "key"));
             if (owner == null) {
-                throw new EngineException("the key " + SafeText.brief(key) + " has no owner because the cluster has no members");
+                throw new EngineException("a key" + ElementText.asideOf(key) + " has no owner because the cluster has no members");
             }
             groups.computeIfAbsent(owner, _ -> new ArrayList<>()).add(key);
         }

@@ -45,7 +45,7 @@ class DeadlineTest {
     void P9_the_exception_reports_finished_running_and_waiting_tasks() throws Exception {
         var blocked = new CountDownLatch(2);
         Thread clock = whenStarted(blocked, () -> host.advance(ofSeconds(30)));
-        FanOut policy = FanOut.limit(2).withName("crawl").withTimeout(ofSeconds(30));
+        FanOut policy = FanOut.limit(2).withName("crawl").withTaskNames(task -> task).withTimeout(ofSeconds(30));
 
         Throwable thrown = catchThrowable(() -> host.call(() -> policy.map(List.of(0, 1, 2, 3, 4), task -> {
             if (task > 0) {
@@ -185,7 +185,7 @@ class DeadlineTest {
         if (outcomes.get(1) instanceof Outcome.Failure<Integer>(Throwable exception, _)) {
             assertThat(exception)
                     .isInstanceOf(TaskTimeoutException.class)
-                    .hasMessage("task crawl/1 (1) exceeded its timeout of 2 s");
+                    .hasMessage("task crawl/1 exceeded its timeout of 2 s");
             assertThat(exception.getSuppressed()).hasSize(2).hasAtLeastOneElementOfType(InterruptedException.class);
         }
         clock.join();

@@ -88,7 +88,7 @@ class MassTimeoutTest {
         });
 
         assertThat(thrown)
-                .hasMessageContaining("(a, 1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
+                .hasMessageContaining("(1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
     }
 
     @ParameterizedTest
@@ -99,14 +99,14 @@ class MassTimeoutTest {
         Throwable thrown = timeOut(DEADLINE.withHedge(ofSeconds(5)), List.of("a"), never::acquire);
 
         assertThat(thrown)
-                .hasMessageContaining("(a, 1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
+                .hasMessageContaining("(1 s, in java.util.concurrent.Semaphore.acquire, called by dev.braid.deadline.MassTimeoutTest");
     }
 
     @Test
     void the_message_shows_no_location_if_no_stack_was_captured_and_the_task_swallows_its_interrupt() {
         Throwable thrown = timeOut(DEADLINE, List.of("a"), () -> assertThat(catchThrowable(never::acquire)).isNotNull());
 
-        assertThat(thrown).hasMessageEndingWith("still running: fan-out/0 (a, 1 s)");
+        assertThat(thrown).hasMessageEndingWith("still running: fan-out/0 (1 s)");
     }
 
     @Test

@@ -137,8 +137,9 @@ class TimerThreadTest {
                 return userCode();
             }
         };
+        FanOut named = policy.withTaskNames(file -> file);
 
-        assertThat(catchThrowable(() -> host.run(() -> policy.forEach(List.of(element), _ -> timeOut())))).hasMessageContaining("job-1");
+        assertThat(catchThrowable(() -> host.run(() -> named.forEach(List.of(element), _ -> timeOut())))).hasMessageContaining("job-1");
         assertThat(threads).isNotEmpty().doesNotContain("braid-timer");
     }
 

@@ -75,7 +75,7 @@ class CleanupFailureTest {
         Throwable thrown = failWhileOthersRun(1, _ -> failToClose());
 
         assertThat(reported(thrown)).containsExactly("disk full");
-        assertThat(thrown).hasStackTraceContaining("task 0 (0) failed");
+        assertThat(thrown).hasStackTraceContaining("task 0 failed");
     }
 
     @Test

@@ -146,7 +146,7 @@ class OutcomesTest {
                 .satisfies(thrown -> assertThat(thrown.getSuppressed()).containsExactly(fire, broken));
         assertThatThrownBy(() -> Outcomes.getOrThrow(byCity()))
                 .isInstanceOf(TasksFailedException.class)
-                .hasMessage("1 of 4 tasks failed: task Atlantis (java.io.IOException: disk on fire); 1 cancelled");
+                .hasMessage("1 of 4 tasks failed: task 1 (java.io.IOException: disk on fire); 1 cancelled");
     }
 
     @Test
@@ -178,9 +178,14 @@ class OutcomesTest {
         outcomes.put("x".repeat(10_000), failure(new IOException("first line\nsecond line")));
         outcomes.put(2, failure(new UnprintableException()));
 
-        assertThatThrownBy(() -> Outcomes.getOrThrow(outcomes))
-                .hasMessage("2 of 2 tasks failed: task " + "x".repeat(79) + "… (java.io.IOException: first line…),"
-                        + " task 2 (dev.braid.support.UnprintableException)");
+        System.setProperty("braid.element-text", "true");
+        try {
+            assertThatThrownBy(() -> Outcomes.getOrThrow(outcomes))
+                    .hasMessage("2 of 2 tasks failed: task " + "x".repeat(79) + "… (java.io.IOException: first line…),"
+                            + " task 2 (dev.braid.support.UnprintableException)");
+        } finally {
+            System.clearProperty("braid.element-text");
+        }
     }
 
     @Test

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Exceptions, logs and observers identify a task by its element, or by a name that the user chooses (P2, P5, P9). */
+/** Exceptions, logs and observers identify a task by the name that the user chooses (P2, P5, P9). */
 class TaskNamesTest {
 
-    private static final FanOut FETCH = FanOut.limit(16).withName("fetch");
+    private static final FanOut FETCH = FanOut.limit(16).withName("fetch").withTaskNames(task -> task);
 
     private static final List<URI> PAGES =
             IntStream.range(0, 200).mapToObj(number -> URI.create("https://ada:pa55@shop.example/" + number + "?token=s3cret")).toList();
@@ -68,11 +67,8 @@ class TaskNamesTest {
 
     @Test
     void P2_a_failure_names_its_task_whether_the_task_comes_from_a_map_iterator_stream_or_scope() {
-        Map<String, Order> byName = new LinkedHashMap<>();
-        byName.put("first", ORDERS.get(0));
-
-        assertThat(notesOf(catchThrowable(() -> FETCH.map(byName, TaskNamesTest::fail))))
-                .containsExactly("fetch: task 0 (first) failed; map was called here");
+        assertThat(notesOf(catchThrowable(() -> FETCH.map(Map.of("first", "tea"), TaskNamesTest::fail))))
+                .containsExactly("fetch: task 0 (tea) failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.forEach(List.of("tea").iterator(), TaskNamesTest::fail))))
                 .containsExactly("fetch: task 0 (tea) failed; forEach was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.stream(List.of("tea").stream(), TaskNamesTest::fail).toList()).getCause()))
@@ -136,9 +132,7 @@ class TaskNamesTest {
     }
 
     @Test
-    void an_element_of_a_custom_type_is_identified_only_by_index_unless_there_is_a_naming_function() {
-        assertThat(notesOf(catchThrowable(() -> FETCH.map(ORDERS, order -> order.id().equals("A-2") ? fail(order) : order))))
-                .containsExactly("fetch: task 1 failed; map was called here");
+    void the_naming_function_receives_an_element_or_the_value_of_a_map_entry() {
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(ORDERS.subList(1, 2), TaskNamesTest::fail))))
                 .containsExactly("fetch: task 0 (A-2) failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(Map.of("x", ORDERS.get(1)), TaskNamesTest::fail))))
@@ -156,7 +150,7 @@ class TaskNamesTest {
     @Test
     void a_naming_function_that_throws_or_expects_another_type_is_harmless() {
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames(Order::id).map(List.of("tea"), TaskNamesTest::fail))))
-                .containsExactly("fetch: task 0 (tea) failed; map was called here");
+                .containsExactly("fetch: task 0 failed; map was called here");
         assertThat(notesOf(catchThrowable(() -> FETCH.withTaskNames((String task) -> task.substring(9))
                         .map(List.of("tea", "milk"), TaskNamesTest::fail)))
                 .getFirst())
@@ -226,7 +220,8 @@ class TaskNamesTest {
             }
         };
 
-        FanOut.limit(1).withObserver(observer).forEach(List.of("x".repeat(200), PAGES.get(7), ORDERS.get(0)), _ -> {});
+        FanOut.limit(1).withObserver(observer).withTaskNames(task -> task).forEach(List.of("x".repeat(200), PAGES.get(7)), _ -> {});
+        FanOut.limit(1).withObserver(observer).forEach(List.of("tea"), _ -> {});
         FanOut.limit(1).withObserver(observer).withTaskNames(Order::id).forEach(ORDERS, _ -> {});
 
         assertThat(texts).containsExactly("x".repeat(200), "https://shop.example/7", "", "A-1", "A-2");

@@ -106,7 +106,7 @@ class BadInputTest {
                 .hasMessageStartingWith("tasks[2] is null");
         assertThatThrownBy(() -> FanOut.limit(2).map(Collections.singletonMap("a", (Integer) null), this::run))
                 .isInstanceOf(NullPointerException.class)
-                .hasMessageStartingWith("the task under key a is null");
+                .hasMessageStartingWith("the value of entry 0 is null");
         assertThat(ran).as("tasks run before the rejection").hasValue(0);
 
         assertThatThrownBy(() -> FanOut.limit(1).map(tasks.iterator(), this::run))

@@ -305,7 +305,7 @@ class MapKeysTest {
 
         assertThatThrownBy(() -> results.get(new byte[] {1}))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("use the key exactly as it appears in that map");
+                .hasMessageEndingWith("the given key could match any of them; use the key exactly as it appears in that map");
     }
 
     @Test

@@ -172,7 +172,7 @@ class LostElementsTest {
             Throwable thrown = catchThrowable(() -> run(Form.FOR_EACH, policy(Limit.PERMITS).withName("send"), new Ledger()));
 
             assertThat(thrown.getSuppressed()).satisfiesExactly(
-                    note -> assertThat(note).hasMessageMatching("send: task \\d \\(\\d\\) failed; forEach was called here"),
+                    note -> assertThat(note).hasMessageMatching("send: task \\d failed; forEach was called here; use withTaskNames.*"),
                     note -> assertThat(note).hasMessage("send took 3 elements that it did not start;"
                             + " get them from FanOut.unstarted(exception), or use handlingUnstarted"));
         });

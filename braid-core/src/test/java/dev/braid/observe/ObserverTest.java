@@ -197,7 +197,7 @@ class ObserverTest {
                 .containsExactly(
                         "0 PT1S returned page",
                         "1 PT2S failed: no 1",
-                        "2 PT9S failed: task crawl/2 (2) exceeded its timeout of 9 s");
+                        "2 PT9S failed: task crawl/2 exceeded its timeout of 9 s");
     }
 
     @Test

@@ -26,11 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** When the function of a sequential stage or sink throws, a suppressed exception (the note) identifies the element that failed. */
 class FailedElementNoteTest {
 
-    /** An element whose string representation must not appear in messages. */
-    private record Order(String creditCard) {}
-
     private static Pipeline<String> letters() {
-        return Pipeline.of("a", "b", "c");
+        return named(Pipeline.of("a", "b", "c"));
+    }
+
+    private static <T> Pipeline<T> named(Pipeline<T> source) {
+        return source.under(policy -> policy.withTaskNames(element -> element));
     }
 
     private static boolean rejectB(String letter) {
@@ -65,7 +66,7 @@ class FailedElementNoteTest {
                 call("distinctWithin", () -> letters().distinctWithin(9, letter -> rejectB(letter) ? letter : "").count()),
                 call("peek", () -> letters().peek(letter -> rejectB(letter)).count()),
                 call("batchByWeight", () -> letters().batchByWeight(9, letter -> rejectB(letter) ? 1L : 0L).count()),
-                call("zip", () -> letters().zip(letters(), (letter, _) -> rejectB(letter)).count()),
+                call("zip", () -> letters().zip(Pipeline.of(1, 2, 3), (letter, _) -> rejectB(letter)).count()),
                 call("collecting", () -> letters().collecting(collector()).count()),
                 call("gather", () -> letters().gather(Gatherer.<String, Boolean>of((_, letter, out) -> out.push(rejectB(letter)))).count()),
                 call("partition", () -> letters().partition(letter -> rejectB(letter), Pipeline::merge).count()),
@@ -110,15 +111,14 @@ class FailedElementNoteTest {
 
     @Test
     void the_reported_index_counts_only_the_elements_that_reached_the_stage() {
-        Throwable thrown = catchThrowable(() -> Pipeline.range(0, 100).filter(i -> i % 10 == 0).map(i -> 1 / (i - 50)).count());
+        Throwable thrown = catchThrowable(() -> named(Pipeline.range(0, 100)).filter(i -> i % 10 == 0).map(i -> 1 / (i - 50)).count());
 
         assertThat(notes(thrown)).containsExactly("map: element 5 (50) failed");
     }
 
     @Test
-    void text_that_may_contain_secrets_is_omitted_from_the_element_description() {
-        assertThat(notes(failureFor(new Order("4111 1111 1111 1111")))).containsExactly("map: element 0 failed");
-        assertThat(notes(failureFor(URI.create("https://me:secret@shop.example/129?token=secret"))))
+    void the_name_of_an_element_omits_the_user_information_and_query_of_a_URL() {
+        assertThat(notes(failureIn(named(Pipeline.of(URI.create("https://me:secret@shop.example/129?token=secret"))))))
                 .containsExactly("map: element 0 (https://shop.example/129) failed");
     }
 
@@ -141,11 +141,11 @@ class FailedElementNoteTest {
             }
         };
 
-        assertThat(failureFor(broken)).hasMessage("disk on fire");
+        assertThat(failureIn(Pipeline.of(broken))).hasMessage("disk on fire");
     }
 
-    private static Throwable failureFor(Object element) {
-        return catchThrowable(() -> Pipeline.of(element).map(_ -> {
+    private static Throwable failureIn(Pipeline<?> source) {
+        return catchThrowable(() -> source.map(_ -> {
             throw new IllegalStateException("disk on fire");
         }).count());
     }
@@ -182,7 +182,7 @@ class FailedElementNoteTest {
     @Test
     void a_failure_in_an_inner_pipeline_identifies_both_the_inner_and_the_outer_element() {
         Throwable thrown = catchThrowable(
-                () -> Pipeline.of("x", "y").flatMap(_ -> letters().map(letter -> rejectB(letter))).count());
+                () -> named(Pipeline.of("x", "y")).flatMap(_ -> Pipeline.of("a", "b").map(letter -> rejectB(letter))).count());
 
         assertThat(notes(thrown)).containsExactly("map: element 1 (b) failed", "flatMap: element 0 (x) failed");
     }

@@ -161,7 +161,7 @@ class ObservedPipelineTest {
         assertThat(rows().parallel(store, row -> failAt(2, row)).under(observed).toList()).containsExactly(0L, 1L, 3L);
 
         assertThat(recorder.failedElements)
-                .containsExactlyInAnyOrder("store: row 2", "store: retries exhausted after 1 attempt: returned 3");
+                .containsExactlyInAnyOrder("store: row 2", "store: retries exhausted after 1 attempt: returned a java.lang.Long");
         assertThat(recorder.pipelines.getFirst().stages()).containsExactly(new StageCounts("store", 0, 2, 1, 1, 0));
     }
 

@@ -53,7 +53,7 @@ class PipelineDeadlineTest {
             var exceeded = catchThrowableOfType(DeadlineExceededException.class, () -> sink.apply(fetched()));
 
             assertThat(exceeded).hasMessage("crawl: deadline of 5 s passed with 10 elements read and 9 results delivered; "
-                    + "stage fetch had 9 tasks done, still running: fetch/7 (7, 5 s, " + PLACE + ")");
+                    + "stage fetch had 9 tasks done, still running: fetch/7 (5 s, " + PLACE + ")");
             assertThat(exceeded.done()).isEqualTo(9);
             assertThat(exceeded.running()).containsExactly("fetch/7");
             assertThat(exceeded.waiting()).isEmpty();
@@ -65,7 +65,7 @@ class PipelineDeadlineTest {
         Simulation.inFewSchedules(_ -> assertThatThrownBy(
                         () -> Pipeline.range(0, 10).under(TIMED).forEach(FETCH, PipelineDeadlineTest::hangAtSeven))
                 .hasMessage("crawl: deadline of 5 s passed with 10 elements read and 9 results delivered; "
-                        + "stage fetch had 9 tasks done, still running: fetch/7 (7, 5 s, " + PLACE + ")"));
+                        + "stage fetch had 9 tasks done, still running: fetch/7 (5 s, " + PLACE + ")"));
     }
 
     @Test

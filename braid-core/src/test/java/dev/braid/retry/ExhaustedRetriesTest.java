@@ -323,7 +323,8 @@ class ExhaustedRetriesTest {
     void the_message_includes_the_result_only_if_the_result_cannot_contain_a_secret() {
         FanOut policy = FanOut.limit(1).withRetry(Retry.times(0).onResult(_ -> true));
 
-        assertThatThrownBy(() -> policy.call(() -> 503)).hasMessage("retries exhausted after 1 attempt: returned 503");
+        assertThatThrownBy(() -> policy.call(() -> false)).hasMessage("retries exhausted after 1 attempt: returned false");
+        assertThatThrownBy(() -> policy.call(() -> 4711)).hasMessageEndingWith(": returned a java.lang.Integer");
         assertThatThrownBy(() -> policy.call(() -> "token=abc")).hasMessageEndingWith(": returned a java.lang.String");
     }
 }

@@ -71,7 +71,7 @@ class SystemLoggerTest {
 
         assertThat(log.events).singleElement().satisfies(event -> {
             assertThat(event.getLevel()).isEqualTo(Level.WARN);
-            assertThat(event.getFormattedMessage()).matches("task crawl/0 \\(0\\) was cancelled .* ago and is still running, in .*");
+            assertThat(event.getFormattedMessage()).matches("task crawl/0 was cancelled .* ago and is still running, in .*");
         });
     }
 

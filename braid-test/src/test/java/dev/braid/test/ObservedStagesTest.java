@@ -11,6 +11,7 @@ import dev.braid.Observer;
 import dev.braid.Observer.StageWaits;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.junit.VirtualTimeTest;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -140,9 +141,9 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
-    void a_key_is_reported_only_if_it_has_a_JDK_value_type_such_as_String() throws Exception {
-        policy.withLimitPer((Integer number) -> number == 0 ? new Object() : "host " + number, 1).map(List.of(0, 7), number -> number);
+    void by_default_a_key_is_reported_only_if_it_is_an_enum_constant() throws Exception {
+        policy.withLimitPer((Integer number) -> number == 0 ? "ada" : DayOfWeek.of(number), 1).map(List.of(0, 7), number -> number);
 
-        assertThat(keys).containsExactly("1: host 7");
+        assertThat(keys).containsExactly("1: SUNDAY");
     }
 }

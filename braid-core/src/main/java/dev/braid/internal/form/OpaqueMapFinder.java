@@ -1,6 +1,6 @@
 package dev.braid.internal.form;
 
-import dev.braid.internal.text.SafeText;
+import dev.braid.internal.text.ElementText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -120,8 +120,8 @@ final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.
         if (candidates.size() > 1) {
             candidates.removeIf(candidate -> !isSameText(candidate, key));
             if (candidates.size() != 1) {
-                throw new IllegalStateException("the map of tasks has the same task under several keys, and " + SafeText.of(key)
-                        + " could match any of them; use the key exactly as it appears in that map");
+                throw new IllegalStateException("the map of tasks has the same task under several keys, and the given key"
+                        + ElementText.asideOf(key) + " could match any of them; use the key exactly as it appears in that map");
             }
         }
         return index.get(candidates.getFirst());

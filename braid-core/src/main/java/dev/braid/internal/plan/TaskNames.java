@@ -41,25 +41,26 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
         return (function == null || function == VERBATIM.function) && ElementText.isPlain(element);
     }
 
+    /** Returns whether the element has no description only because neither the policy nor the application has asked for one. */
+    public boolean lacksOptIn(Object element) {
+        return function == null && !ElementText.isConfigured() && ElementText.of(element).isEmpty();
+    }
+
     /** Returns an element's abbreviated description for use in messages, or an empty string if there is no description. */
     public String brief(Object element) {
-        return ElementText.brief(text(element, ElementText.BRIEF));
+        return ElementText.brief(text(element));
     }
 
     /** Returns the full description of an element, or an empty string if there is none. */
     public String text(Object element) {
-        return text(element, ElementText.MAX_LENGTH);
-    }
-
-    private String text(Object element, int length) {
-        if (function == null || !ElementText.isEnabled()) {
-            return ElementText.of(element, length);
+        if (function == null || ElementText.isForbidden()) {
+            return ElementText.of(element);
         }
         try {
             Object name = function.apply(ofValues ? ((Map.Entry<?, ?>) element).getValue() : element);
             return name == null ? "" : ElementText.ofName(name);
         } catch (ClassCastException _) {
-            return ElementText.of(element, length); // the policy is also used for element types that the function does not accept
+            return ElementText.of(element); // the function does not accept this type, so the policy has not opted in for it
         } catch (Throwable _) {
             return ""; // building a message must not fail
         }

@@ -4,7 +4,7 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.ListSource;
-import dev.braid.internal.text.SafeText;
+import dev.braid.internal.text.ElementText;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +58,8 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         List<Map.Entry<K, T>> entries = new ArrayList<>(tasks.size());
         tasks.forEach((key, task) -> {
             if (task == null) {
-                throw new NullPointerException("the task under key " + SafeText.of(key) + " is null; a task must not be null");
+                throw new NullPointerException(
+                        "the value of entry " + entries.size() + ElementText.asideOf(key) + " is null; a task must not be null");
             }
             entries.add(new SimpleImmutableEntry<>(key, task));
         });

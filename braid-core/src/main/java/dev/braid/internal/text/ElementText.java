@@ -12,59 +12,68 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Produces human-readable text, such as an address, that identifies a task's element. Also shortens that text for use in messages. */
+/**
+ * Produces human-readable text, such as an address, that identifies a task's element. Also shortens that text for use in messages.
+ *
+ * <p>Elements and keys may be secrets or personal data, and no rule can tell which are. Their text is therefore shown only on request, and
+ * every message that mentions an element or a key must get the text from this class.
+ */
 public final class ElementText {
 
     private static final String PROPERTY = "braid.element-text";
 
     /** The maximum number of characters that {@link #brief} keeps. */
-    public static final int BRIEF = 80;
+    private static final int BRIEF = 80;
 
     /** The maximum length of an element's text. The cap is needed because an element may be the contents of a whole file. */
-    public static final int MAX_LENGTH = 1_000;
-
-    /** How much of a text is examined: enough to recognize a secret that starts just before the cutoff. */
-    private static final int EXAMINED = MAX_LENGTH + 100;
+    private static final int MAX_LENGTH = 1_000;
 
     /** Joins the parts of an emoji. */
     private static final int ZERO_WIDTH_JOINER = 0x200d;
 
     private ElementText() {}
 
-    /**
-     * Returns whether the system property {@value #PROPERTY} allows element text. To be safe, any value other than {@code true} disables
-     * element text.
-     */
+    /** Returns whether the application has set the system property {@value #PROPERTY}, to any value. */
+    public static boolean isConfigured() {
+        return System.getProperty(PROPERTY) != null;
+    }
+
+    /** Returns whether the application has asked for the text of all elements. */
     public static boolean isEnabled() {
-        return Boolean.parseBoolean(System.getProperty(PROPERTY, "true"));
+        return Boolean.getBoolean(PROPERTY);
+    }
+
+    /** Returns whether the application has turned off all text, including names. To be safe, any value other than {@code true} does so. */
+    public static boolean isForbidden() {
+        return !Boolean.parseBoolean(System.getProperty(PROPERTY, "true"));
     }
 
     /**
-     * Returns the text of an element. For a map entry, returns the text of the key. Only values of well-known classes are described,
-     * because the {@code toString()} of other objects may contain secrets. For the same reason, strings and URIs are stripped of anything
-     * that looks like a {@linkplain Secrets secret}.
+     * Returns the text of an element or key that has no name. For a map entry, returns the text of the key. An enum constant is shown by
+     * default, because the programmer wrote it. If element text is {@linkplain #isEnabled enabled}, so are values of well-known classes.
+     * The {@code toString()} of other objects is never called.
      *
      * @return an empty string if the element is not described
      */
     public static String of(@Nullable Object element) {
-        return of(element, MAX_LENGTH);
-    }
-
-    /** Like {@link #of(Object)}, but shortens a string or a URI to {@code length} characters, so that the rest need not be masked. */
-    public static String of(@Nullable Object element, int length) {
-        if (!isEnabled()) {
+        Object shown = element instanceof Map.Entry<?, ?> entry ? entry.getKey() : element;
+        if (shown instanceof Enum<?> constant) {
+            return isForbidden() ? "" : constant.name();
+        }
+        if (shown == null || !isEnabled()) {
             return "";
         }
-        return switch (element) {
-            case null -> "";
-            case Map.Entry<?, ?> entry -> entry.getKey() instanceof Map.Entry<?, ?> ? "" : of(entry.getKey(), length);
-            case Enum<?> constant -> constant.name();
-            case URI _, URL _ -> Secrets.mask(UrlSecrets.stripFromUri(SafeText.of(element), EXAMINED), MAX_LENGTH, length);
-            case String text -> Secrets.mask(UrlSecrets.strip(text, EXAMINED), MAX_LENGTH, length);
+        return switch (shown) {
+            case String _, URI _, URL _ -> ofName(shown);
             case Character _, Number _, Boolean _, TemporalAccessor _, TemporalAmount _, Date _, Path _, File _, UUID _ ->
-                    SafeText.of(element);
+                    SafeText.of(shown);
             default -> "";
         };
+    }
+
+    /** Returns the {@linkplain #brief brief} text of a key {@linkplain #inParentheses in parentheses}, or an empty string. */
+    public static String asideOf(@Nullable Object key) {
+        return inParentheses(brief(of(key)));
     }
 
     /** Returns whether the element is a small immutable value for which {@link #of} runs no user code. */
@@ -79,9 +88,12 @@ public final class ElementText {
         return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable);
     }
 
-    /** Returns the text of a user-chosen name. The name is not masked, but the user information and query are stripped from any URL. */
+    /** Returns the text of a user-chosen name, without the user information and query of any URL. */
     public static String ofName(Object name) {
-        return SafeText.shorten(UrlSecrets.strip(SafeText.of(name), EXAMINED), MAX_LENGTH);
+        String text = SafeText.of(name);
+        int length = MAX_LENGTH + 1; // one more, so that a longer text gets an ellipsis
+        boolean isUri = name instanceof URI || name instanceof URL;
+        return SafeText.shorten(isUri ? UrlSecrets.stripFromUri(text, length) : UrlSecrets.strip(text, length), MAX_LENGTH);
     }
 
     /** Returns {@code text} in parentheses, for appending to a task's name or number. Returns an empty string if the text is empty. */

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a result that a retry rule has rejected. Never calls a user-defined {@code toString}, and includes nothing that could be a
- * secret.
+ * Describes a result that a retry rule has rejected. Never calls a user-defined {@code toString}. A number may be personal data, so it is
+ * shown only if element text is {@linkplain ElementText#isEnabled enabled}.
  */
 public final class ResultText {
 
@@ -21,7 +21,8 @@ public final class ResultText {
         }
         return "returned " + switch (result) {
             case null -> "null";
-            case Integer _, Long _, Double _, Boolean _ -> result.toString();
+            case Boolean _ -> result.toString();
+            case Integer _, Long _, Double _ when ElementText.isEnabled() -> result.toString();
             case Enum<?> constant -> constant.name();
             case Optional<?> optional when optional.isEmpty() -> "an empty Optional";
             default -> "a " + result.getClass().getName();

@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
  * whereas {@code shop.example:8443/@ada} clearly starts with a host and port.
  *
  * <p>If both readings are possible, as in {@code app:12/34@db}, the ambiguous part is replaced with a visible mask, so that the reader does
- * not mistake the rest for the whole address. If the {@code @} could be inside a query or a secret value, the text after the {@code @} is
+ * not mistake the rest for the whole address. If the {@code @} could be inside a query or a JDBC option, the text after the {@code @} is
  * never shown as a host.
  */
 final class UrlSecrets {
+
+    private static final String MASK = "***";
 
     /**
      * Limits the search for user information, because an element may be a whole file. If user information extends beyond this index, the
@@ -35,11 +37,13 @@ final class UrlSecrets {
 
     private static final Pattern QUERY = Pattern.compile("[?#]");
     private static final Pattern QUERY_OF_PATH = Pattern.compile("\\?[^\\s?=]+=");
-    private static final Pattern PARAMETER = Pattern.compile("[?#&;][\\w.%\\[\\]-]++=");
+
+    /** The start of a query parameter or JDBC option. Db2 separates its options from the path with a colon. */
+    private static final Pattern PARAMETER = Pattern.compile("(?:[?#&;]|/\\w++:)[\\w.%\\[\\]-]++=");
 
     // Database URLs, such as jdbc:oracle:thin:scott/tiger@//db1/orders and jdbc:sqlserver://db1;user=sa;password=secret
     private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)(?:\"[^\"]*+\"|[^@])*+@");
-    private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
+    private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]|:\\w++=");
 
     private UrlSecrets() {}
 
@@ -76,7 +80,7 @@ final class UrlSecrets {
             }
             shown.append(text, copied, authority);
             if (authority >= MAX_SEARCHED) {
-                return shown + Secrets.MASK;
+                return shown + MASK;
             }
             copied = text.startsWith("file://", authority - "file://".length()) && text.startsWith(":/", authority + 1)
                     ? authority // a drive letter
@@ -100,7 +104,7 @@ final class UrlSecrets {
         int host = start;
         while (true) {
             MatchResult authority = matchAt(AUTHORITY, text, host);
-            if (authority.end() == MAX_SEARCHED || Secrets.hasNamedValue(text, host, authority.start("host"))) {
+            if (authority.end() == MAX_SEARCHED || hasParameter(text, host, authority.start("host"))) {
                 return maskRest(text, shown);
             }
             host = authority.start("host");
@@ -113,7 +117,7 @@ final class UrlSecrets {
                 break;
             }
             boolean mayBeHost = VALID_HOSTS.matcher(authority.group("host")).matches();
-            boolean hasValues = PARAMETER.matcher(text).region(host, rest.end()).find() || Secrets.hasNamedValue(text, host, rest.end());
+            boolean hasValues = hasParameter(text, host, rest.end());
             if (mayBeHost && hasValues) {
                 break;
             }
@@ -123,12 +127,16 @@ final class UrlSecrets {
             inDoubt |= mayBeHost;
             host = rest.end();
         }
-        shown.append(inDoubt ? Secrets.MASK + "@" : "");
+        shown.append(inDoubt ? MASK + "@" : "");
         return host;
     }
 
+    private static boolean hasParameter(String text, int from, int to) {
+        return PARAMETER.matcher(text).region(from, to).find();
+    }
+
     private static int maskRest(String text, StringBuilder shown) {
-        shown.append(Secrets.MASK);
+        shown.append(MASK);
         return text.length();
     }
 

@@ -371,7 +371,7 @@ class CancellationEnforcerTest {
 
         assertThat(thrown)
                 .isInstanceOf(TaskTimeoutException.class)
-                .hasMessage("task crawl/0 (1) exceeded its timeout of 2 s");
+                .hasMessage("task crawl/0 exceeded its timeout of 2 s");
         assertThat(thrown.getSuppressed()).anySatisfy(each -> assertThat(each).hasMessage("gave up"));
     }
 }

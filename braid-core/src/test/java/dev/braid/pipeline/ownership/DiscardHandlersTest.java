@@ -487,6 +487,7 @@ class DiscardHandlersTest {
                         .distinct(_ -> {
                             throw new IllegalStateException("no key");
                         })
+                        .under(policy -> policy.withTaskNames(file -> file))
                         .toList())
                 .hasStackTraceContaining("distinct: element 0 (a.jpg) failed"));
     }

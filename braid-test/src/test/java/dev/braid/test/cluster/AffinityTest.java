@@ -95,7 +95,7 @@ class AffinityTest {
     void groupByOwner_throws_if_the_cluster_has_no_members() {
         assertThatThrownBy(() -> TestCluster.of().groupByOwner(List.of("order-7")))
                 .isInstanceOf(EngineException.class)
-                .hasMessage("the key order-7 has no owner because the cluster has no members");
+                .hasMessage("a key has no owner because the cluster has no members");
     }
 
     @ParameterizedTest

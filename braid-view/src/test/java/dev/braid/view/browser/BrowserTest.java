@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BrowserTest {
 
-    private static final FanOut CRAWL = FanOut.limit(8).withName("crawl");
+    private static final FanOut CRAWL = FanOut.limit(8).withName("crawl").withTaskNames(task -> task);
 
     @TempDir
     private Path directory = Path.of("");
@@ -243,7 +243,7 @@ class BrowserTest {
         VirtualTime.run(() -> {
             LongSupplier clock = () -> VirtualTime.elapsed().toNanos();
             var recorder = new Recorder(ofDays(1), List.of(new RunLog(page, ofSeconds(1), 0, clock)), clock);
-            program.run(FanOut.limit(4).withObserver(recorder).withObserver(draining(recorder)));
+            program.run(FanOut.limit(4).withTaskNames(task -> task).withObserver(recorder).withObserver(draining(recorder)));
         });
     }
 

@@ -26,6 +26,7 @@ import dev.braid.view.internal.model.Recorder;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -57,7 +58,7 @@ class RunLogTest {
         public void flush() {}
     };
 
-    private final FanOut crawl = FanOut.limit(2).withName("crawl");
+    private final FanOut crawl = FanOut.limit(2).withName("crawl").withTaskNames(task -> task);
 
     /** Returns a recorder whose update interval is too long to elapse during a test. */
     private Recorder recorder(LongSupplier clock) {
@@ -130,7 +131,7 @@ class RunLogTest {
 
     @VirtualTimeTest
     void a_task_name_that_shares_a_prefix_with_the_previous_name_is_compressed() throws Exception {
-        List<Object> files = List.of("photos/😀.jpg", "photos/😁.jpg", new Object(), "photos/😂.jpg");
+        List<Object> files = List.of("photos/😀.jpg", "photos/😁.jpg", "", "photos/😂.jpg");
 
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).map(files, file -> file);
 
@@ -203,7 +204,7 @@ class RunLogTest {
     }
 
     @Test
-    void a_rejected_result_is_described_by_its_http_status_class_name_or_numeric_value() throws Exception {
+    void a_rejected_result_is_described_by_its_http_status_or_class_name() throws Exception {
         Object response = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpResponse.class}, (_, _, _) -> 503);
         Iterator<Object> results = List.of(response, "secret", 7, true).iterator();
 
@@ -212,7 +213,7 @@ class RunLogTest {
                 .map(List.of("task"), _ -> results.next());
 
         assertThat(linesOf("kind")).extracting(line -> JsonValues.object(line).get("text"))
-                .containsExactly("status 503", "returned a java.lang.String", "returned 7");
+                .containsExactly("status 503", "returned a java.lang.String", "returned a java.lang.Integer");
     }
 
     @VirtualTimeTest
@@ -227,9 +228,9 @@ class RunLogTest {
 
     @VirtualTimeTest
     void the_log_records_the_key_of_a_task_under_a_per_key_limit() throws Exception {
-        crawl.withLimitPer((String name) -> name.charAt(0), 1).withObserver(recorder(VIRTUAL)).map(List.of("ab"), String::length);
+        crawl.withLimitPer(_ -> DayOfWeek.MONDAY, 1).withObserver(recorder(VIRTUAL)).map(List.of("ab"), String::length);
 
-        assertThat(linesOf("ended").getFirst()).contains("\"ab\",{\"key\":\"a\"}");
+        assertThat(linesOf("ended").getFirst()).contains("\"ab\",{\"key\":\"MONDAY\"}");
     }
 
     @Test

@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.internal.plan.TaskNames;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what masking hides and what it leaves readable, with many generated values and truncation points. */
-class SecretsTest {
+/** Tests which parts of a URL are removed and which stay readable, with many generated values and truncation points. */
+class UrlSecretsTest {
 
     private static final String BASE_62 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-    private static final TaskNames NAMES = new TaskNames(null, false, true);
+    private static final TaskNames NAMES = TaskNames.VERBATIM;
 
     private final Random random = new Random(1);
 
@@ -50,7 +48,6 @@ class SecretsTest {
             """)
     void a_password_with_arbitrary_characters_is_removed_from_a_url(String url, String shown) {
         assertThat(NAMES.brief(url)).isEqualTo(shown);
-        assertThat(TaskNames.VERBATIM.brief(url)).isEqualTo(shown);
     }
 
     @ParameterizedTest
@@ -60,13 +57,10 @@ class SecretsTest {
         "jdbc:sqlserver://db:1433;key=a/b@SECRET",
         "jdbc:oracle:thin:scott/\"P@SECRET\"@//db/orders",
         "jdbc:db2://db:50000/orders:password=P@SECRET;",
-        "{'url':'redis://cache:6379/0','password':'P@SECRET'}",
-        "{'url':'redis://cache:6379','password':'a/b@SECRET'}",
-        "redis://cache:6379/0,password=P@SECRET",
         "http://api:1080/odata?$filter=ada@shop.example&code=SECRET",
         "https://u:p@api.example?ada@shop.example&key=SECRET",
     })
-    void the_text_after_an_at_sign_in_a_query_or_secret_value_stays_hidden(String text) {
+    void the_text_after_an_at_sign_in_a_query_or_JDBC_option_stays_hidden(String text) {
         assertThat(NAMES.text(text)).doesNotContain("SECRET");
     }
 
@@ -91,65 +85,20 @@ class SecretsTest {
         "file://C:/images/logo@2x.png",
         "amqp://mq:5672/jobs for ada@shop.example",
         "{\"queue\":\"amqp://mq:5672/jobs\",\"owner\":\"ada@shop.example\"}",
-        "01JG8Z3NDEKTSV4RRFFQ69G5FA",
-        "order_01jg8z3ndektsv4rrffq69g5fa",
-        "reports/QuarterlySalesReport2026Final.xlsx",
-        "customerInvoicesByRegion2026Q4.csv",
-        "OAuth2AuthorizedClientProviderBuilder",
-        "HTTP2ConnectionHandlerFactory",
     })
-    void addresses_identifiers_and_names_stay_readable(String text) {
+    void addresses_with_an_at_sign_stay_readable(String text) {
         assertThat(NAMES.brief(text)).isEqualTo(text);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1_798_480_000_000L, 1_798_480_000_000_000L, 1_798_480_000_000_000_000L, 2026_12_28_10_30_00L})
-    void timestamps_are_not_mistaken_for_card_numbers(long first) {
-        for (int lastDigit = 0; lastDigit < 10; lastDigit++) { // one of the ten numbers passes the Luhn check
-            String file = "events-" + (first + lastDigit) + ".json part-" + first + "-00" + lastDigit;
-
-            assertThat(NAMES.brief(file)).isEqualTo(file);
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"4222222222222", "30569309025904", "135410014004955", "2223003122003222", "6205500000000000004"})
-    void card_numbers_of_all_lengths_are_masked(String card) {
-        assertThat(NAMES.brief("card " + card)).isEqualTo("card ***");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {BASE_62, "0123456789abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"})
-    void fewer_than_one_in_a_thousand_random_tokens_escape_masking(String alphabet) {
-        Stream<String> tokens = Stream.generate(() -> randomText(alphabet, random.nextInt(24, 27)))
-                .filter(token -> token.chars().anyMatch(Character::isDigit));
-
-        assertThat(tokens.limit(20_000).filter(token -> !NAMES.brief(token).equals("***"))).hasSizeLessThan(20);
-    }
-
-    static Stream<String> secrets() {
-        return Stream.of(
-                "4111 1111 1111 1111",
-                "Z".repeat(60) + "4",
-                "password=ZZZZ",
-                "4111-1111-1111-1111-pin=4444",
-                "{\\\"token\\\":\\\"" + "Z ".repeat(2_000) + "\\\"}",
-                "https://Z:" + "Z-".repeat(2_000) + "@shop.example",
-                "https://Z:" + "Z/".repeat(2_000) + "@shop.example");
-    }
-
-    @ParameterizedTest
-    @MethodSource("secrets")
-    void the_start_of_a_secret_stays_hidden_no_matter_where_the_text_is_truncated(String secret) {
+    @ValueSource(strings = {"Z-", "Z/"})
+    void the_start_of_a_long_password_stays_hidden_no_matter_where_the_text_is_truncated(String piece) {
         for (int length = 1; length < 1_300; length += 3) {
             String filler = "x-".repeat(length).substring(0, length);
-            for (String before : List.of(filler, "pwd=" + filler, "ftp://" + filler + "@host")) { // Masking shortens the last two prefixes.
-                String element = before + " " + secret + " and more";
+            for (String before : List.of(filler, "ftp://" + filler + "@host")) { // the second prefix loses its user information
+                String element = before + " https://Z:" + piece.repeat(2_000) + "@shop.example and more";
 
-                String text = NAMES.text(element);
-
-                assertThat(text).doesNotContain("Z", "4").hasSizeLessThanOrEqualTo(1_000);
-                assertThat(NAMES.brief(element)).isEqualTo(SafeText.shorten(text, 80));
+                assertThat(NAMES.text(element)).doesNotContain("Z").hasSizeLessThanOrEqualTo(1_000);
             }
         }
     }
