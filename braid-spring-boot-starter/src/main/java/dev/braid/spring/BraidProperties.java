@@ -2,6 +2,7 @@ package dev.braid.spring;
 
 import dev.braid.spring.FanOutProperties.RateProperties;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -17,7 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     call its pause method.
  * @param transactionWarning Whether to log a warning when tasks use their caller's transactional data source or Hibernate session. Each
  *     warning is logged once per policy.
- * @param elementText Whether exceptions, logs and reports show the text of a task's element. Turning it off affects the whole process.
+ * @param elementText Whether exceptions, logs, spans and reports show the text of elements and keys, in the whole process. If it is not
+ *     set, they show only names, such as the ones from withTaskNames. False hides those too.
  */
 @ConfigurationProperties("braid")
 record BraidProperties(
@@ -25,7 +27,7 @@ record BraidProperties(
         @DefaultValue Map<String, Integer> permits,
         @DefaultValue Map<String, RateProperties> rates,
         @DefaultValue("true") boolean transactionWarning,
-        @DefaultValue("true") boolean elementText) {
+        @Nullable Boolean elementText) {
 
     /** The property prefix for policies. */
     static final String FAN_OUT = "braid.fan-out";

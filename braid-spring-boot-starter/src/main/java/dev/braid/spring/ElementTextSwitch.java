@@ -6,12 +6,18 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Copies {@code braid.element-text=false} to the system property of the same name before any bean can run tasks. The setting applies to the
- * whole process and outlives the application context, so element text also stays hidden in errors during shutdown.
+ * Copies {@code braid.element-text} to the system property of the same name before any bean can run tasks. The setting applies to the whole
+ * process and outlives the application context, so it also covers errors during shutdown.
+ *
+ * <p>{@code false} always wins. {@code true} never replaces a system property, and lasts only until the next application context starts.
+ * Otherwise, that context would read the copy, which takes precedence over a {@code false} in its configuration files.
  */
 final class ElementTextSwitch implements BeanFactoryPostProcessor {
 
     private static final String PROPERTY = "braid.element-text";
+
+    /** An instance of its own, whose identity tells the copy from a system property that the user has set. */
+    private static final String COPIED_TRUE = String.valueOf("true".toCharArray());
 
     private final Environment environment;
 
@@ -21,8 +27,13 @@ final class ElementTextSwitch implements BeanFactoryPostProcessor {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (Boolean.FALSE.equals(Binder.get(environment).bind(PROPERTY, Boolean.class).orElse(true))) {
-            System.setProperty(PROPERTY, "false");
-        }
+        System.getProperties().computeIfPresent(PROPERTY, (_, value) -> value == COPIED_TRUE ? null : value);
+        Binder.get(environment).bind(PROPERTY, Boolean.class).ifBound(isEnabled -> {
+            if (isEnabled) {
+                System.getProperties().putIfAbsent(PROPERTY, COPIED_TRUE);
+            } else {
+                System.setProperty(PROPERTY, "false");
+            }
+        });
     }
 }
