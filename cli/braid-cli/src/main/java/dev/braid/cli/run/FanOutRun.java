@@ -130,7 +130,8 @@ final class FanOutRun {
 
     private FanOut policy() {
         // A job that was stopped still returns a result, which says why.
-        FanOut base = jobs.policy().keepingLateResults().withGrace(NO_WARNING).withWindow(window());
+        FanOut base = jobs.policy().keepingLateResults().withGrace(NO_WARNING).withWindow(window())
+                .withTaskNames(_ -> null); // the command shows inputs itself, and its user could not follow a hint about withTaskNames
         FanOut policy = trace.observe(base, RunResult.timedOut(options.limits().run()).reason());
         // On a cluster, the members enforce the timeout instead, so that it excludes the wait for a slot.
         if (options.cluster().isEmpty()) {
