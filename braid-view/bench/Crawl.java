@@ -12,9 +12,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 
@@ -23,6 +22,9 @@ final class Crawl {
 
     private static final List<String> SITES = List.of("news", "shop", "blog", "wiki");
     private static final int PAGES = 80;
+
+    /** A page with the name that the report shows, and the address at which this program serves it. */
+    private record Page(String name, URI address) {}
 
     public static void main(String[] args) throws Exception {
         HttpServer sites = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -39,19 +41,21 @@ final class Crawl {
         });
         sites.start();
 
-        Map<String, URI> pages = new LinkedHashMap<>();
+        List<Page> pages = new ArrayList<>();
         for (int page = 1; page <= PAGES; page++) {
             for (String site : SITES) {
-                pages.put("https://" + site + ".example/" + page, URI.create("http://127.0.0.1:" + sites.getAddress().getPort() + "/" + site + "/" + page));
+                URI address = URI.create("http://127.0.0.1:" + sites.getAddress().getPort() + "/" + site + "/" + page);
+                pages.add(new Page("https://" + site + ".example/" + page, address));
             }
         }
         FanOut crawl = FanOut.limit(16)
                 .withName("crawl")
+                .withTaskNames(Page::name)
                 .withRetry(Retry.times(1).backoff(Duration.ofMillis(60)).on(IOException.class))
                 .withObserver(Report.toFile(Path.of(args[0])));
         try (HttpClient client = HttpClient.newHttpClient()) {
             crawl.outcomes(pages, page -> {
-                int status = client.send(HttpRequest.newBuilder(page).build(), BodyHandlers.discarding()).statusCode();
+                int status = client.send(HttpRequest.newBuilder(page.address()).build(), BodyHandlers.discarding()).statusCode();
                 if (status != 200) {
                     throw new IOException("status " + status);
                 }

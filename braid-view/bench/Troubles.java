@@ -30,7 +30,10 @@ final class Troubles {
     }
 
     private static FanOut watched(String name, int limit, String file) {
-        return FanOut.limit(limit).withName(name).withObserver(Report.toFile(directory.resolve(file + ".html")));
+        return FanOut.limit(limit)
+                .withName(name)
+                .withTaskNames(element -> element)
+                .withObserver(Report.toFile(directory.resolve(file + ".html")));
     }
 
     private static List<String> names(String format, int count) {

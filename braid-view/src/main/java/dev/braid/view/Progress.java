@@ -16,7 +16,8 @@ import java.util.List;
  * time remaining, and the longest-running tasks.
  *
  * <pre>{@code
- * List<Page> pages = FanOut.limit(64).withName("crawl").withObserver(Progress.toTerminal()).map(urls, Crawler::fetch);
+ * FanOut crawl = FanOut.limit(64).withName("crawl").withTaskNames(url -> url);
+ * List<Page> pages = crawl.withObserver(Progress.toTerminal()).map(urls, Crawler::fetch);
  * }</pre>
  *
  * <pre>{@code

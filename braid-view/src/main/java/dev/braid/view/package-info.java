@@ -16,7 +16,8 @@
  * <li>Failures include tasks that {@linkplain dev.braid.Observer.OfTask#exhausted exhausted their retries}. A pipeline's failed elements
  *     are grouped by stage and type, with the first 10 as samples.
  * <li>Search covers names, messages, stack traces, output and commands. You can filter for failed, exhausted, retried, cancelled or running
- *     tasks, and filter or compare by key, host or cluster member.
+ *     tasks, and filter or compare by key, host or cluster member. Hosts come from
+ *     {@linkplain dev.braid.FanOut#withTaskNames task names} that are URLs.
  * <li>Links preserve the selection and filters, as in {@code run.html#run=3&task=17}.
  * <li>Several runs, including nested calls, open in an overview that combines their totals, failures and slowest tasks.
  * <li>A parallel pipeline stage shows how long it was busy and how long it {@linkplain dev.braid.Observer.StageWaits waited}. Only idle

@@ -27,6 +27,7 @@ class ViewExamplesTest {
 
         static final FanOut CRAWL = FanOut.limit(64)
                 .withName("crawl")
+                .withTaskNames(url -> url)
                 .withObserver(Progress.toTerminal())
                 .withObserver(Report.toFile(Path.of("crawl.html")));
 

@@ -50,6 +50,7 @@ public final class FailureText {
                 .map(FailureText::message)
                 .filter(note -> !note.matches("[^;]* (dropped|took) [^;]*;.* use handlingUnstarted.*")) // it does not say what failed
                 .reduce((_, later) -> later)
+                .map(note -> note.replaceFirst("; use withTaskNames [^;]*$", "")) // a list of samples would repeat the hint
                 .orElse("");
     }
 

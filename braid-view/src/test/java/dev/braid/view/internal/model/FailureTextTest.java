@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.FanOut;
 import dev.braid.Permits;
+import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -23,5 +24,12 @@ class FailureTextTest {
         }));
 
         assertThat(FailureText.note(thrown)).startsWith("send: task ");
+    }
+
+    @Test
+    void the_note_omits_the_hint_about_task_names() {
+        Throwable thrown = catchThrowable(() -> Pipeline.of("n/a").map(Integer::valueOf).outcomes().toList().getFirst().getOrThrow());
+
+        assertThat(FailureText.note(thrown)).isEqualTo("map: element 0 failed");
     }
 }
