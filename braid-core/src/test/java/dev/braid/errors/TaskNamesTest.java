@@ -220,7 +220,7 @@ class TaskNamesTest {
             }
         };
 
-        FanOut.limit(1).withObserver(observer).withTaskNames(task -> task).forEach(List.of("x".repeat(200), PAGES.get(7)), _ -> {});
+        FETCH.withLimit(1).withObserver(observer).forEach(List.<Object>of("x".repeat(200), PAGES.get(7)), _ -> {});
         FanOut.limit(1).withObserver(observer).forEach(List.of("tea"), _ -> {});
         FanOut.limit(1).withObserver(observer).withTaskNames(Order::id).forEach(ORDERS, _ -> {});
 
