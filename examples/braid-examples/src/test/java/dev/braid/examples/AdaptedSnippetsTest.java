@@ -85,7 +85,6 @@ class AdaptedSnippetsTest {
     @Test
     void the_export_lists_fetches_and_writes_as_the_callers_tenant() throws Exception {
         String code = edited("pipelines.md", "Exporting a paged API", Map.of(
-                "FanOut.unlimited()", "Tenant.BASE",
                 "cursor < 150", "cursor < (Tenant.current().equals(\"acme\") ? 100 : 0)",
                 "\",shipped\"", "\",\" + Tenant.current()",
                 "write(line", "write(line + \",\" + Tenant.current()"));

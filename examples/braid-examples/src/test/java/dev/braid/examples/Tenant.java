@@ -1,18 +1,11 @@
 package dev.braid.examples;
 
-import dev.braid.FanOut;
-import dev.braid.Propagator;
 import dev.braid.TaskCallable;
 
-/** A thread-local tenant that silently falls back to a default, as a routing data source does. */
+/** A thread-local tenant that silently falls back to a default, as a routing data source does. {@link TenantPropagation} propagates it. */
 public final class Tenant {
 
-    private static final ThreadLocal<String> CURRENT = ThreadLocal.withInitial(() -> "default");
-
-    public static final Propagator PROPAGATOR = Propagator.of(CURRENT);
-
-    /** A base policy that propagates the tenant. */
-    public static final FanOut BASE = FanOut.unlimited().withPropagator(PROPAGATOR);
+    static final ThreadLocal<String> CURRENT = ThreadLocal.withInitial(() -> "default");
 
     private Tenant() {}
 

@@ -22,9 +22,9 @@ public final class PriceBatch {
     private PriceBatch() {}
 
     /** Returns the prices in input order. Fails as soon as one article has used up its retries. */
-    public static List<Integer> of(FanOut base, List<String> articles, TaskFunction<String, Integer, IOException> service)
+    public static List<Integer> of(List<String> articles, TaskFunction<String, Integer, IOException> service)
             throws IOException, InterruptedException {
-        FanOut rows = base.withLimit(16)
+        FanOut rows = FanOut.limit(16)
                 .withTaskTimeout(ofSeconds(2))
                 .withRetry(Retry.times(20).backoff(ofSeconds(1), 2.0, ofSeconds(30)).jitter(0.2).onCause(IOException.class).onTimeout());
         return rows.map(articles, service);

@@ -31,17 +31,16 @@ public final class Prices {
     /** Does not retry attempts that the breaker has rejected, because it would reject them again. */
     private static final Retry RETRY = Retry.times(2).backoff(ofMillis(50), 2.0).unless(CallNotPermittedException.class);
 
-    private final FanOut policy;
+    private final FanOut policy = FanOut.limit(16).withName("prices").withTaskTimeout(ofSeconds(2)).withRetry(RETRY);
     private final CircuitBreaker breaker;
     private final TaskFunction<String, Integer, IOException> service;
 
     /** Creates a client of {@code service}, which returns the price of one article. */
-    public Prices(FanOut base, TaskFunction<String, Integer, IOException> service) {
-        this(base, CircuitBreaker.of("prices", CONFIG), service);
+    public Prices(TaskFunction<String, Integer, IOException> service) {
+        this(CircuitBreaker.of("prices", CONFIG), service);
     }
 
-    Prices(FanOut base, CircuitBreaker breaker, TaskFunction<String, Integer, IOException> service) {
-        this.policy = base.withLimit(16).withName("prices").withTaskTimeout(ofSeconds(2)).withRetry(RETRY);
+    Prices(CircuitBreaker breaker, TaskFunction<String, Integer, IOException> service) {
         this.breaker = breaker;
         this.service = service;
     }

@@ -32,13 +32,12 @@ public final class Build {
     /**
      * Returns the results in input order. The first failure cancels the other steps.
      *
-     * @param base an unlimited policy that propagates the values that the steps need
      * @throws IllegalArgumentException before any step starts, if a name is used twice or a step is not listed after its dependencies
      */
-    public static List<String> run(FanOut base, List<Step> steps) throws IOException, InterruptedException {
+    public static List<String> run(List<Step> steps) throws IOException, InterruptedException {
         requireTopologicalOrder(steps);
-        FanOut workers = base.withPermits(WORKERS).withTaskTimeout(ofMinutes(5));
-        return base.parts(build -> {
+        FanOut workers = FanOut.unlimited().withPermits(WORKERS).withTaskTimeout(ofMinutes(5));
+        return FanOut.unlimited().parts(build -> {
             Map<String, Parts.Required<String>> parts = new LinkedHashMap<>();
             for (Step step : steps) {
                 var dependencies = step.dependencies().stream().map(parts::get).toList();

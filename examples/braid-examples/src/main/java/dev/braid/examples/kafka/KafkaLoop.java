@@ -33,29 +33,28 @@ public final class KafkaLoop {
      *
      * <p>Empty polls are committed too, because they can pass transaction markers.
      *
-     * @param base a policy with the handler's propagators, retries and timeouts. Failures are never tolerated, because their records would
-     *     be committed
      * @param consumer a subscribed consumer. Choose {@code max.poll.records} so that a poll finishes within {@code max.poll.interval.ms}
      * @param stopping checked between polls. To abandon the poll in progress, cancel the context instead
+     * @param handler handles one record. For retries and timeouts, make a nested call with its own policy
      * @throws X the handler's first failure
      */
     public static <K, V, X extends Exception> void run(
-            FanOut base, Consumer<K, V> consumer, BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler)
+            Consumer<K, V> consumer, BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler)
             throws X, InterruptedException {
         List<ConsumerRecord<K, V>> records = new ArrayList<>(); // the poll in progress
         try (Cleanup _ = shielded(consumer::close); Cleanup _ = shielded(() -> commitStart(consumer, records))) {
-            poll(base, consumer, stopping, handler, records);
+            poll(consumer, stopping, handler, records);
         }
     }
 
     private static <K, V, X extends Exception> void poll(
-            FanOut base, Consumer<K, V> consumer, BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler,
+            Consumer<K, V> consumer, BooleanSupplier stopping, TaskConsumer<ConsumerRecord<K, V>, X> handler,
             List<ConsumerRecord<K, V>> records) throws X, InterruptedException {
-        FanOut perKey = base.withLimit(8).tolerating(0).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
+        FanOut perKey = FanOut.limit(8).withLimitPer((ConsumerRecord<K, V> r) -> switch (r.key()) {
             case null -> new Object(); // records without a key have no order, so each gets a key of its own
             case byte[] bytes -> ByteBuffer.wrap(bytes);
             case Object key -> key;
-        }, 1);
+        }, 1).withTaskNames((ConsumerRecord<K, V> r) -> r.topic() + "-" + r.partition() + "@" + r.offset());
         while (!stopping.getAsBoolean()) {
             consumer.poll(Duration.ofSeconds(1)).forEach(records::add);
             perKey.forEach(records, handler);

@@ -18,10 +18,10 @@ public final class Heartbeat {
 
     private Heartbeat() {}
 
-    /** Like {@link #withHeartbeat(FanOut, Duration, Duration, TaskRunnable, TaskCallable)}, for a lease that lasts four intervals. */
-    public static <R, X extends Exception> R withHeartbeat(FanOut base, Duration interval, TaskRunnable<X> renew, TaskCallable<R, X> work)
+    /** Like {@link #withHeartbeat(Duration, Duration, TaskRunnable, TaskCallable)}, for a lease that lasts four intervals. */
+    public static <R, X extends Exception> R withHeartbeat(Duration interval, TaskRunnable<X> renew, TaskCallable<R, X> work)
             throws X, InterruptedException {
-        return withHeartbeat(base, interval.multipliedBy(4), interval, renew, work);
+        return withHeartbeat(interval.multipliedBy(4), interval, renew, work);
     }
 
     /**
@@ -36,7 +36,6 @@ public final class Heartbeat {
      * <p>The work can outlast its lease if the process is paused, or if the work ignores cancellation. Make writes idempotent, or guard
      * them with a fencing token.
      *
-     * @param base a policy that propagates values; add retries and limits inside {@code renew} and {@code work}
      * @param duration how long the lease lasts after it is acquired or renewed
      * @param interval the delay before each renewal, and its timeout. A slow renewal, the delay and another slow renewal can take three
      *     intervals, so it must be at most a quarter of {@code duration}
@@ -44,15 +43,14 @@ public final class Heartbeat {
      * @throws TaskTimeoutException if a renewal is aborted by its timeout, or the lease is about to expire
      */
     public static <R, X extends Exception> R withHeartbeat(
-            FanOut base, Duration duration, Duration interval, TaskRunnable<X> renew, TaskCallable<R, X> work)
-            throws X, InterruptedException {
+            Duration duration, Duration interval, TaskRunnable<X> renew, TaskCallable<R, X> work) throws X, InterruptedException {
         if (interval.multipliedBy(4).compareTo(duration) > 0) {
             throw new IllegalArgumentException("the interval " + interval + " must be at most a quarter of the lease's " + duration);
         }
         Duration maxGap = duration.minus(interval);
         var expired = new TaskTimeoutException(
                 "the lease was not renewed for " + maxGap + "; either a renewal is stuck, or CPU-bound work needs forComputing()", maxGap);
-        return base.scope((Scope<X> scope) -> {
+        return FanOut.unlimited().scope((Scope<X> scope) -> {
             CancellableContext renewing = Context.shielded().withCancel(); // cancelled work needs its lease until it exits
 
             // Each renewal replaces this deadline. Unlike the loop below, a deadline can cancel the work while every carrier is busy.
@@ -62,7 +60,7 @@ public final class Heartbeat {
                 while (true) {
                     Context.sleep(interval);
                     Context extended = renewing.withTimeout(maxGap);
-                    Context.shielded().run(() -> base.withTaskTimeout(interval).run(renew));
+                    Context.shielded().run(() -> FanOut.unlimited().withTaskTimeout(interval).run(renew));
                     if (!lease.get().isCancelled() && watchdog.get().remove()) { // a late renewal must not hide the gap
                         lease.set(extended);
                         watchdog.set(extended.onCancel(_ -> scope.cancel(expired)));
@@ -70,7 +68,7 @@ public final class Heartbeat {
                 }
             }));
             try {
-                R result = base.call(work);
+                R result = FanOut.unlimited().call(work);
                 if (lease.get().isCancelled()) { // the work ignored its cancellation, or the timer is late
                     scope.cancel(expired);
                     Context.current().throwIfCancelled();

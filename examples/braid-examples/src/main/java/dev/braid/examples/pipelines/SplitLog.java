@@ -1,6 +1,5 @@
 package dev.braid.examples.pipelines;
 
-import dev.braid.FanOut;
 import dev.braid.pipeline.Pipeline;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -28,17 +27,14 @@ public final class SplitLog {
     /**
      * Writes each line of {@code log} to its host's file in {@code directory}, and returns the number of lines. Fails if one of these files
      * already exists. A failed call deletes the files that it has created, so a retry does not duplicate lines.
-     *
-     * @param base a policy that propagates the values that {@code directory} needs, such as the tenant
      */
-    static long split(FanOut base, Path log, Supplier<Path> directory) throws IOException, InterruptedException {
+    static long split(Path log, Supplier<Path> directory) throws IOException, InterruptedException {
         Set<Path> created = ConcurrentHashMap.newKeySet();
         try {
             return Pipeline.lines(log)
                     .groupBy(SplitLog::host, OPEN, (host, lines) -> Pipeline.using(
                             () -> openForAppend(directory.get(), host, created),
                             file -> lines.peek(line -> file.append(line).append('\n'))))
-                    .under(base)
                     .count();
         } catch (Throwable e) {
             for (Path file : created) {
@@ -67,6 +63,6 @@ public final class SplitLog {
             System.err.println("usage: split LOG DIR");
             return;
         }
-        System.out.println(split(FanOut.unlimited(), Path.of(args[0]), () -> Path.of(args[1])) + " lines");
+        System.out.println(split(Path.of(args[0]), () -> Path.of(args[1])) + " lines");
     }
 }

@@ -22,20 +22,18 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class PoliteFetcher {
 
-    private final FanOut base;
     private final ConcurrentMap<String, Rate> rates = new ConcurrentHashMap<>();
     private final TaskFunction<URI, String, IOException> client;
 
-    /** Creates a fetcher that downloads each page with {@code client}, which sees the values that {@code base} propagates. */
-    public PoliteFetcher(FanOut base, TaskFunction<URI, String, IOException> client) {
-        this.base = base;
+    /** Creates a fetcher that downloads each page with {@code client}. */
+    public PoliteFetcher(TaskFunction<URI, String, IOException> client) {
         this.client = client;
     }
 
     /** Returns the outcome for each URL, in input order. */
     public List<Outcome<String>> fetchAll(List<URI> urls) throws InterruptedException {
-        FanOut pages = base.withLimit(64).withLimitPer(URI::getHost, 1);
-        FanOut request = base.withTaskTimeout(ofSeconds(10)).withRetry(Retry.times(2));
+        FanOut pages = FanOut.limit(64).withLimitPer(URI::getHost, 1);
+        FanOut request = FanOut.unlimited().withTaskTimeout(ofSeconds(10)).withRetry(Retry.times(2));
         return pages.outcomes(urls, url -> {
             Rate rate = rates.computeIfAbsent(hostOf(url), _ -> Rate.of(1, ofSeconds(1)));
             return request.withRate(rate).call(() -> client.apply(url));

@@ -54,6 +54,7 @@ public final class QueueConsumer {
     /** Set by the shutdown hook. Once it is true, no further poll starts. */
     private volatile boolean stopping;
 
+    /** Creates a consumer. For retries and timeouts, let {@code handler} make a nested call with its own policy. */
     public QueueConsumer(
             Broker broker, TaskFunction<Message, Result, IOException> handler, TaskConsumer<List<Result>, IOException> database) {
         this.broker = broker;
@@ -65,12 +66,11 @@ public final class QueueConsumer {
      * Consumes messages until the JVM shuts down or a message fails, and then closes the broker. Call this method once, because its
      * shutdown hook stays registered.
      *
-     * @param base a policy that propagates the values that the broker and the handler need, such as the tenant
      * @param grace how long a shutdown waits for the messages in progress before it cancels them
      * @param cleanup how much longer it waits for the cancelled work before it lets the JVM exit
      * @throws dev.braid.CancelledException if the grace period expires
      */
-    public void run(FanOut base, Duration grace, Duration cleanup) throws InterruptedException {
+    public void run(Duration grace, Duration cleanup) throws InterruptedException {
         CancellableContext session = Context.current().withCancel();
         var finished = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Context.runUnchecked(() -> {
@@ -82,9 +82,8 @@ public final class QueueConsumer {
         try (Cleanup _ = () -> Context.runUnchecked(() -> Context.shielded().run(broker::close))) {
             session.run(() -> Pipeline.generate(this::poll)
                     .buffer(8) // claim no more than can finish in the grace period
-                    .parallelUnordered(base.withLimit(8), handler)
+                    .parallelUnordered(FanOut.limit(8), handler)
                     .batch(50, Duration.ofSeconds(1))
-                    .under(base)
                     .forEachOnCaller(batch -> Context.shielded().run(() -> store(batch))));
         } finally {
             finished.countDown();

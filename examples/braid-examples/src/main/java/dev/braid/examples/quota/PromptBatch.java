@@ -28,18 +28,16 @@ public final class PromptBatch {
             .burst(30_000)
             .weighing((Prompt prompt) -> prompt.inputTokens() + prompt.maxOutputTokens());
 
-    private final FanOut base;
     private final Model model;
 
-    /** Creates a batch client of {@code model}, which sees the values that {@code base} propagates. */
-    public PromptBatch(FanOut base, Model model) {
-        this.base = base;
+    /** Creates a batch client of {@code model}. */
+    public PromptBatch(Model model) {
         this.model = model;
     }
 
     /** Returns the outcome of each prompt, in input order. */
     public List<Outcome<Answer>> askAll(List<Prompt> prompts) throws InterruptedException {
-        FanOut calls = base.withLimit(32)
+        FanOut calls = FanOut.limit(32)
                 .withRate(requests, tokens)
                 .withTaskTimeout(ofSeconds(30))
                 .withRetry(Retry.times(4).backoff(ofMillis(500), 2.0).onCause(IOException.class).onTimeout());

@@ -22,15 +22,13 @@ public final class SharedQuota {
     private final Rate tokens = tokensPerMinute(30_000);
     private final Rate batchTokens = tokensPerMinute(24_000);
 
-    private final FanOut chat;
-    private final FanOut batch;
+    private final FanOut chat = FanOut.unlimited().withRate(tokens).withTimeout(ofSeconds(30));
+    private final FanOut batch = FanOut.limit(32).withRate(tokens, batchTokens);
 
     private final Model model;
 
-    /** Creates a client of {@code model}, which sees the values that {@code base} propagates. */
-    public SharedQuota(FanOut base, Model model) {
-        this.chat = base.withRate(tokens).withTimeout(ofSeconds(30));
-        this.batch = base.withLimit(32).withRate(tokens, batchTokens);
+    /** Creates a client of {@code model}. */
+    public SharedQuota(Model model) {
         this.model = model;
     }
 

@@ -18,15 +18,13 @@ final class Lease {
      * <p>Cancellation aborts only the "use" request. The "open" and "release" requests are shielded. Opening needs the shield because the
      * server may already have opened the resource, and only its response contains the ID to release. All three requests are part of the
      * task, so a race returns only after its losers have released their resources.
-     *
-     * @param base a policy that propagates the values that the requests need
      */
-    static String use(FanOut base, Http http, URI server) throws IOException, InterruptedException {
-        String id = shielded(base, http, server.resolve("open"));
+    static String use(Http http, URI server) throws IOException, InterruptedException {
+        String id = shielded(http, server.resolve("open"));
         try {
             return http.get(server.resolve("use?id=" + id));
         } finally {
-            shielded(base, http, server.resolve("release?id=" + id));
+            shielded(http, server.resolve("release?id=" + id));
         }
     }
 
@@ -35,7 +33,7 @@ final class Lease {
      * started inside the shield, not the shielded block itself, so the request runs as a task. An HTTP request timeout is not enough,
      * because it covers only the response headers.
      */
-    private static String shielded(FanOut base, Http http, URI uri) throws IOException, InterruptedException {
-        return Context.shielded(ofSeconds(30)).call(() -> base.withName("lease").call(() -> http.get(uri)));
+    private static String shielded(Http http, URI uri) throws IOException, InterruptedException {
+        return Context.shielded(ofSeconds(30)).call(() -> FanOut.unlimited().withName("lease").call(() -> http.get(uri)));
     }
 }

@@ -33,18 +33,16 @@ import java.util.Map;
 public final class Races {
 
     private final Http http;
-    private final FanOut base;
     private final FanOut racing;
 
     /** Creates races that use {@code client}, which may be shared. */
     public Races(HttpClient client) {
-        this(client, FanOut.unlimited());
+        this(client, FanOut.unlimited().withName("race"));
     }
 
-    Races(HttpClient client, FanOut base) {
+    Races(HttpClient client, FanOut racing) {
         this.http = new Http(client);
-        this.base = base;
-        this.racing = base.withName("race");
+        this.racing = racing;
     }
 
     /** Races two calls and returns the first successful response. */
@@ -89,7 +87,7 @@ public final class Races {
 
     /** Races two calls that each open a server-side resource. Both resources have been released by the time this method returns. */
     public String leased(URI a, URI b) throws IOException, InterruptedException {
-        return racing.race(() -> Lease.use(base, http, a), () -> Lease.use(base, http, b));
+        return racing.race(() -> Lease.use(http, a), () -> Lease.use(http, b));
     }
 
     /** Races several calls and concatenates the first {@code wanted} successful responses, in completion order. */

@@ -18,18 +18,15 @@ import java.util.function.Supplier;
  */
 public final class ResumableBatch {
 
-    private final FanOut base;
     private final ResponseStore store;
     private final TaskFunction<String, String, IOException> service;
 
     /**
      * Creates a batch that stores the responses from {@code service}.
      *
-     * @param base a policy that propagates the values that {@code directory} and {@code service} need
      * @param directory returns the directory for the current tenant's responses
      */
-    public ResumableBatch(FanOut base, Supplier<Path> directory, TaskFunction<String, String, IOException> service) {
-        this.base = base;
+    public ResumableBatch(Supplier<Path> directory, TaskFunction<String, String, IOException> service) {
         this.store = new ResponseStore(directory);
         this.service = service;
     }
@@ -38,10 +35,10 @@ public final class ResumableBatch {
     public List<String> responses(List<String> requests) throws IOException, InterruptedException {
         store.createDirectory();
         List<String> missing = requests.stream().distinct().filter(request -> !store.contains(request)).toList();
-        base.withLimit(8).withTaskTimeout(ofSeconds(30)).forEach(missing, request -> {
+        FanOut.limit(8).withTaskTimeout(ofSeconds(30)).forEach(missing, request -> {
             String response = service.apply(request);
             Context.shielded().run(() -> store.put(request, response));
         });
-        return base.withLimit(8).map(requests, store::get);
+        return FanOut.limit(8).map(requests, store::get);
     }
 }

@@ -25,8 +25,8 @@ public final class SharedLoader<K, V> {
 
     private record TenantKey<K>(String tenant, K key) {}
 
-    private final FanOut loading;
-    private final Executor executor;
+    private final FanOut loading = FanOut.unlimited().withTimeout(ofSeconds(10));
+    private final Executor executor = FanOut.unlimited().withName("loads").executor();
     private final Supplier<String> tenant;
     private final ConcurrentMap<TenantKey<K>, Future<V>> inFlight = new ConcurrentHashMap<>();
     private final TaskFunction<K, V, IOException> source;
@@ -34,12 +34,9 @@ public final class SharedLoader<K, V> {
     /**
      * Creates a loader that gets its values from {@code source}.
      *
-     * @param base a policy that propagates the values that {@code source} needs
      * @param tenant returns the caller's tenant, or a constant if there is only one
      */
-    public SharedLoader(FanOut base, Supplier<String> tenant, TaskFunction<K, V, IOException> source) {
-        this.loading = base.withTimeout(ofSeconds(10));
-        this.executor = base.withName("loads").executor();
+    public SharedLoader(Supplier<String> tenant, TaskFunction<K, V, IOException> source) {
         this.tenant = tenant;
         this.source = source;
     }

@@ -34,12 +34,10 @@ public final class ThrottledClient {
             .onResult(result -> result instanceof HttpResponse<?> response && BUSY.contains(response.statusCode()))
             .delayFrom(HttpResponse.class, response -> response.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
 
-    private final FanOut base;
     private final HttpClient http;
 
-    /** Creates a client that uses {@code http}, which may be shared, and derives its policy from {@code base}. */
-    public ThrottledClient(FanOut base, HttpClient http) {
-        this.base = base;
+    /** Creates a client that uses {@code http}, which may be shared. */
+    public ThrottledClient(HttpClient http) {
         this.http = http;
     }
 
@@ -51,7 +49,7 @@ public final class ThrottledClient {
      */
     public HttpResponse<String> get(URI uri) throws ExecutionException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(uri).build();
-        FanOut calls = base.withName("stock")
+        FanOut calls = FanOut.unlimited().withName("stock")
                 .withTimeout(ofSeconds(30)) // covers all attempts and the delays between them
                 .withTaskTimeout(ofSeconds(5)) // applies to each attempt
                 .withRetry(RETRY);

@@ -1,6 +1,5 @@
 package dev.braid.examples.breaker;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,7 +57,7 @@ class BreakerDecoratorTest {
     void an_open_breaker_rejects_a_task_without_calling_the_service_or_retrying() {
         breaker.transitionToOpenState();
 
-        assertThatThrownBy(() -> new Prices(BASE, breaker, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
+        assertThatThrownBy(() -> new Prices(breaker, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
 
         assertThat(calls).hasValue(0);
         assertThat(breaker.getMetrics().getNumberOfNotPermittedCalls()).isOne();
@@ -66,7 +65,7 @@ class BreakerDecoratorTest {
 
     @Test
     void the_breaker_records_every_failed_attempt() {
-        assertThatThrownBy(() -> new Prices(BASE, breaker, this::fails).of(List.of("tea"))).hasMessage("no price of tea");
+        assertThatThrownBy(() -> new Prices(breaker, this::fails).of(List.of("tea"))).hasMessage("no price of tea");
 
         assertThat(calls).hasValue(3);
         assertThat(breaker.getMetrics().getNumberOfFailedCalls()).isEqualTo(3);
@@ -74,7 +73,7 @@ class BreakerDecoratorTest {
 
     @Test
     void the_breaker_records_every_successful_attempt() throws Exception {
-        assertThat(new Prices(BASE, breaker, String::length).of(List.of("tea", "milk"))).containsExactly(3, 4);
+        assertThat(new Prices(breaker, String::length).of(List.of("tea", "milk"))).containsExactly(3, 4);
 
         assertThat(breaker.getMetrics().getNumberOfSuccessfulCalls()).isEqualTo(2);
     }
@@ -83,7 +82,7 @@ class BreakerDecoratorTest {
     void retries_stop_when_the_breaker_opens() {
         CircuitBreaker strict = breaker(2);
 
-        assertThatThrownBy(() -> new Prices(BASE, strict, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
+        assertThatThrownBy(() -> new Prices(strict, this::fails).of(List.of("tea"))).isInstanceOf(CallNotPermittedException.class);
 
         assertThat(calls).hasValue(2);
         assertThat(strict.getState()).isEqualTo(State.OPEN);

@@ -1,6 +1,5 @@
 package dev.braid.examples.breaker;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -31,7 +30,7 @@ class PriceBatchTest {
     @Test
     void a_long_backoff_lets_every_row_survive_an_outage() throws Exception {
         VirtualTime.run(() -> {
-            assertThat(PriceBatch.of(BASE, ROWS, _ -> price())).hasSameSizeAs(ROWS);
+            assertThat(PriceBatch.of(ROWS, _ -> price())).hasSameSizeAs(ROWS);
 
             assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(90), ofSeconds(125));
             assertThat(callsDuringOutage).isLessThan(100);
@@ -42,7 +41,7 @@ class PriceBatchTest {
     void a_circuit_breaker_fails_all_remaining_rows_as_soon_as_an_outage_starts() throws Exception {
         VirtualTime.run(() -> {
             var breaker = CircuitBreaker.of("prices", CircuitBreakerConfig.from(Prices.CONFIG).clock(VirtualTime.clock()).build());
-            var prices = new Prices(BASE, breaker, _ -> price());
+            var prices = new Prices(breaker, _ -> price());
 
             assertThat(Outcomes.failures(FanOut.limit(16).outcomes(ROWS, row -> prices.of(List.of(row))))).hasSize(6_800);
 
@@ -56,7 +55,7 @@ class PriceBatchTest {
         outage = Duration.ofDays(1);
 
         VirtualTime.run(() -> {
-            assertThatThrownBy(() -> PriceBatch.of(BASE, ROWS, _ -> price())).hasMessage("unavailable");
+            assertThatThrownBy(() -> PriceBatch.of(ROWS, _ -> price())).hasMessage("unavailable");
 
             assertThat(VirtualTime.elapsed().minus(OUTAGE_START)).isBetween(ofMinutes(6), ofMinutes(9));
         });

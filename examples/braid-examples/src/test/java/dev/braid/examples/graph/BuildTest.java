@@ -25,7 +25,7 @@ class BuildTest {
         var steps = List.of(step("a", 1), step("b", 4), step("c", 4, "a"), step("d", 4, "b", "c"));
 
         VirtualTime.explore(20, () -> {
-            assertThat(Build.run(Tenant.BASE, steps)).last().isEqualTo("d[b[], c[a[]]]");
+            assertThat(Build.run(steps)).last().isEqualTo("d[b[], c[a[]]]");
             assertThat(startMinutes).isEqualTo(Map.of("a", 0L, "b", 0L, "c", 1L, "d", 5L));
         });
     }
@@ -36,7 +36,7 @@ class BuildTest {
         IntStream.range(0, 5).forEach(i -> steps.add(step("leaf " + i, 1, "root")));
         steps.add(step("independent", 1));
 
-        VirtualTime.run(() -> Build.run(Tenant.BASE, steps));
+        VirtualTime.run(() -> Build.run(steps));
 
         assertThat(startMinutes.values()).containsExactlyInAnyOrder(0L, 0L, 2L, 2L, 2L, 2L, 3L);
     }
@@ -47,16 +47,16 @@ class BuildTest {
             throw new IOException("syntax error");
         });
 
-        assertThatThrownBy(() -> VirtualTime.run(() -> Build.run(Tenant.BASE, List.of(broken, step("b", 1, "a")))))
+        assertThatThrownBy(() -> VirtualTime.run(() -> Build.run(List.of(broken, step("b", 1, "a")))))
                 .hasMessage("syntax error");
         assertThat(startMinutes).isEmpty();
     }
 
     @Test
     void cycles_and_duplicate_names_are_rejected() {
-        assertThatThrownBy(() -> Build.run(Tenant.BASE, List.of(step("a", 1, "b"), step("b", 1, "a"))))
+        assertThatThrownBy(() -> Build.run(List.of(step("a", 1, "b"), step("b", 1, "a"))))
                 .hasMessage("a depends on b, which must be listed before it");
-        assertThatThrownBy(() -> Build.run(Tenant.BASE, List.of(step("a", 1), step("a", 1))))
+        assertThatThrownBy(() -> Build.run(List.of(step("a", 1), step("a", 1))))
                 .hasMessage("two steps are named a; rename one");
     }
 
@@ -64,7 +64,7 @@ class BuildTest {
     void a_step_runs_as_the_callers_tenant() throws Exception {
         var step = new Build.Step("a", List.of(), _ -> Tenant.current());
 
-        assertThat(Tenant.callAs("acme", () -> Build.run(Tenant.BASE, List.of(step)))).containsExactly("acme");
+        assertThat(Tenant.callAs("acme", () -> Build.run(List.of(step)))).containsExactly("acme");
     }
 
     private Step step(String name, int minutes, String... dependencies) {

@@ -1,11 +1,11 @@
 package dev.braid.examples.kafka;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
 import dev.braid.TaskConsumer;
 import dev.braid.examples.StoppedClock;
 import java.io.IOException;
@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KafkaLoopOnBrokerTest {
 
     private static final int RECORDS = 120;
+    private static final FanOut ONE_HOUR = FanOut.unlimited().withTimeout(ofHours(1));
 
     /** The value of a record that is too late in its partition to be in the first poll. */
     private static final String BAD = "106";
@@ -122,7 +123,7 @@ class KafkaLoopOnBrokerTest {
         var failure = new IOException("disk full");
         Consumer<byte[], String> consumer = topic.subscribe(protocol.settings());
 
-        assertThatThrownBy(() -> KafkaLoop.run(BASE, consumer, () -> false, topic.ledger.recording(_ -> {
+        assertThatThrownBy(() -> KafkaLoop.run(consumer, () -> false, topic.ledger.recording(_ -> {
             consumer.wakeup();
             throw failure;
         }))).isSameAs(failure);
@@ -135,7 +136,7 @@ class KafkaLoopOnBrokerTest {
     void a_deadline_is_thrown_and_the_next_consumer_replays_the_unfinished_poll(Protocol protocol) throws Exception {
         var clock = new StoppedClock();
 
-        assertThatThrownBy(() -> clock.run(() -> BASE.withTimeout(ofHours(1)).run(() -> consume(protocol, topic::hasNoLag, record -> {
+        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(protocol, topic::hasNoLag, record -> {
             if (record.value().equals(BAD)) {
                 clock.advance(ofHours(1));
                 new CountDownLatch(1).await();
@@ -150,7 +151,7 @@ class KafkaLoopOnBrokerTest {
     void a_consumer_that_is_cancelled_between_polls_leaves_its_group(Protocol protocol) throws Exception {
         var clock = new StoppedClock();
 
-        assertThatThrownBy(() -> clock.run(() -> BASE.withTimeout(ofHours(1)).run(() -> consume(protocol, () -> {
+        assertThatThrownBy(() -> clock.run(() -> ONE_HOUR.run(() -> consume(protocol, () -> {
             if (topic.hasNoLag()) {
                 clock.advance(ofHours(1));
             }
@@ -220,7 +221,7 @@ class KafkaLoopOnBrokerTest {
 
     private Void consume(Protocol protocol, Callable<Boolean> stopping, TaskConsumer<ConsumerRecord<byte[], String>, Exception> work)
             throws Exception {
-        KafkaLoop.run(BASE, topic.subscribe(protocol.settings()), () -> {
+        KafkaLoop.run(topic.subscribe(protocol.settings()), () -> {
             try {
                 return stopping.call();
             } catch (Exception e) {

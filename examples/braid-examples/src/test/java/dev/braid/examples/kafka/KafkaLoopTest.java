@@ -1,6 +1,5 @@
 package dev.braid.examples.kafka;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,7 +54,7 @@ class KafkaLoopTest {
     void a_key_stays_in_order_although_its_later_records_are_faster(Keys keys) throws Exception {
         consumer.keyOf = key -> keys == Keys.BYTES ? key.getBytes(UTF_8) : key;
 
-        consume(BASE, record -> Context.sleep(ofSeconds(10 - record.offset())), "aaaa", "aa");
+        consume(record -> Context.sleep(ofSeconds(10 - record.offset())), "aaaa", "aa");
 
         assertThat(handled).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
         assertThat(consumer.commits).containsExactly(4L, 6L);
@@ -63,7 +62,7 @@ class KafkaLoopTest {
 
     @VirtualTimeTest(schedules = 20)
     void other_keys_and_records_without_a_key_do_not_wait_for_a_busy_key_or_for_each_other() throws Exception {
-        consume(BASE, _ -> Context.sleep(ofSeconds(1)), "a".repeat(495) + "bc---");
+        consume(_ -> Context.sleep(ofSeconds(1)), "a".repeat(495) + "bc---");
 
         assertThat(handled.subList(0, 6)).containsExactlyInAnyOrder(0L, 495L, 496L, 497L, 498L, 499L);
         assertThat(VirtualTime.elapsed()).isEqualTo(ofSeconds(495));
@@ -71,7 +70,7 @@ class KafkaLoopTest {
 
     @VirtualTimeTest(schedules = 20)
     void a_failure_stops_its_key_and_leaves_its_poll_uncommitted() {
-        assertThatThrownBy(() -> consume(BASE, failingAt(3), "ab", "aaaa", "b")).hasMessage("HTTP 503");
+        assertThatThrownBy(() -> consume(failingAt(3), "ab", "aaaa", "b")).hasMessage("HTTP 503");
 
         assertThat(handled).containsExactlyInAnyOrder(0L, 1L, 2L);
         assertThat(consumer.commits).containsExactly(2L);
@@ -81,12 +80,13 @@ class KafkaLoopTest {
     @VirtualTimeTest(schedules = 20)
     void a_retried_record_keeps_its_place_in_its_key() throws Exception {
         Set<Long> attempted = new HashSet<>();
+        FanOut retrying = FanOut.unlimited().withRetry(Retry.times(1).backoff(ofSeconds(1)));
 
-        consume(BASE.withRetry(Retry.times(1).backoff(ofSeconds(1))), record -> {
+        consume(record -> retrying.run(() -> {
             if (record.offset() % 3 == 0 && attempted.add(record.offset())) {
                 throw new IOException("HTTP 503");
             }
-        }, "a".repeat(7));
+        }), "a".repeat(7));
 
         assertThat(handled).containsExactlyElementsOf(LongStream.range(0, 7).boxed().toList());
     }
@@ -95,8 +95,9 @@ class KafkaLoopTest {
     void a_record_that_a_full_permit_queue_rejects_stops_its_key() {
         // While "a" runs, there is room for the last record but not for the one before it.
         Permits permits = Permits.of(2).weighing((ConsumerRecord<?, ?> record) -> record.offset() == 1 ? 2 : 1).withMaxWaiting(0);
+        FanOut limited = FanOut.unlimited().withPermits(permits);
 
-        assertThatThrownBy(() -> consume(BASE.withPermits(permits), _ -> Context.sleep(ofSeconds(1)), "abb"))
+        assertThatThrownBy(() -> consume(record -> limited.forEach(List.of(record), _ -> Context.sleep(ofSeconds(1))), "abb"))
                 .isInstanceOf(QueueFullException.class);
 
         assertThat(handled).doesNotContain(2L);
@@ -104,24 +105,22 @@ class KafkaLoopTest {
     }
 
     @VirtualTimeTest
-    void a_base_policy_that_tolerates_failures_does_not_commit_a_failed_record() {
-        assertThatThrownBy(() -> consume(BASE.toleratingAll(), failingAt(0), "aa")).hasMessage("HTTP 503");
-
-        assertThat(consumer.commits).isEmpty();
+    void a_failure_identifies_its_record() {
+        assertThatThrownBy(() -> consume(failingAt(2), "ab", "a")).hasStackTraceContaining("orders-0@2");
     }
 
     @VirtualTimeTest
     void a_failure_to_close_does_not_hide_the_handlers_failure() {
         consumer.closeFailure = new KafkaException("failed to close");
 
-        assertThatThrownBy(() -> consume(BASE, failingAt(0), "a")).hasMessage("HTTP 503").hasSuppressedException(consumer.closeFailure);
+        assertThatThrownBy(() -> consume(failingAt(0), "a")).hasMessage("HTTP 503").hasSuppressedException(consumer.closeFailure);
     }
 
     @VirtualTimeTest
     void a_failed_commit_is_thrown() {
         consumer.commitFailures.add(new CommitFailedException());
 
-        assertThatThrownBy(() -> consume(BASE, _ -> {}, "a", "a")).isInstanceOf(CommitFailedException.class);
+        assertThatThrownBy(() -> consume(_ -> {}, "a", "a")).isInstanceOf(CommitFailedException.class);
 
         assertThat(handled).containsExactly(0L);
     }
@@ -130,7 +129,7 @@ class KafkaLoopTest {
     void a_commit_that_a_rebalance_or_an_outage_prevents_is_made_after_a_later_poll() throws Exception {
         consumer.commitFailures.addAll(List.of(new RebalanceInProgressException(), new TimeoutException("no broker")));
 
-        consume(BASE, _ -> {}, "a", "", "");
+        consume(_ -> {}, "a", "", "");
 
         assertThat(consumer.commits).containsExactly(1L);
     }
@@ -140,7 +139,7 @@ class KafkaLoopTest {
         CancellableContext session = Context.current().withCancel();
         session.cancel();
 
-        assertThatThrownBy(() -> session.run(() -> consume(BASE, _ -> {}, "", ""))).isInstanceOf(CancelledException.class);
+        assertThatThrownBy(() -> session.run(() -> consume(_ -> {}, "", ""))).isInstanceOf(CancelledException.class);
     }
 
     @VirtualTimeTest
@@ -148,7 +147,7 @@ class KafkaLoopTest {
         List<String> tenants = new ArrayList<>();
 
         Tenant.callAs("acme", () -> {
-            consume(BASE, _ -> tenants.add(Tenant.current()), "ab");
+            consume(_ -> tenants.add(Tenant.current()), "ab");
             return tenants;
         });
 
@@ -156,10 +155,10 @@ class KafkaLoopTest {
     }
 
     /** Runs the loop over the given polls. Each letter is a record's key, and a dash is a null key. */
-    private void consume(FanOut base, TaskConsumer<ConsumerRecord<Object, String>, IOException> handler, String... polls)
+    private void consume(TaskConsumer<ConsumerRecord<Object, String>, IOException> handler, String... polls)
             throws IOException, InterruptedException {
         consumer.schedule(polls);
-        KafkaLoop.run(base, consumer, () -> consumer.remainingPolls == 0, record -> {
+        KafkaLoop.run(consumer, () -> consumer.remainingPolls == 0, record -> {
             handler.accept(record);
             handled.add(record.offset());
         });

@@ -1,6 +1,5 @@
 package dev.braid.examples.lease;
 
-import static dev.braid.examples.Tenant.BASE;
 import static dev.braid.examples.lease.Heartbeat.withHeartbeat;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
@@ -40,7 +39,7 @@ class HeartbeatTest {
         VirtualTime.explore(20, () -> {
             var outbox = new Outbox(fault);
 
-            assertThat(outbox.resultOf(() -> outbox.relayWithHeartbeat(BASE, LEASE, INTERVAL))).isEqualTo(result);
+            assertThat(outbox.resultOf(() -> outbox.relayWithHeartbeat(LEASE, INTERVAL))).isEqualTo(result);
 
             Duration expiry = outbox.expiry;
             Context.sleep(ofHours(1));
@@ -51,7 +50,7 @@ class HeartbeatTest {
 
     @VirtualTimeTest(schedules = 20)
     void a_renewal_that_hangs_stops_the_work_before_the_lease_expires() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofHours(1))))
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofHours(1))))
                 .isInstanceOf(TaskTimeoutException.class);
 
         assertThat(VirtualTime.elapsed()).isLessThan(LEASE);
@@ -62,7 +61,7 @@ class HeartbeatTest {
         var outbox = new Outbox(Fault.NONE);
         TaskRunnable<IOException> stuck = () -> Context.shielded().run(() -> Context.sleep(LEASE));
 
-        assertThatThrownBy(() -> withHeartbeat(BASE.withGrace(LEASE), INTERVAL, stuck, outbox::sendAll))
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, stuck, outbox::sendAll))
                 .isInstanceOf(TaskTimeoutException.class);
 
         assertThat(outbox.sent).hasSize(4); // 28 seconds of work
@@ -71,14 +70,14 @@ class HeartbeatTest {
     /** {@code spend} runs no other thread, just as when CPU-bound work occupies every carrier. */
     @VirtualTimeTest(schedules = 50)
     void work_that_starves_the_heartbeat_past_its_lease_does_not_succeed() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, () -> {}, () -> computeFor(LEASE)))
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, () -> {}, () -> computeFor(LEASE)))
                 .isInstanceOf(TaskTimeoutException.class)
                 .hasMessageContaining("forComputing()");
     }
 
     @VirtualTimeTest(schedules = 50)
     void a_late_renewal_does_not_hide_that_the_heartbeat_was_starved() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, () -> {}, () -> {
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, () -> {}, () -> {
             workFor(ofSeconds(15));
             computeFor(LEASE);
             return Context.shielded().call(() -> workFor(ofHours(1)));
@@ -87,7 +86,7 @@ class HeartbeatTest {
 
     @VirtualTimeTest(schedules = 50)
     void the_failure_of_work_that_starved_the_heartbeat_is_not_lost() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, () -> {}, () -> {
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, () -> {}, () -> {
             computeFor(LEASE);
             throw new IOException("disk full");
         })).hasStackTraceContaining("disk full");
@@ -95,13 +94,13 @@ class HeartbeatTest {
 
     @VirtualTimeTest(schedules = 20)
     void a_failed_renewal_is_thrown_even_if_the_work_exits_after_the_lease_has_expired() {
-        assertThatThrownBy(() -> withHeartbeat(BASE.withGrace(ofHours(2)), INTERVAL, HeartbeatTest::loseLease,
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, HeartbeatTest::loseLease,
                 () -> Context.shielded().call(() -> workFor(ofHours(1))))).isInstanceOf(IOException.class);
     }
 
     @VirtualTimeTest(schedules = 20)
     void work_that_delays_renewals_but_stays_within_its_lease_succeeds() throws Exception {
-        String result = withHeartbeat(BASE, INTERVAL, () -> {}, () -> {
+        String result = withHeartbeat(INTERVAL, () -> {}, () -> {
             for (int step = 0; step < 5; step++) {
                 workFor(ofSeconds(1));
                 computeFor(ofSeconds(28));
@@ -116,29 +115,30 @@ class HeartbeatTest {
     void a_long_lease_outlasts_many_missed_renewals_but_not_all() throws Exception {
         Duration lease = INTERVAL.multipliedBy(60);
 
-        assertThat(withHeartbeat(BASE, lease, INTERVAL, () -> {}, () -> computeFor(INTERVAL.multipliedBy(58)))).isEqualTo("done");
-        assertThatThrownBy(() -> withHeartbeat(BASE, lease, INTERVAL, () -> {}, () -> computeFor(lease)))
+        assertThat(withHeartbeat(lease, INTERVAL, () -> {}, () -> computeFor(INTERVAL.multipliedBy(58)))).isEqualTo("done");
+        assertThatThrownBy(() -> withHeartbeat(lease, INTERVAL, () -> {}, () -> computeFor(lease)))
                 .isInstanceOf(TaskTimeoutException.class);
     }
 
     @VirtualTimeTest
     void an_interval_that_is_too_long_for_the_lease_is_rejected_before_the_work_starts() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, ofSeconds(39), INTERVAL, () -> {}, HeartbeatTest::loseLease))
+        assertThatThrownBy(() -> withHeartbeat(ofSeconds(39), INTERVAL, () -> {}, HeartbeatTest::loseLease))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("at most a quarter");
     }
 
     @VirtualTimeTest(schedules = 20)
     void renewals_that_take_almost_their_whole_timeout_keep_the_work_running() throws Exception {
-        assertThat(withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofSeconds(9)), () -> workFor(ofHours(1)))).isEqualTo("done");
+        assertThat(withHeartbeat(INTERVAL, () -> Context.sleep(ofSeconds(9)), () -> workFor(ofHours(1)))).isEqualTo("done");
     }
 
     @VirtualTimeTest(schedules = 20)
     void shielded_work_keeps_its_lease_after_the_deadline() {
         var outbox = new Outbox(Fault.DEADLINE);
+        Context request = Context.current().withTimeout(ofSeconds(15));
 
-        assertThatThrownBy(() -> Tenant.callAs("acme", () -> withHeartbeat(
-                        BASE.withTimeout(ofSeconds(15)), INTERVAL, outbox::renew, () -> Context.shielded().call(outbox::sendAll))))
+        assertThatThrownBy(() -> Tenant.callAs("acme", () -> request.call(
+                        () -> withHeartbeat(INTERVAL, outbox::renew, () -> Context.shielded().call(outbox::sendAll)))))
                 .isInstanceOf(DeadlineExceededException.class);
 
         assertThat(outbox.sent).hasSize(20);
@@ -152,21 +152,21 @@ class HeartbeatTest {
             renewals.add(VirtualTime.elapsed());
         };
 
-        assertThat(withHeartbeat(BASE, INTERVAL, slow, () -> workFor(ofSeconds(15)))).isEqualTo("done");
+        assertThat(withHeartbeat(INTERVAL, slow, () -> workFor(ofSeconds(15)))).isEqualTo("done");
 
         assertThat(renewals).containsExactly(ofSeconds(18));
     }
 
     @VirtualTimeTest(schedules = 20)
     void work_that_finishes_while_a_renewal_hangs_returns_its_result_when_the_renewal_times_out() throws Exception {
-        assertThat(withHeartbeat(BASE, INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofSeconds(15)))).isEqualTo("done");
+        assertThat(withHeartbeat(INTERVAL, () -> Context.sleep(ofHours(1)), () -> workFor(ofSeconds(15)))).isEqualTo("done");
 
         assertThat(VirtualTime.elapsed()).isEqualTo(INTERVAL.multipliedBy(2));
     }
 
     @VirtualTimeTest(schedules = 20)
     void a_lost_lease_is_reported_even_if_the_work_swallows_its_cancellation() {
-        assertThatThrownBy(() -> withHeartbeat(BASE, INTERVAL, HeartbeatTest::loseLease, () -> {
+        assertThatThrownBy(() -> withHeartbeat(INTERVAL, HeartbeatTest::loseLease, () -> {
             try {
                 return workFor(ofHours(1));
             } catch (CancelledException | InterruptedException e) {
@@ -177,7 +177,7 @@ class HeartbeatTest {
 
     @VirtualTimeTest
     void a_race_succeeds_although_the_lease_is_lost() throws Exception {
-        String result = BASE.race(() -> workFor(ofHours(1)), HeartbeatTest::loseLease);
+        String result = FanOut.unlimited().race(() -> workFor(ofHours(1)), HeartbeatTest::loseLease);
 
         assertThat(result).isEqualTo("done");
     }
@@ -226,8 +226,8 @@ class HeartbeatTest {
             return sent.size();
         }
 
-        int relayWithHeartbeat(FanOut base, Duration leaseDuration, Duration interval) throws IOException, InterruptedException {
-            return withHeartbeat(base, leaseDuration, interval, this::renew, this::sendAll);
+        int relayWithHeartbeat(Duration leaseDuration, Duration interval) throws IOException, InterruptedException {
+            return withHeartbeat(leaseDuration, interval, this::renew, this::sendAll);
         }
 
         int sendAll() throws IOException, InterruptedException {

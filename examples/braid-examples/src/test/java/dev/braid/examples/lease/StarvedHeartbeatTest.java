@@ -32,9 +32,8 @@ class StarvedHeartbeatTest {
 
         public static void main(String[] args) throws Exception {
             var clock = new StoppedClock();
-            FanOut base = FanOut.unlimited();
             try {
-                clock.call(() -> withHeartbeat(base, INTERVAL, () -> {}, () -> base.map(List.of("page"), page -> {
+                clock.call(() -> withHeartbeat(INTERVAL, () -> {}, () -> FanOut.unlimited().map(List.of("page"), page -> {
                     clock.advance(INTERVAL.multipliedBy(3));
                     while (!Context.current().isCancelled()) {
                         Thread.onSpinWait();

@@ -3,7 +3,6 @@ package dev.braid.examples.pipelines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.FanOut;
 import dev.braid.examples.Tenant;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
@@ -73,12 +72,12 @@ class SplitLogTest {
         Files.createDirectory(directory.resolve("default"));
         Files.createDirectory(directory.resolve("acme"));
 
-        Tenant.callAs("acme", () -> SplitLog.split(Tenant.BASE, log, () -> directory.resolve(Tenant.current())));
+        Tenant.callAs("acme", () -> SplitLog.split(log, () -> directory.resolve(Tenant.current())));
 
         assertThat(directory.resolve("acme/host.log")).hasContent("host GET /");
     }
 
     private static long split(Path log, Path directory) throws IOException, InterruptedException {
-        return SplitLog.split(FanOut.unlimited(), log, () -> directory);
+        return SplitLog.split(log, () -> directory);
     }
 }

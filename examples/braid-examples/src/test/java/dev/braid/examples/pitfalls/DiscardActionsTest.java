@@ -45,7 +45,7 @@ class DiscardActionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void passing_only_the_propagator_to_under_leaves_the_results_of_other_stages_alone(Ending ending) throws Exception {
+    void a_nested_stages_undo_action_leaves_the_results_of_other_stages_alone(Ending ending) throws Exception {
         var scenario = new Scenario(ending);
         Pipeline<Long> invoices = scenario.endingAt(1_003L, createInvoices(invoicing(scenario.policy())));
         List<Long> received = new ArrayList<>();

@@ -108,24 +108,6 @@ class PipelinesTest {
         assertThat(seen).containsExactly("nobody, unlocked", "acme, locked");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"using", "flatMap", "groupBy"})
-    void a_nested_stage_gets_the_callers_values_only_if_the_pipeline_propagates_them_too(String outer) throws Exception {
-        ScopedValue<String> user = ScopedValue.newInstance();
-        FanOut policy = POLICY.withPropagator(Propagator.of(TENANT)).withScopedValues(user);
-        Function<Pipeline<Integer>, Pipeline<String>> query = ids -> ids.parallel(policy, _ -> TENANT.get() + "/" + user.orElse("nobody"));
-        Pipeline<String> pipeline = switch (outer) {
-            case "using" -> Pipeline.using(InputStream::nullInputStream, _ -> query.apply(Pipeline.of(1)));
-            case "flatMap" -> Pipeline.of(1).flatMap(id -> query.apply(Pipeline.of(id)));
-            default -> Pipeline.of(1).groupBy(id -> id, 4, (_, group) -> query.apply(group));
-        };
-        Pipeline<String> propagating = pipeline.under(p -> p.withPropagator(Propagator.of(TENANT))).under(p -> p.withScopedValues(user));
-        TENANT.set("acme");
-
-        assertThat(ScopedValue.where(user, "ada").call(pipeline::toList)).containsExactly("nobody/nobody");
-        assertThat(ScopedValue.where(user, "ada").call(propagating::toList)).containsExactly("acme/ada");
-    }
-
     @Test
     @InVirtualTime
     void a_stage_after_flatMap_can_find_an_inner_resource_closed() throws Exception {

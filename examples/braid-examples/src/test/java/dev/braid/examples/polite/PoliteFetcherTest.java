@@ -21,7 +21,7 @@ class PoliteFetcherTest {
     @Test
     void hosts_are_fetched_concurrently_even_if_the_urls_are_sorted_by_host() throws Exception {
         VirtualTime.run(() -> {
-            assertThat(Outcomes.successes(new PoliteFetcher(Tenant.BASE, _ -> respondAfter(200)).fetchAll(urls(10, 300))))
+            assertThat(Outcomes.successes(new PoliteFetcher(_ -> respondAfter(200)).fetchAll(urls(10, 300))))
                     .hasSize(3000);
 
             assertThat(VirtualTime.elapsed()).isEqualTo(ofMillis(299_200));
@@ -30,14 +30,14 @@ class PoliteFetcherTest {
 
     @Test
     void a_slow_host_gets_one_request_at_a_time() throws Exception {
-        VirtualTime.run(() -> new PoliteFetcher(Tenant.BASE, _ -> respondAfter(2500)).fetchAll(urls(1, 3)));
+        VirtualTime.run(() -> new PoliteFetcher(_ -> respondAfter(2500)).fetchAll(urls(1, 3)));
 
         assertThat(startMillis).containsExactly(0L, 2500L, 5000L);
     }
 
     @Test
     void the_rate_limit_also_applies_to_retries_and_later_calls() throws Exception {
-        var fetcher = new PoliteFetcher(Tenant.BASE, _ -> {
+        var fetcher = new PoliteFetcher(_ -> {
             throw new IOException(respondAfter(10));
         });
 
@@ -51,14 +51,14 @@ class PoliteFetcherTest {
 
     @Test
     void a_url_without_a_host_fails_with_an_explanation() throws Exception {
-        assertThat(Outcomes.failures(new PoliteFetcher(Tenant.BASE, _ -> "page").fetchAll(List.of(URI.create("/about")))))
+        assertThat(Outcomes.failures(new PoliteFetcher(_ -> "page").fetchAll(List.of(URI.create("/about")))))
                 .extracting(Throwable::getMessage)
                 .containsExactly("/about has no host; use an absolute URL");
     }
 
     @Test
     void the_client_runs_as_the_callers_tenant() throws Exception {
-        var fetcher = new PoliteFetcher(Tenant.BASE, _ -> Tenant.current());
+        var fetcher = new PoliteFetcher(_ -> Tenant.current());
 
         assertThat(Outcomes.successes(Tenant.callAs("acme", () -> fetcher.fetchAll(urls(2, 1))))).containsExactly("acme", "acme");
     }

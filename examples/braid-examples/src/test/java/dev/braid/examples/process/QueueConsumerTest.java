@@ -219,11 +219,12 @@ class QueueConsumerTest {
         }
 
         private void consume() throws Exception {
-            var consumer = new QueueConsumer(this, this::handle, batch -> batch.forEach(result -> IO.println("stored " + result.value())));
+            FanOut retrying = FanOut.unlimited().withRetry(Retry.times(2));
+            var consumer = new QueueConsumer(this, message -> retrying.call(() -> handle(message)),
+                    batch -> batch.forEach(result -> IO.println("stored " + result.value())));
             Duration cleanup = load == Load.IGNORING_INTERRUPTS || load == Load.SPINNING ? ZERO : ofHours(1);
             Duration grace = load == Load.STUCK ? ofMillis(1) : cleanup;
-            FanOut policy = Tenant.BASE.withRetry(Retry.times(2));
-            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(policy, grace, cleanup)));
+            clock.run(() -> Context.current().withTimeout(ofHours(1)).run(() -> consumer.run(grace, cleanup)));
         }
 
         private Result handle(Message message) throws IOException, InterruptedException {

@@ -168,9 +168,8 @@ class NestedRateTest {
     }
 
     private void sendAll(List<Integer> ids) throws InterruptedException {
-        FanOut base = FanOut.unlimited();
-        FanOut paced = base.withRate(rate);
-        base.withLimit(4).withPermits(pool).forEach(ids, id -> paced.forEach(List.of(id), this::send));
+        FanOut paced = FanOut.unlimited().withRate(rate);
+        FanOut.limit(4).withPermits(pool).forEach(ids, id -> paced.forEach(List.of(id), this::send));
     }
 
     private void runWithLongQueries(TaskRunnable<Exception> batch) throws Exception {

@@ -1,6 +1,5 @@
 package dev.braid.examples.quota;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -105,7 +104,7 @@ class PromptBatchTest {
 
     private Duration answerAll() throws InterruptedException {
         return VirtualTime.call(() -> {
-            assertThat(Outcomes.getOrThrow(new PromptBatch(BASE, provider).askAll(prompts))).hasSameSizeAs(prompts);
+            assertThat(Outcomes.getOrThrow(new PromptBatch(provider).askAll(prompts))).hasSameSizeAs(prompts);
             return VirtualTime.elapsed();
         });
     }

@@ -1,6 +1,5 @@
 package dev.braid.examples.quota;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +20,7 @@ class SharedQuotaTest {
 
     private static final Duration LATENCY = ofSeconds(3);
 
-    private final SharedQuota quota = new SharedQuota(BASE, prompt -> {
+    private final SharedQuota quota = new SharedQuota(prompt -> {
         Context.sleep(LATENCY);
         return new Answer("answer", prompt.inputTokens() + 250);
     });

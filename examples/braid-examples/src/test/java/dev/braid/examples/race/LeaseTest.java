@@ -35,7 +35,7 @@ class LeaseTest {
         try (HttpClient client = HttpClient.newHttpClient(); // closed last, because closing it waits for its calls
                 var server = new StallingServer(path)) {
             var clock = new StoppedClock();
-            var lease = BackgroundRace.start(clock, () -> Lease.use(Tenant.BASE, new Http(client), RaceServer.at(server.port(), "/")));
+            var lease = BackgroundRace.start(clock, () -> Lease.use(new Http(client), RaceServer.at(server.port(), "/")));
             server.stalled.await();
 
             clock.advance(ofSeconds(30));
@@ -56,7 +56,7 @@ class LeaseTest {
         };
         try (HttpClient client = HttpClient.newBuilder().cookieHandler(cookies).build();
                 var server = new StallingServer("/unused")) {
-            Tenant.callAs("acme", () -> Lease.use(Tenant.BASE, new Http(client), RaceServer.at(server.port(), "/")));
+            Tenant.callAs("acme", () -> Lease.use(new Http(client), RaceServer.at(server.port(), "/")));
         }
 
         assertThat(tenants).containsExactly("acme", "acme", "acme");

@@ -1,6 +1,5 @@
 package dev.braid.examples.render;
 
-import dev.braid.FanOut;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
@@ -68,7 +67,7 @@ final class BusyServer {
     }
 
     private Future<List<Integer>> request(List<Integer> pages) {
-        var request = new FutureTask<>(() -> Renderer.renderAll(FanOut.unlimited(), pages, this::render));
+        var request = new FutureTask<>(() -> Renderer.renderAll(pages, this::render));
         Thread.startVirtualThread(request);
         return request;
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.FanOut;
 import dev.braid.examples.Tenant;
 import dev.braid.fixtures.jvm.ChildJvm;
 import java.nio.file.Files;
@@ -39,7 +38,7 @@ class RendererTest {
 
     @Test
     void the_pages_are_rendered_for_the_callers_tenant() throws Exception {
-        List<String> images = Tenant.callAs("acme", () -> Renderer.renderAll(Tenant.BASE, List.of(1, 2), page -> Tenant.current() + page));
+        List<String> images = Tenant.callAs("acme", () -> Renderer.renderAll(List.of(1, 2), page -> Tenant.current() + page));
 
         assertThat(images).containsExactly("acme1", "acme2");
     }
@@ -48,7 +47,7 @@ class RendererTest {
     void a_failure_is_thrown_unchanged() {
         var failure = new IllegalStateException("missing font");
 
-        assertThatThrownBy(() -> Renderer.renderAll(FanOut.unlimited(), List.of(1), _ -> {
+        assertThatThrownBy(() -> Renderer.renderAll(List.of(1), _ -> {
             throw failure;
         })).isSameAs(failure);
     }
@@ -57,7 +56,7 @@ class RendererTest {
     void a_page_sees_the_cancellation_of_its_request() {
         CancellableContext request = Context.current().withCancel();
 
-        assertThatThrownBy(() -> request.run(() -> Renderer.renderAll(FanOut.unlimited(), List.of(1), _ -> {
+        assertThatThrownBy(() -> request.run(() -> Renderer.renderAll(List.of(1), _ -> {
             request.cancel();
             Context.current().throwIfCancelled();
             throw new AssertionError("not cancelled");

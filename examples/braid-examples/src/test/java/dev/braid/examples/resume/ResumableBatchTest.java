@@ -26,7 +26,7 @@ class ResumableBatchTest {
     @Test
     void resuming_after_a_crash_repeats_only_the_calls_that_were_in_flight(@TempDir Path live, @TempDir Path afterCrash) throws Exception {
         // Simulate a crash by copying the directory in the middle of the batch, before any cleanup can run.
-        VirtualTime.run(() -> new ResumableBatch(Tenant.BASE, () -> live, request -> {
+        VirtualTime.run(() -> new ResumableBatch(() -> live, request -> {
             if (paid.size() == 60) {
                 copy(live, afterCrash);
             }
@@ -48,7 +48,7 @@ class ResumableBatchTest {
 
     @Test
     void a_response_that_arrives_during_cancellation_is_still_stored(@TempDir Path directory) throws Exception {
-        var batch = new ResumableBatch(Tenant.BASE, () -> directory, request -> {
+        var batch = new ResumableBatch(() -> directory, request -> {
             if (request.equals("bad")) {
                 Context.sleep(ofSeconds(1));
                 throw new IOException("refused");
@@ -65,7 +65,7 @@ class ResumableBatchTest {
 
     @Test
     void tenants_that_send_the_same_request_get_their_own_responses(@TempDir Path directory) throws Exception {
-        var batch = new ResumableBatch(Tenant.BASE, () -> directory.resolve(Tenant.current()), _ -> Tenant.current());
+        var batch = new ResumableBatch(() -> directory.resolve(Tenant.current()), _ -> Tenant.current());
 
         for (String tenant : List.of("default", "acme")) {
             assertThat(Tenant.callAs(tenant, () -> batch.responses(List.of("a")))).containsExactly(tenant);
@@ -73,7 +73,7 @@ class ResumableBatchTest {
     }
 
     private List<String> responses(Path directory, List<String> requests) throws Exception {
-        return VirtualTime.call(() -> new ResumableBatch(Tenant.BASE, () -> directory, this::pay).responses(requests));
+        return VirtualTime.call(() -> new ResumableBatch(() -> directory, this::pay).responses(requests));
     }
 
     private String pay(String request) throws InterruptedException {

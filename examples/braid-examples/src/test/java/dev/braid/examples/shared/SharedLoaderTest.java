@@ -64,7 +64,7 @@ class SharedLoaderTest {
     @Test
     void tenants_that_load_the_same_key_concurrently_get_their_own_values() throws Exception {
         VirtualTime.run(() -> {
-            var loader = new SharedLoader<String, String>(Tenant.BASE, Tenant::current, _ -> {
+            var loader = new SharedLoader<String, String>(Tenant::current, _ -> {
                 Context.sleep(loadTime);
                 return Tenant.current();
             });
@@ -77,7 +77,7 @@ class SharedLoaderTest {
     }
 
     private SharedLoader<String, String> newLoader() {
-        return new SharedLoader<>(Tenant.BASE, Tenant::current, key -> {
+        return new SharedLoader<>(Tenant::current, key -> {
             loads.add(key);
             Context.sleep(loadTime);
             return key;

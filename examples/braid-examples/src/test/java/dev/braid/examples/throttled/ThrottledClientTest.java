@@ -1,6 +1,5 @@
 package dev.braid.examples.throttled;
 
-import static dev.braid.examples.Tenant.BASE;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -59,7 +58,7 @@ class ThrottledClientTest {
     /** Starts a call in the background and returns a future for its response status. */
     private FutureTask<Integer> startCall() {
         URI uri = URI.create("http://" + InetAddress.getLoopbackAddress().getHostAddress() + ":" + server.getAddress().getPort() + "/");
-        var call = new FutureTask<>(() -> clock.call(() -> new ThrottledClient(BASE, http).get(uri).statusCode()));
+        var call = new FutureTask<>(() -> clock.call(() -> new ThrottledClient(http).get(uri).statusCode()));
         Thread.startVirtualThread(call);
         return call;
     }

@@ -46,14 +46,13 @@ public final class LogsToDatabase {
     /**
      * Imports all logs in {@code directory} and returns the number of hits stored.
      *
-     * @param base a policy that propagates the values that {@code table} and {@code onSkipped} need
      * @param onSkipped receives the exception for each malformed line; may be called concurrently
      */
-    static long load(FanOut base, Path directory, HitStore table, TaskConsumer<Throwable, RuntimeException> onSkipped)
+    static long load(Path directory, HitStore table, TaskConsumer<Throwable, RuntimeException> onSkipped)
             throws IOException, SQLException, InterruptedException {
         List<LogFile> logs = LogFile.list(directory);
         // There is only one connection, and an interrupt would close an embedded database's file.
-        FanOut storing = base.withName("store").withLimit(1).withoutInterrupts().withRetry(RETRY);
+        FanOut storing = FanOut.limit(1).withName("store").withoutInterrupts().withRetry(RETRY);
         var badLines = new AtomicInteger();
         FailureListener skipping = (_, failure) -> {
             onSkipped.accept(failure);
@@ -65,7 +64,6 @@ public final class LogsToDatabase {
                 .balance(READERS, files -> files.flatMap(log -> log.lines().map(Hit::of).dropFailed(skipping)))
                 .groupBy(Hit::host, MAX_OPEN_GROUPS, (_, hits) -> hits.batch(BATCH))
                 .parallel(storing, table::upsert)
-                .under(base)
                 .fold(0L, Long::sum);
         storing.run(() -> table.deleteOtherVersions(logs));
         return stored;
@@ -83,7 +81,7 @@ public final class LogsToDatabase {
         }
         try (HitTable table = HitTable.open(args[1])) {
             try {
-                long stored = load(FanOut.unlimited(), Path.of(args[0]), table, bad -> err.println("left out: " + bad.getMessage()));
+                long stored = load(Path.of(args[0]), table, bad -> err.println("left out: " + bad.getMessage()));
                 out.println("stored " + stored);
                 return 0;
             } catch (FanOutException | IOException e) {

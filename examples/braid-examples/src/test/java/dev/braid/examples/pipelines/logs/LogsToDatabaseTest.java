@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
-import dev.braid.FanOut;
 import dev.braid.examples.StoppedClock;
 import dev.braid.examples.Tenant;
 import dev.braid.fixtures.jvm.ChildJvm;
@@ -122,7 +121,7 @@ class LogsToDatabaseTest {
     }
 
     private long load(HitStore table) throws Exception {
-        return LogsToDatabase.load(Tenant.BASE, directory, table, bad -> leftOut.add(bad.getMessage()));
+        return LogsToDatabase.load(directory, table, bad -> leftOut.add(bad.getMessage()));
     }
 
     @Test
@@ -372,7 +371,7 @@ class LogsToDatabaseTest {
                 tenants.add(Tenant.current());
                 return table.upsert(hits);
             });
-            Tenant.callAs("acme", () -> LogsToDatabase.load(Tenant.BASE, directory, store, _ -> tenants.add(Tenant.current())));
+            Tenant.callAs("acme", () -> LogsToDatabase.load(directory, store, _ -> tenants.add(Tenant.current())));
         }
 
         assertThat(tenants).containsExactly("acme", "acme");
@@ -438,7 +437,7 @@ class LogsToDatabaseTest {
 
         public static void main(String[] args) throws Exception {
             try (HitTable table = HitTable.open(args[1])) {
-                LogsToDatabase.load(FanOut.unlimited(), Path.of(args[0]), new InterceptedStore(table, hits -> {
+                LogsToDatabase.load(Path.of(args[0]), new InterceptedStore(table, hits -> {
                     if (table.count() == 300) {
                         IO.println("stalled");
                         ProcessHandle.current().parent().orElseThrow().onExit().join();
