@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.examples.shop.SectionClient;
-import dev.braid.micrometer.ContextSnapshotPropagator;
 import java.io.IOException;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,8 +20,7 @@ class PlainPageController {
 
     private static final FanOut SECTIONS = FanOut.unlimited()
             .withTaskTimeout(ofSeconds(1))
-            .withRetry(Retry.times(1).onCause(IOException.class))
-            .withPropagator(new ContextSnapshotPropagator());
+            .withRetry(Retry.times(1).onCause(IOException.class));
 
     private final SectionClient client;
 
