@@ -144,10 +144,11 @@ class SnippetsTest {
     }
 
     @Test
-    void every_example_in_the_guide_is_a_program_that_needs_only_the_core() throws Exception {
+    void every_example_in_the_guide_except_the_provider_is_a_program_that_needs_only_the_core() throws Exception {
         Path core = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 
         assertThat(Snippet.of(GUIDE))
+                .filteredOn(snippet -> !snippet.code().contains("implements Propagator.Provider"))
                 .isNotEmpty()
                 .allMatch(Snippet::isProgram)
                 .allSatisfy(snippet -> compile(snippet, directory, "--class-path", core.toString()));
