@@ -2,12 +2,9 @@ package dev.braid.examples;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
-import dev.braid.Propagator;
-import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
 import dev.braid.examples.breaker.PriceBatch;
 import dev.braid.examples.breaker.Prices;
@@ -19,22 +16,25 @@ import dev.braid.examples.quota.PromptBatch;
 import dev.braid.examples.quota.SharedQuota;
 import dev.braid.examples.render.Renderer;
 import dev.braid.examples.shared.SharedLoader;
+import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the recipes run as their caller, although their policies propagate nothing. The tenant comes from a provider, and the user
- * from an enclosing call. The recipes that need files or servers are covered by their own tests.
+ * Tests that the recipes run as their caller, although their policies propagate nothing. The recipes that need files or servers are covered
+ * by their own tests.
  */
-@InVirtualTime
 class CallerContextTest {
 
-    private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> "nobody");
     private static final Model.Prompt PROMPT = new Model.Prompt("hello", 1, 1);
 
     /** Creates a recipe's long-lived objects, and returns a request that uses them. */
@@ -43,7 +43,7 @@ class CallerContextTest {
         TaskRunnable<Exception> setUp(Service service);
     }
 
-    static List<Arguments> recipes() {
+    static List<Named<Recipe>> recipes() {
         return List.of(
                 recipe("PriceBatch", service -> () -> PriceBatch.of(List.of("tea"), _ -> service.call().length())),
                 recipe("Prices", service -> {
@@ -81,54 +81,81 @@ class CallerContextTest {
 
     @ParameterizedTest
     @MethodSource("recipes")
-    void concurrent_requests_call_the_service_as_their_own_tenant_and_user(Recipe recipe) throws Exception {
+    @InVirtualTime
+    void concurrent_requests_call_the_service_as_their_own_tenant(Recipe recipe) throws Exception {
         var service = new Service();
         TaskRunnable<Exception> request = recipe.setUp(service);
 
-        FanOut.unlimited().all(() -> runAs("acme", "ada", request), () -> runAs("globex", "ben", request), List::of);
+        FanOut.unlimited().forEach(List.of("acme", "globex"), tenant -> runAs(tenant, request));
 
-        assertThat(service.callers).containsExactlyInAnyOrder("acme/ada", "globex/ben");
+        assertThat(service.tenants).containsExactlyInAnyOrder("acme", "globex");
     }
 
     @ParameterizedTest
     @MethodSource("recipes")
-    void a_recipe_does_not_keep_the_tenant_or_user_of_the_request_that_created_it(Recipe recipe) throws Exception {
+    @InVirtualTime
+    void a_recipe_does_not_keep_the_tenant_of_the_request_that_created_it(Recipe recipe) throws Exception {
         var service = new Service();
-        TaskRunnable<Exception> request = callAs("acme", "ada", () -> recipe.setUp(service));
+        TaskRunnable<Exception> request = Tenant.callAs("acme", () -> recipe.setUp(service));
 
-        runAs("globex", "ben", request);
+        runAs("globex", request);
         request.run();
 
-        assertThat(service.callers).containsExactly("globex/ben", "default/nobody");
+        assertThat(service.tenants).containsExactly("globex", "default");
     }
 
-    private static Arguments recipe(String name, Recipe recipe) {
-        return argumentSet(name, recipe);
+    @Test
+    void with_the_guides_provider_no_call_has_to_propagate_the_tenant(@TempDir Path directory) throws Exception {
+        Process program = Tenant.jvmWithProvider(directory)
+                .options("--add-opens=java.base/java.lang=ALL-UNNAMED")
+                .command(Program.class)
+                .redirectErrorStream(false).redirectError(Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(program.inputReader().lines())
+                    .containsExactlyElementsOf(recipes().stream().map(recipe -> recipe.getName() + ": [globex, initech]").toList());
+        } finally {
+            program.destroyForcibly();
+        }
     }
 
-    private static String runAs(String tenant, String user, TaskRunnable<Exception> request) throws Exception {
-        return callAs(tenant, user, () -> {
+    private static Named<Recipe> recipe(String name, Recipe recipe) {
+        return Named.of(name, recipe);
+    }
+
+    private static void runAs(String tenant, TaskRunnable<Exception> request) throws Exception {
+        Tenant.callAs(tenant, () -> {
             request.run();
             return "done";
         });
     }
 
-    private static <R> R callAs(String tenant, String user, TaskCallable<R, Exception> block) throws Exception {
-        USER.set(user);
-        try {
-            return Tenant.callAs(tenant, () -> FanOut.unlimited().withPropagator(Propagator.of(USER)).call(block));
-        } finally {
-            USER.remove();
+    /** Creates each recipe as one tenant, uses it as two others, and prints the tenants that its service saw. */
+    static final class Program {
+
+        public static void main(String[] args) throws Exception {
+            for (Named<Recipe> recipe : recipes()) {
+                var service = new Service();
+                VirtualTime.run(() -> {
+                    Tenant.select("acme");
+                    TaskRunnable<Exception> request = recipe.getPayload().setUp(service);
+                    for (String tenant : List.of("globex", "initech")) {
+                        Tenant.select(tenant);
+                        request.run();
+                    }
+                });
+                IO.println(recipe.getName() + ": " + service.tenants);
+            }
         }
     }
 
-    /** Records the tenant and user of each call. */
+    /** Records the tenant of each call. */
     static final class Service implements Model {
 
-        private final List<String> callers = new ArrayList<>();
+        private final List<String> tenants = new ArrayList<>();
 
         String call() {
-            callers.add(Tenant.current() + "/" + USER.get());
+            tenants.add(Tenant.current());
             return "response";
         }
 

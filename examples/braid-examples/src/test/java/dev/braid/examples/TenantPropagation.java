@@ -3,7 +3,7 @@ package dev.braid.examples;
 import dev.braid.Propagator;
 import java.util.List;
 
-/** Makes every call in these tests propagate the tenant. The guide quotes this class. */
+/** The guide's provider. A provider applies to a whole JVM, so only {@link Tenant#jvmWithProvider} registers it. */
 public class TenantPropagation implements Propagator.Provider {
 
     @Override

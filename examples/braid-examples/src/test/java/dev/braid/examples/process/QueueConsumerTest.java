@@ -15,7 +15,6 @@ import dev.braid.examples.StoppedClock;
 import dev.braid.examples.Tenant;
 import dev.braid.examples.process.QueueConsumer.Message;
 import dev.braid.examples.process.QueueConsumer.Result;
-import dev.braid.fixtures.jvm.ChildJvm;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
@@ -58,6 +57,9 @@ class QueueConsumerTest {
     private final BrokerService broker = new BrokerService();
     private final List<String> events = new ArrayList<>();
 
+    @TempDir
+    Path directory;
+
     private String url;
     private int acknowledgeMode = INDIVIDUAL_ACKNOWLEDGE;
     private Consumer<ProcessHandle> signal = ProcessHandle::destroy;
@@ -65,7 +67,7 @@ class QueueConsumerTest {
     private List<Long> redelivered = List.of();
 
     @BeforeEach
-    void startBroker(@TempDir Path directory) throws Exception {
+    void startBroker() throws Exception {
         broker.setDataDirectoryFile(directory.toFile());
         broker.setPersistent(false);
         broker.setUseJmx(false);
@@ -144,7 +146,7 @@ class QueueConsumerTest {
         try (JMSContext connection = new ActiveMQConnectionFactory(url).createContext()) {
             sent.forEach(id -> connection.createProducer().send(QUEUE, String.valueOf(id)));
         }
-        Process program = ChildJvm.shortLived()
+        Process program = Tenant.jvmWithProvider(directory)
                 .options(load == Load.SPINNING ? new String[] {"-Djdk.virtualThreadScheduler.parallelism=1"} : new String[0])
                 .command(Program.class, load.name(), url, String.valueOf(acknowledgeMode))
                 .redirectErrorStream(false).redirectError(Redirect.DISCARD).start();
@@ -209,10 +211,8 @@ class QueueConsumerTest {
 
         public static void main(String[] args) throws Exception {
             try {
-                Tenant.callAs("acme", () -> {
-                    new Program(Load.valueOf(args[0]), new JmsBroker(args[1], QUEUE.getQueueName(), Integer.parseInt(args[2]))).consume();
-                    return "drained";
-                });
+                Tenant.select("acme");
+                new Program(Load.valueOf(args[0]), new JmsBroker(args[1], QUEUE.getQueueName(), Integer.parseInt(args[2]))).consume();
             } finally {
                 IO.println("returned");
             }
