@@ -11,7 +11,6 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
-import dev.braid.Propagator;
 import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.junit.InVirtualTime;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -37,8 +35,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the pitfalls that follow from a pipeline's threads and read-ahead. */
 class PipelinesTest {
