@@ -4,61 +4,85 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.Rate;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.FatalBeanException;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
 /**
  * Chooses the policy, permit pool or rate limit to inject when no bean matches the parameter name exactly. It tries the lowercase name,
- * because a bean defined by an environment variable is named {@code linkcheck} rather than {@code linkCheck}. If that fails too, a policy
- * parameter receives {@value FanOutRegistrar#DEFAULT}.
+ * because a bean defined by an environment variable is named {@code linkcheck} rather than {@code linkCheck}. If that fails too and there
+ * are several policies, it fails with their names. Spring's own report would recommend {@code @Primary}, which overrides every name.
  *
  * <p>This resolver also rejects {@code @Lazy} on a {@link FanOut}. A lazy proxy cannot implement the sealed interface, so Spring would fail
  * with a misleading message.
  */
 final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateResolver {
 
-    private static final Log LOG = LogFactory.getLog(FanOutCandidateResolver.class);
-
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
-
     @Override
     public @Nullable String getSuggestedName(DependencyDescriptor place) {
         String qualifier = super.getSuggestedName(place);
-        String parameter = place.getDependencyName();
         Class<?> type = place.getDependencyType();
-        if (qualifier != null || parameter == null || (type != FanOut.class && type != Permits.class && type != Rate.class)) {
+        if (qualifier != null || (type != FanOut.class && type != Permits.class && type != Rate.class)) {
             return qualifier;
         }
         if (!(getBeanFactory() instanceof ConfigurableListableBeanFactory beans)) {
             return null;
         }
-        String asInVariable = FanOutRegistrar.asInVariable(parameter);
-        if (beans.containsBean(asInVariable) && beans.isTypeMatch(asInVariable, type)) {
+        String parameter = place.getDependencyName();
+        String asInVariable = parameter == null ? null : FanOutRegistrar.asInVariable(parameter);
+        if (asInVariable != null && beans.containsBean(asInVariable) && beans.isTypeMatch(asInVariable, type)) {
             return asInVariable;
         }
-        if (type != FanOut.class) {
-            return null;
+        if (type == FanOut.class) {
+            rejectIfAmbiguous(beans, place);
         }
-        warnOfOthers(beans, parameter, place);
-        return FanOutRegistrar.DEFAULT;
+        return null;
     }
 
-    /** Warns that the parameter receives the default policy although other policies exist, because its name may be misspelled. */
-    private void warnOfOthers(ConfigurableListableBeanFactory beans, String parameter, DependencyDescriptor place) {
-        String[] policies = beans.getBeanNamesForType(FanOut.class, true, false);
-        boolean hasPrimary = Stream.of(policies)
-                .anyMatch(name -> beans.containsBeanDefinition(name) && beans.getMergedBeanDefinition(name).isPrimary());
-        if (policies.length > 1 && !hasPrimary && logged.add(place.toString())) {
-            LOG.warn(place.getMember().getDeclaringClass().getName() + ": no policy matches the parameter name \"" + parameter
-                    + "\", so \"" + FanOutRegistrar.DEFAULT + "\" is injected; available policies: " + List.of(policies));
+    private static void rejectIfAmbiguous(ConfigurableListableBeanFactory beans, DependencyDescriptor place) {
+        List<String> policies = Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, FanOut.class, true, false))
+                .filter(name -> beans.isAutowireCandidate(name, place))
+                .toList();
+        if (policies.size() > 1 && policies.stream().noneMatch(name -> isPrimary(beans, name)) && needsUniqueBean(place)) {
+            List<String> names = policies.stream().map(FanOutRegistrar::parameterName).sorted().toList();
+            throw new FatalBeanException(describeMismatch(place.getDependencyName(), names));
         }
+    }
+
+    private static boolean isPrimary(ConfigurableListableBeanFactory beans, String name) {
+        try {
+            return beans.getMergedBeanDefinition(name).isPrimary();
+        } catch (NoSuchBeanDefinitionException _) {
+            return false; // a singleton registered as an instance has no definition
+        }
+    }
+
+    /** Returns false for {@code ObjectProvider.getIfUnique}, which must return null if there are several candidates. */
+    private static boolean needsUniqueBean(DependencyDescriptor place) {
+        try {
+            place.resolveNotUnique(place.getResolvableType(), Map.of());
+            return false;
+        } catch (NoUniqueBeanDefinitionException _) {
+            return true;
+        }
+    }
+
+    private static String describeMismatch(@Nullable String parameter, List<String> names) {
+        if (parameter == null) {
+            return "policies are injected by name, but this FanOut parameter has none; compile with -parameters, or choose one of "
+                    + names + " with @Qualifier";
+        }
+        return "no policy is named \"" + parameter + "\"; rename the parameter or field to one of " + names + ", choose one with"
+                + " @Qualifier, or configure " + BraidProperties.FAN_OUT + "." + DataObjectPropertyName.toDashedForm(parameter)
+                + ". The built-in policy is " + FanOutRegistrar.DEFAULT;
     }
 
     @Override

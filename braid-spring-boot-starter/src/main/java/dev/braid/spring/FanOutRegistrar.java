@@ -91,7 +91,7 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
     }
 
     /** Converts a name such as {@code link-check} to {@code linkCheck}, so that Spring can match it to a Java parameter name. */
-    private static String parameterName(String name) {
+    static String parameterName(String name) {
         StringBuilder joined = new StringBuilder();
         for (String word : name.split("-")) {
             joined.append(joined.isEmpty() || word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1));

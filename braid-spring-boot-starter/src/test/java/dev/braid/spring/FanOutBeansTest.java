@@ -76,18 +76,6 @@ class FanOutBeansTest {
     }
 
     @Test
-    void an_unmatched_parameter_gets_the_default_policy_even_if_another_policy_is_configured() {
-        application
-                .withUserConfiguration(Injection.class)
-                .withPropertyValues("braid.fan-out.search.limit=8")
-                .run(context -> {
-                    Crawler crawler = context.getBean(Crawler.class);
-                    assertThat(crawler.linkCheck()).hasToString("FanOut[fanOut, unlimited]");
-                    assertThat(crawler.any().getObject()).isSameAs(crawler.linkCheck());
-                });
-    }
-
-    @Test
     void without_properties_the_only_policy_is_the_unlimited_default() {
         application.withUserConfiguration(Injection.class).run(context -> {
             assertThat(context.getBean(FanOut.class)).hasToString("FanOut[fanOut, unlimited]");
