@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * The runs in this JVM that have not finished. The runs are striped across several lists by calling thread, so that threads rarely contend.
@@ -76,14 +77,19 @@ public final class LiveRuns {
     /** Waits up to {@code timeout} for all runs in {@code context} to finish, and returns the runs that are still live. */
     public static List<RunInfo> join(Context context, Duration timeout) throws InterruptedException {
         Objects.requireNonNull(context, "context");
+        return describe(awaitNone(() -> all().stream().filter(run -> run.isCalledIn(context)).toList(), timeout));
+    }
+
+    /** Waits up to {@code timeout} for {@code pending} to return no runs, and returns its last result. */
+    public static List<LiveRun> awaitNone(Supplier<List<LiveRun>> pending, Duration timeout) throws InterruptedException {
         Host host = CurrentContext.host();
         long end = host.nanoTime() + Durations.nanos(timeout);
         long pause = FIRST_PAUSE_NANOS;
         while (true) {
-            List<LiveRun> live = all().stream().filter(run -> run.isCalledIn(context)).toList();
+            List<LiveRun> live = pending.get();
             long left = end - host.nanoTime();
             if (live.isEmpty() || left <= 0) {
-                return describe(live);
+                return live;
             }
             new Waiter().awaitNanos(Math.min(pause, left)); // polls, so that a finishing run does not pay for signaling
             pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
@@ -99,12 +105,13 @@ public final class LiveRuns {
         return ALL[(int) run.caller.threadId() & (STRIPES - 1)];
     }
 
-    private static List<RunInfo> describe(List<LiveRun> runs) {
+    /** Describes the given runs, the oldest first. */
+    public static List<RunInfo> describe(List<LiveRun> runs) {
         return runs.stream().map(LiveRun::info).sorted(Comparator.comparing(RunInfo::age).reversed()).toList();
     }
 
     /** Returns all live runs. Not an atomic snapshot. */
-    static List<LiveRun> all() {
+    public static List<LiveRun> all() {
         List<LiveRun> all = new ArrayList<>();
         for (Stripe stripe : ALL) {
             synchronized (stripe) {

@@ -52,6 +52,7 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
     @Override
     public boolean tryAdvance(Consumer<? super R> action) {
         boolean ended = true;
+        run.reader().onReadStarted();
         try {
             Object next = run.take();
             ended = next == ResultSource.END;
@@ -62,6 +63,7 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
             }
             return !ended;
         } finally {
+            run.reader().onReadFinished();
             if (ended) {
                 leak.clean();
             }

@@ -7,6 +7,7 @@ import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.ReaderActivity;
 import dev.braid.internal.run.TaskInput;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class StreamRun {
     private final Supplier<LocalRun<?>> factory;
     private final TaskInput<?> tasks;
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
+    private final ReaderActivity reader = new ReaderActivity();
 
     /** Null until the first read. Written under the lock. */
     private volatile @Nullable LocalRun<?> run;
@@ -70,6 +72,11 @@ public final class StreamRun {
         return ResultSource.END;
     }
 
+    /** Returns the record in which the reader marks its reads, so that a graceful shutdown can tell whether the reader has left. */
+    public ReaderActivity reader() {
+        return reader;
+    }
+
     /** Cancels the tasks and joins them. Idempotent. */
     public void close() {
         LocalRun<?> started;
@@ -99,6 +106,7 @@ public final class StreamRun {
         if (run == null && !closedUnstarted) {
             ContextClassLoader.run(loader, () -> { // tasks use the class loader of the thread that created the stream, not the reader's
                 LocalRun<?> created = factory.get().reportingEndLater();
+                created.live().setReader(reader);
                 created.start();
                 run = created; // results can be read from here on
             });

@@ -3,9 +3,7 @@ package dev.braid.spring.shutdown;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.FanOut;
-import dev.braid.RunInfo;
-import java.time.Duration;
+import dev.braid.internal.guard.RunDrain;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -17,7 +15,7 @@ public final class ApplicationRuns {
     private static final int STRIPES = 64;
 
     /** The root context of all the application's runs. It is replaced when a stopped application restarts. */
-    private volatile CancellableContext all = Context.detached().withCancel();
+    private volatile CancellableContext all = RunDrain.newRoot();
 
     /** The context for calls made outside requests and jobs. It is {@link #all} until shutdown replaces it with a cancelled context. */
     private volatile Context base = all;
@@ -80,13 +78,13 @@ public final class ApplicationRuns {
         return () -> current.cancel(new CancelledException(REASON));
     }
 
-    /** Waits up to {@code timeout} for all runs to finish, and returns the runs that are still in progress. */
-    List<RunInfo> join(Duration timeout) throws InterruptedException {
-        return FanOut.joinRuns(all, timeout);
+    /** Returns a drain for the current runs. Called by the thread that stops the application. */
+    RunDrain drain() {
+        return new RunDrain(all);
     }
 
     void reopen() {
-        all = Context.detached().withCancel();
+        all = RunDrain.newRoot();
         base = all;
         stripes = stripesOf(all);
     }

@@ -8,9 +8,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The configuration properties for graceful shutdown.
  *
- * @param enabled Whether to reject new runs during shutdown, and to cancel and wait for those in progress. This also disables Hazelcast's
- *     shutdown hook for a member that is a bean, unless hazelcast.shutdownhook.enabled is set in Hazelcast's configuration or as a system
- *     property. An application context that is stopped and restarted accepts runs and cluster tasks again.
+ * @param enabled Whether to reject new runs during shutdown, and to cancel and wait for those in progress. Outside requests, the runs of
+ *     plain policies are only awaited. This also disables Hazelcast's shutdown hook for a member that is a bean, unless
+ *     hazelcast.shutdownhook.enabled is set in Hazelcast's configuration or as a system property. An application context that is stopped
+ *     and restarted accepts runs and cluster tasks again.
  * @param timeToCancel Time reserved for cancelling the remaining runs at the end of the shutdown phase. Defaults to 7s, which leaves room
  *     for one repeated interrupt, or to half of a phase that is shorter than 10s. Set it to the length of the phase to cancel
  *     runs as soon as shutdown starts.

@@ -158,7 +158,7 @@ class JobShutdownTest {
             Lifecycle pool = context.getBean("pool", Lifecycle.class);
             ExecutorService braided = context.getBean("braided", ExecutorService.class);
             var destroyed = new FutureTask<>(() -> {
-                awaitUntil(() -> braided.isShutdown() || isWaitingIn(closing, "joinRuns"));
+                awaitUntil(() -> braided.isShutdown() || isWaitingIn(closing, "joinLateRuns"));
                 return braided.isShutdown();
             });
             var _ = start(context, "pool", () -> {

@@ -59,6 +59,7 @@ public final class GathererRun<T, R> {
 
     /** Pushes the available results downstream. Returns whether more elements are wanted. */
     private boolean pushResults(Gatherer.Downstream<? super R> downstream) {
+        run.reader().onReadStarted();
         try {
             while (!closed) {
                 Object next = run.take();
@@ -76,6 +77,7 @@ public final class GathererRun<T, R> {
             closeAfter(thrown);
             throw thrown;
         } finally {
+            run.reader().onReadFinished();
             Reference.reachabilityFence(this); // keeps the leak guard from firing while this thread waits
         }
     }
