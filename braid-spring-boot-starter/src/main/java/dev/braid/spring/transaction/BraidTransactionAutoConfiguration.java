@@ -25,7 +25,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Cancels the JDBC statements of cancelled tasks, and rolls back the transactions that they abandon. Also keeps sources and sinks from
- * leaving their caller's transaction, and warns when tasks use their caller's Hibernate session or transactional data source.
+ * leaving their caller's transaction, refuses connections to tasks that lost their caller's routing key, and warns when tasks use their
+ * caller's Hibernate session or transactional data source.
  */
 @AutoConfiguration
 @ConditionalOnClass(DataSource.class)

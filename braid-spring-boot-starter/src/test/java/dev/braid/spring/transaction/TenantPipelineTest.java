@@ -29,7 +29,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
-/** Tests a paged export against two tenants' databases, of which acme's is the default. The manual quotes this test. */
+/** Tests a paged export against two tenants' databases, of which acme's is the default. */
 class TenantPipelineTest {
 
     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -47,10 +47,10 @@ class TenantPipelineTest {
 
     record Order(int id, String owner) {}
 
-    record OrderExport(FanOut fanOut, FanOut queries, JdbcTemplate database) {
+    record OrderExport(FanOut queries, JdbcTemplate database) {
 
         void export() throws InterruptedException {
-            orderIds().parallel(queries, this::loadOrder).under(fanOut).forEach(this::archive);
+            orderIds().parallel(queries, this::loadOrder).forEach(this::archive);
         }
 
         Pipeline<Integer> orderIds() {
@@ -133,23 +133,17 @@ class TenantPipelineTest {
         });
     }
 
-    @Test
-    void without_under_the_source_and_sink_use_the_default_tenants_database() {
-        application.run(context -> {
-            OrderExport job = context.getBean(OrderExport.class);
-
-            job.orderIds().parallel(job.queries(), job::loadOrder).forEach(job::archive);
-
-            assertThat(archiveOf(acme)).hasSize(5).extracting(Order::owner).containsOnly("globex");
-        });
-    }
-
     private DataSource routing() {
         var routing = new AbstractRoutingDataSource() {
             @Override
             protected @Nullable Object determineCurrentLookupKey() {
-                onConnect.run();
                 return TENANT.get();
+            }
+
+            @Override
+            protected DataSource determineTargetDataSource() {
+                onConnect.run();
+                return super.determineTargetDataSource();
             }
         };
         routing.setTargetDataSources(Map.of("acme", acme, "globex", globex));

@@ -45,12 +45,11 @@ class TenantRoutingTest {
     }
 
     @Test
-    void without_propagation_tasks_use_the_default_database_even_if_lenient_fallback_is_off() {
-        TenantDataSource routing = withDefault();
-        routing.setLenientFallback(false);
-
-        application(routing).run(context -> {
-            assertThat(databasesOfGlobexTasks(context.getBean(FanOut.class), context)).containsExactly("acme", "acme");
+    void without_propagation_tasks_get_no_connection_even_if_there_is_a_default_database() {
+        application(withDefault()).run(context -> {
+            assertThatThrownBy(() -> databasesOfGlobexTasks(context.getBean(FanOut.class), context))
+                    .rootCause()
+                    .hasMessageContaining("registerThreadLocalAccessor");
             assertThat(databaseName(context.getBean(JdbcClient.class))).isEqualTo("globex");
         });
     }
@@ -68,16 +67,16 @@ class TenantRoutingTest {
     }
 
     @Test
-    void a_policy_created_outside_spring_does_not_propagate_the_tenant() {
+    void a_policy_created_outside_spring_propagates_the_tenant_too() {
         ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", TENANT);
 
         application(withDefault())
-                .run(context -> assertThat(databasesOfGlobexTasks(FanOut.limit(8), context)).containsExactly("acme", "acme"));
+                .run(context -> assertThat(databasesOfGlobexTasks(FanOut.limit(8), context)).containsExactly("globex", "globex"));
     }
 
     @Test
     void a_query_without_a_tenant_fails_if_there_is_no_default_database() {
-        application(withoutDefault()).run(context -> assertThatThrownBy(() -> databasesOfGlobexTasks(FanOut.limit(8), context))
+        application(withoutDefault()).run(context -> assertThatThrownBy(() -> databaseName(context.getBean(JdbcClient.class)))
                 .hasStackTraceContaining("Cannot determine target DataSource for lookup key [null]"));
     }
 
@@ -103,7 +102,7 @@ class TenantRoutingTest {
     private static List<String> databasesOfGlobexTasks(FanOut queries, ApplicationContext context) throws InterruptedException {
         JdbcClient database = context.getBean(JdbcClient.class);
         TENANT.set("globex"); // the default tenant is acme
-        return queries.map(List.of(1, 2), _ -> databaseName(database)); // [acme, acme] without propagation, [globex, globex] with it
+        return queries.map(List.of(1, 2), _ -> databaseName(database));
     }
 
     private static String databaseName(JdbcClient database) {
