@@ -69,12 +69,12 @@ public final class TestServer implements AutoCloseable {
     public static TestServer startAs(WebApplicationType type, List<Class<?>> sources, Object controller, String... properties) {
         return new TestServer(new SpringApplicationBuilder(sources.toArray(Class<?>[]::new))
                 .web(type)
+                .properties("spring.threads.virtual.enabled=true")
                 .initializers(context -> register((GenericApplicationContext) context, controller))
                 .run(Stream.concat(
                                 Stream.of(
                                         "server.port=0",
                                         "server.address=127.0.0.1",
-                                        "spring.threads.virtual.enabled=true",
                                         "spring.main.banner-mode=off",
                                         "spring.main.register-shutdown-hook=false"),
                                 Stream.of(properties))
