@@ -8,11 +8,13 @@
  *
  * <h2>Injection</h2>
  *
- * <p>Policies are injected by parameter name. If no name matches, the parameter receives the built-in, unlimited {@code fanOut} policy,
- * with a startup warning if other policies exist.
+ * <p>Policies are injected by parameter name, field name or qualifier. The built-in, unlimited policy is named {@code fanOut}. While it is
+ * the only policy, it is injected under any name. Once properties or the application's own beans add another, a name that matches none
+ * fails the startup, unless one policy is {@code @Primary}. Parameter names require the compiler flag {@code -parameters}.
  *
- * <p>{@code ObjectProvider<FanOut>} and {@code Map<String, FanOut>} can be injected too. {@code FanOut} is a sealed interface and cannot be
- * proxied, so {@code @Lazy} on a policy, or an aspect that applies to one, fails at startup with a message that gives the alternative.
+ * <p>{@code ObjectProvider<FanOut>} and {@code Map<String, FanOut>} can be injected too. A provider's name is checked when it is asked for
+ * a single policy. {@code FanOut} is a sealed interface and cannot be proxied, so {@code @Lazy} on a policy, or an aspect that applies to
+ * one, fails at startup with a message that gives the alternative.
  *
  * <h2>Permits and rate limits</h2>
  *
@@ -28,12 +30,27 @@
  *
  * <h2>Context propagation</h2>
  *
- * <p>With an injected policy or one derived from it, tasks inherit their caller's MDC, locale, Spring Security user and request attributes,
- * plus any thread-local with a {@code ThreadLocalAccessor} in Micrometer's {@code ContextRegistry}. They do not inherit its transaction or
- * Hibernate session. A task that calls a repository gets its own session.
+ * <p>With any policy, tasks and pipelines inherit their caller's MDC, trace, locale, Spring Security user and request attributes, plus any
+ * thread-local with a {@code ThreadLocalAccessor} in Micrometer's {@code ContextRegistry}. They do not inherit its transaction or Hibernate
+ * session. A task that calls a repository gets its own session. A plain {@code FanOut.limit(8)} may lack spans and metrics.
  *
- * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key, or tasks silently use the default target. It
- * is safer to have no default target. Code outside requests, such as schema migrations, must then set a key or use a target directly.
+ * <h2>Routing data sources</h2>
+ *
+ * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key. If the caller has a key, and a task starts
+ * with no key or with the one that any new thread gets, the key is lost. The router then refuses the task's connections with an
+ * {@code SQLException}, unless the task selects another key, or both keys lead to the same target. The same applies to nested calls,
+ * executors and all parts of a pipeline. To use the default target on purpose, register the thread-local and clear it in the task.
+ *
+ * <p>For this check, the starter calls {@code determineCurrentLookupKey} when a call or task starts, and initially on a few new threads,
+ * so that method should have no side effects. It hides the current transaction from these lookups, so a read/write split is not affected.
+ * These cases are not checked:
+ *
+ * <ul>
+ *   <li>A router whose key varies between lookups, such as a round robin.
+ *   <li>A router that is neither a proxied bean nor behind one. A Kotlin router must be {@code open}.
+ *   <li>A key of which only a part is lost.
+ *   <li>Tasks on other replicas.
+ * </ul>
  *
  * <h2>Request and session beans</h2>
  *
@@ -184,12 +201,15 @@
  *
  * <h2>Shutdown and restart</h2>
  *
- * <p>Graceful shutdown covers injected policies and those derived from them. A plain {@code FanOut.limit(8)} takes part only within
- * requests.
+ * <p>Shutdown rejects, awaits and cancels the application's own runs: those in its requests, and those of injected policies and policies
+ * derived from them. Any other run, such as a job's {@code FanOut.limit(8)}, may belong to another application in the JVM. Shutdown waits
+ * for such runs until the cancellation is due and then logs them, but never rejects or cancels them. It does not wait for another
+ * application's own runs, for idle executors, or for a plain policy's stream that nobody has read for a second. Nor does it wait for a call
+ * whose code is closing the application context or has called {@code System.exit}.
  *
- * <p>Once shutdown starts, only active requests and background jobs may start runs. A job is an {@code @Async} or {@code @Scheduled}
- * method, or a task on a Spring executor bean or a policy's {@code executor()}. Other threads that a job uses, as with {@code supplyAsync},
- * are not part of it. With WebFlux, any code that Reactor calls may start runs while a request is active.
+ * <p>Once shutdown starts, only active requests and background jobs may use injected policies. A job is an {@code @Async} or
+ * {@code @Scheduled} method, or a task on a Spring executor bean or a policy's {@code executor()}. Other threads that a job uses, as with
+ * {@code supplyAsync}, are not part of it. With WebFlux, any code that Reactor calls may start runs while a request is active.
  *
  * <p>Braid cancels the remaining runs when only {@code braid.shutdown.time-to-cancel} is left of the shutdown phase, or immediately with
  * {@code server.shutdown=immediate}. Tasks from other replicas get the same time to finish, and are rerun elsewhere if cancelled. A task
