@@ -5,7 +5,6 @@ import dev.braid.internal.form.PartsRun;
 import dev.braid.internal.form.ScopeRun;
 import dev.braid.internal.plan.Policy;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +89,8 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of2<? super A, ? super B, ? extends R, ? extends Y> combiner)
             throws X1, X2, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b));
-        return combiner.apply(Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1));
+        return Forms.<R>all(Policy.planOf(this), Arrays.asList(a, b), results -> combiner.apply(
+                Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1)));
     }
 
     /** Like {@link #all(TaskCallable, TaskCallable, Combiner.Of2)}, for three calls. */
@@ -102,8 +101,8 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of3<? super A, ? super B, ? super C, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c));
-        return combiner.apply(Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1), Forms.<C>resultAt(results, 2));
+        return Forms.<R>all(Policy.planOf(this), Arrays.asList(a, b, c), results -> combiner.apply(
+                Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1), Forms.<C>resultAt(results, 2)));
     }
 
     /** Like {@link #all(TaskCallable, TaskCallable, Combiner.Of2)}, for four calls. */
@@ -115,12 +114,11 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of4<? super A, ? super B, ? super C, ? super D, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, X4, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c, d));
-        return combiner.apply(
+        return Forms.<R>all(Policy.planOf(this), Arrays.asList(a, b, c, d), results -> combiner.apply(
                 Forms.<A>resultAt(results, 0),
                 Forms.<B>resultAt(results, 1),
                 Forms.<C>resultAt(results, 2),
-                Forms.<D>resultAt(results, 3));
+                Forms.<D>resultAt(results, 3)));
     }
 
     /** Like {@link #all(TaskCallable, TaskCallable, Combiner.Of2)}, for five calls. */
@@ -133,13 +131,12 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of5<? super A, ? super B, ? super C, ? super D, ? super E, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, X4, X5, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c, d, e));
-        return combiner.apply(
+        return Forms.<R>all(Policy.planOf(this), Arrays.asList(a, b, c, d, e), results -> combiner.apply(
                 Forms.<A>resultAt(results, 0),
                 Forms.<B>resultAt(results, 1),
                 Forms.<C>resultAt(results, 2),
                 Forms.<D>resultAt(results, 3),
-                Forms.<E>resultAt(results, 4));
+                Forms.<E>resultAt(results, 4)));
     }
 
     /**

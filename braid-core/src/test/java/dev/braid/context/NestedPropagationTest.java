@@ -14,8 +14,10 @@ import dev.braid.support.Tenants;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,9 @@ class NestedPropagationTest {
                 named("CPU-bound", (policy, code) -> policy.forComputing().call(code)),
                 named("shield", (policy, code) -> policy.call(() -> Context.shielded().call(code))),
                 named("scope's block", (policy, code) -> policy.<String, Exception>scope(_ -> code.call())),
+                named("combiner", (policy, code) -> policy.all(() -> 1, () -> 2, (_, _) -> code.call())),
+                named("collector's finisher", (policy, code) -> policy.collect(
+                        List.of(1), n -> n, Collectors.collectingAndThen(Collectors.counting(), _ -> unchecked(code)))),
                 named("part", (policy, code) -> policy.parts(parts -> parts.required("part", code).get())),
                 named("stream", NestedPropagationTest::inStream),
                 named("executor", NestedPropagationTest::inExecutor),
@@ -48,6 +53,14 @@ class NestedPropagationTest {
                 named("parallel stage", (policy, code) -> Pipeline.of(1).parallel(policy, _ -> code.call()).toList().getFirst()),
                 named("sequential stage", (policy, code) -> Pipeline.of(1).map(_ -> code.call()).under(policy).toList().getFirst()),
                 named("sink on the caller", NestedPropagationTest::onCaller));
+    }
+
+    private static String unchecked(TaskCallable<String, Exception> code) {
+        try {
+            return code.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static String inStream(FanOut policy, TaskCallable<String, Exception> code) {
@@ -108,6 +121,46 @@ class NestedPropagationTest {
         }));
 
         assertThat(seen).isEqualTo("guest/ada admin/ada");
+    }
+
+    @Test
+    void the_role_that_was_named_last_wins_even_if_it_was_named_before() throws Exception {
+        Propagator reader = tenants.selecting("reader");
+        FanOut asReader = FanOut.limit(1).withPropagator(reader);
+        FanOut asAdmin = FanOut.limit(1).withPropagator(tenants.selecting("admin"));
+        TaskCallable<String, Exception> nested = () -> tenants.tenant.get() + " " + FanOut.limit(1).call(tenants.tenant::get);
+
+        assertThat(asReader.call(() -> asAdmin.call(() -> asReader.call(nested)))).isEqualTo("reader reader");
+        assertThat(asReader.withPropagator(tenants.selecting("admin")).withPropagator(reader).call(nested)).isEqualTo("reader reader");
+    }
+
+    @Test
+    void a_nested_call_can_drop_an_inherited_role_by_copying_the_cleared_value() throws Exception {
+        String seen = FanOut.limit(1).withPropagator(tenants.selecting("admin")).call(() -> {
+            tenants.tenant.remove();
+            return tenants.copying.call(tenants::current);
+        });
+
+        assertThat(seen).isEqualTo("null/nobody");
+    }
+
+    @Test
+    void a_task_s_own_executor_inherits_its_role() throws Exception {
+        FanOut admin = FanOut.limit(1).withPropagator(tenants.selecting("admin"));
+
+        assertThat(admin.call(() -> inExecutor(FanOut.limit(1), tenants::current))).isEqualTo("admin/nobody");
+    }
+
+    @Test
+    void a_shared_executor_does_not_run_a_continuation_in_the_role_of_the_task_that_completed_the_future() throws Exception {
+        try (ExecutorService shared = FanOut.limit(1).executor()) {
+            var loaded = new CompletableFuture<Integer>();
+            CompletableFuture<String> continuation = loaded.thenApplyAsync(_ -> tenants.current(), shared);
+
+            FanOut.limit(1).withPropagator(tenants.selecting("admin")).call(() -> loaded.complete(1));
+
+            assertThat(continuation.get()).isEqualTo("null/nobody");
+        }
     }
 
     @Test

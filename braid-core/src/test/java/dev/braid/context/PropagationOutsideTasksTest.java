@@ -98,6 +98,30 @@ class PropagationOutsideTasksTest {
     }
 
     @Test
+    void a_handwritten_propagator_does_not_clear_the_values_of_the_thread_that_closes_a_stream() throws Exception {
+        var thirdStarted = new CountDownLatch(1);
+        FanOut policy = FanOut.limit(1).withWindow(8).withPropagator(tenants.clearing())
+                .handlingDiscarded(Integer.class, id -> tenants.see("undo action", id));
+        var opened = new FutureTask<>(() -> tenants.asAcme(() -> policy.stream(IDS, id -> {
+            if (id == 3) {
+                thirdStarted.countDown();
+                untilCancelled();
+            }
+            return id;
+        })));
+        Thread.startVirtualThread(opened);
+
+        tenants.tenant.set("globex");
+        try (Stream<Integer> results = opened.get()) {
+            results.iterator().next();
+            thirdStarted.await();
+        }
+
+        assertThat(tenants.seenAt("undo action")).isNotEmpty();
+        assertThat(tenants.current()).isEqualTo("globex/nobody");
+    }
+
+    @Test
     void a_stream_that_another_tenant_closes_undoes_its_results_as_its_caller() throws Exception {
         var thirdStarted = new CountDownLatch(1);
         FanOut policy = tenants.copying.withLimit(1).withWindow(8).handlingDiscarded(Integer.class, id -> tenants.see("undo action", id));

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.braid.FanOut;
+import dev.braid.Propagator;
 import dev.braid.Retry;
 import dev.braid.support.Tenants;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,6 +117,78 @@ class PipelinePropagationTest {
         tenants.asAcme(() -> boundary.apply(rows).under(tenants.copying).count());
 
         assertThat(tenants.seen()).isEqualTo(Map.of("globex", Set.of("globex/ada"), "initech", Set.of("initech/ada")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("boundaries")
+    void a_flatMapAll_keeps_its_tenant_for_all_elements(UnaryOperator<Pipeline<Long>> boundary) throws Exception {
+        Pipeline<Long> rows = Pipeline.of("globex", "initech")
+                .flatMapAll(name -> {
+                    tenants.tenant.set(name);
+                    return Collections.nCopies(20, name);
+                })
+                .map(name -> tenants.see(name, 1L));
+
+        tenants.asAcme(() -> boundary.apply(rows).under(tenants.copying).count());
+
+        assertThat(tenants.seen()).isEqualTo(Map.of("globex", Set.of("globex/ada"), "initech", Set.of("initech/ada")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("boundaries")
+    void a_resource_keeps_its_tenant_until_it_is_closed(UnaryOperator<Pipeline<Long>> boundary) throws Exception {
+        Pipeline<Long> rows = Pipeline.using(() -> select("globex"), _ -> source("resource"));
+        Pipeline<Long> all = boundary.apply(rows.concat(source("later"))).under(tenants.copying);
+
+        tenants.asAcme(all::count);
+
+        assertThat(tenants.seen()).isEqualTo(Map.of("resource", Set.of("globex/ada"), "later", Set.of("acme/ada")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("boundaries")
+    void a_resource_that_the_caller_opens_passes_its_tenant_to_other_threads(UnaryOperator<Pipeline<Long>> boundary) throws Exception {
+        Pipeline<Long> rows = boundary.apply(Pipeline.using(() -> select("globex"), _ -> source("resource"))).under(tenants.copying);
+
+        tenants.asAcme(() -> {
+            rows.forEachOnCaller(_ -> {});
+            return 0;
+        });
+
+        assertAllSaw(1, "globex/ada");
+    }
+
+    private AutoCloseable select(String name) {
+        String before = tenants.tenant.get();
+        tenants.tenant.set(name);
+        return () -> tenants.tenant.set(before);
+    }
+
+    @Test
+    void a_groupBy_that_selects_a_tenant_passes_it_to_the_group_s_pipeline() throws Exception {
+        tenants.asAcme(() -> Pipeline.of("globex", "initech", "globex", "initech")
+                .groupBy(name -> name, 2, (name, group) -> {
+                    tenants.tenant.set(name);
+                    return group.map(row -> tenants.see(name, row));
+                })
+                .under(tenants.copying)
+                .count());
+
+        assertThat(tenants.seen()).isEqualTo(Map.of("globex", Set.of("globex/ada"), "initech", Set.of("initech/ada")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("boundaries")
+    void a_pipeline_keeps_what_a_handwritten_propagator_could_read_only_on_the_caller(UnaryOperator<Pipeline<Long>> boundary)
+            throws Exception {
+        var request = new ThreadLocal<String>();
+        Propagator fromRequest = () -> tenants.selecting(String.valueOf(request.get())).capture();
+        Pipeline<Long> rows = Pipeline.range(0, 3).flatMap(_ -> boundary.apply(source("inner source")));
+        request.set("globex");
+
+        boundary.apply(rows.map(n -> tenants.see("stage", n))).under(PLAIN.withPropagator(fromRequest)).count();
+
+        assertAllSaw(2, "globex/nobody");
     }
 
     @Test

@@ -183,6 +183,22 @@ class CallerThreadTest {
     }
 
     @Test
+    void a_nested_call_does_not_clear_what_a_propagator_has_set_for_the_enclosing_task() throws InterruptedException {
+        var tenant = new ThreadLocal<Integer>();
+        FanOut policy = ALL.withPropagator(() -> () -> {
+            tenant.set(7);
+            return tenant::remove;
+        });
+
+        run(() -> policy.run(() -> {
+            ALL.run(() -> log.add(tenant.get()));
+            log.add(tenant.get());
+        }));
+
+        assertThat(log).containsExactly(7, 7);
+    }
+
+    @Test
     void P9_a_deadline_interrupts_the_running_task_and_no_further_task_starts() {
         assertThatThrownBy(() -> runOnClock(() -> ALL.withTimeout(ofMillis(20)).forEach(List.of(1, 2, 3), task -> {
                     inThisThread(task);

@@ -6,9 +6,11 @@ import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.text.SafeText;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +40,23 @@ public final class CapturedState {
 
     /** Returns the snapshots in the order in which they are applied. */
     public List<Capture> parts() {
-        return List.of(parts);
+        return Arrays.asList(parts);
     }
 
-    ScopedValue.@Nullable Carrier bound() {
-        return bound;
+    @Nullable Capture partOf(Propagator source) {
+        for (Capture part : parts) {
+            if (part.source.equals(source)) {
+                return part;
+            }
+        }
+        return null;
+    }
+
+    /** Returns this state with {@linkplain StateCapture#forChanges changes} applied. They replace it if they cover all its parts. */
+    public CapturedState with(CapturedState changes) {
+        List<Capture> all = new ArrayList<>(changes.parts.length == parts.length ? List.of() : parts());
+        all.addAll(changes.parts());
+        return new CapturedState(bound, all);
     }
 
     /**
@@ -82,19 +96,21 @@ public final class CapturedState {
     }
 
     /**
-     * Omits a handwritten propagator on the caller's thread, and on a thread where it is already applied. Such a propagator often restores
-     * by clearing, which would take the state from the code that continues on that thread.
+     * Omits a handwritten propagator wherever the thread's state belongs to other code: on the caller's thread, on an application's thread,
+     * and where the propagator is already applied. It often restores by clearing, which would take the state from that code.
      */
     private Capture[] partsOutsideTask() {
-        List<Capture> due = null;
         for (Capture part : parts) {
-            if (Propagation.isHandwritten(part.source)
-                    && (Thread.currentThread().threadId() == capturingThread || InheritedPropagation.current().hasApplied(part.source))) {
-                due = due == null ? new ArrayList<>(List.of(parts)) : due;
-                due.remove(part);
+            if (Propagation.isHandwritten(part.source)) {
+                boolean isForeign = Thread.currentThread().threadId() == capturingThread || CurrentContext.task() == null;
+                return partsExcept(isForeign ? Propagation::isHandwritten : InheritedPropagation.current()::hasApplied);
             }
         }
-        return due == null ? parts : due.toArray(new Capture[0]);
+        return parts;
+    }
+
+    private Capture[] partsExcept(Predicate<Propagator> omitted) {
+        return Arrays.stream(parts).filter(part -> !omitted.test(part.source)).toArray(Capture[]::new);
     }
 
     private static <R extends @Nullable Object> R callWith(

@@ -2,7 +2,7 @@ package dev.braid.internal.context;
 
 import dev.braid.Propagator;
 import dev.braid.TaskCallable;
-import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param declared the entries of an enclosing call whose code runs on its caller's thread, as a scope's block does
  * @param handwritten the handwritten propagators that are applied on the calling thread, wherever they were named
  */
-public record InheritedPropagation(Propagation applied, Propagation declared, List<Propagator> handwritten) {
+public record InheritedPropagation(Propagation applied, Propagation declared, Set<Propagator> handwritten) {
 
-    static final InheritedPropagation NONE = new InheritedPropagation(Propagation.NONE, Propagation.NONE, List.of());
+    static final InheritedPropagation NONE = new InheritedPropagation(Propagation.NONE, Propagation.NONE, Set.of());
 
     static final ScopedValue<InheritedPropagation> CURRENT = ScopedValue.newInstance();
 
@@ -48,6 +48,13 @@ public record InheritedPropagation(Propagation applied, Propagation declared, Li
         } catch (Exception e) {
             throw Exceptions.<RuntimeException>sneakyThrow(e);
         }
+    }
+
+    /** Returns what remains if only the handwritten propagators in {@code allowed} are inherited. */
+    InheritedPropagation withHandwrittenOf(Propagation allowed) {
+        return this == NONE
+                ? this
+                : new InheritedPropagation(applied.withHandwrittenOf(allowed), declared.withHandwrittenOf(allowed), handwritten);
     }
 
     boolean hasApplied(Propagator propagator) {

@@ -7,8 +7,10 @@ import dev.braid.internal.propagation.PropagationCheck;
 import dev.braid.internal.text.SafeText;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,69 +27,54 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An inherited handwritten propagator may select a role or a replica that the calling task has since changed. The copies before it are
  * therefore set again after it. Merely moving them would break a propagator that reads the copied state.
+ *
+ * <p>The methods throw {@link dev.braid.FanOutException} if a propagator fails. {@code label} is the name of the run, for that message.
  */
-public enum StateCapture {
+public final class StateCapture {
 
-    /** For tasks that finish before the calling thread's work does. */
-    ATTACHED,
+    /** Whether the tasks finish before the calling thread's work does, or may outlast it. */
+    private enum Lifetime { ATTACHED, DETACHED }
 
-    /** For tasks that may outlast the calling thread's work. */
-    DETACHED;
+    private final String label;
+    private final Lifetime lifetime;
+
+    /** The snapshots that the enclosing pipeline has taken; see {@link #canRepeat}. */
+    private final CapturedState ofPipeline;
+
+    private final List<Capture> parts = new ArrayList<>();
+
+    private StateCapture(String label, Lifetime lifetime, CapturedState ofPipeline) {
+        this.label = label;
+        this.lifetime = lifetime;
+        this.ofPipeline = ofPipeline;
+    }
+
+    /** Captures the state for a call whose policy names {@code own}. */
+    public static CapturedState forCall(String label, Propagation own, ContextPropagators ofContext) {
+        return forInnerPipeline(label, own, ofContext, CapturedState.NONE);
+    }
+
+    /** Captures the state for the sources and sequential stages of an inner pipeline. */
+    public static CapturedState forInnerPipeline(String label, Propagation own, ContextPropagators ofContext, CapturedState ofPipeline) {
+        InheritedPropagation outer = InheritedPropagation.currentIfInUse();
+        return isEmpty(own, ofContext, outer)
+                ? CapturedState.NONE
+                : new StateCapture(label, Lifetime.ATTACHED, ofPipeline).capture(own, ofContext, outer);
+    }
 
     /**
-     * Captures the state for a call whose policy names {@code own}.
+     * Captures the state for a task that is submitted to an executor. The task inherits a handwritten propagator only if the executor was
+     * created under it too. A shared executor would otherwise run one request's {@code thenApplyAsync} in the role of whichever task
+     * completed the future.
      *
-     * @param label the name of the run, for messages
-     * @throws dev.braid.FanOutException if a propagator throws
+     * @param ofCreator what the code that created the executor propagated
      */
-    public CapturedState capture(String label, Propagation own, ContextPropagators ofContext) {
-        Propagation defaults = DefaultPropagation.get();
+    public static CapturedState forSubmission(String label, Propagation own, ContextPropagators ofContext, Propagation ofCreator) {
         InheritedPropagation outer = InheritedPropagation.currentIfInUse();
-        Propagation named = outer.declared().and(own);
-        Propagation enclosing = defaults.and(outer.applied());
-        Propagation all = enclosing.and(named);
-        if (all == Propagation.NONE && ofContext == ContextPropagators.NONE) {
+        if (isEmpty(own, ofContext, outer)) {
             return CapturedState.NONE;
         }
-        List<Capture> parts = new ArrayList<>();
-        for (Propagator propagator : ofContext.list()) {
-            add(parts, label, propagator);
-        }
-        boolean inheritsHandwritten = false;
-        for (Propagator propagator : all.propagators()) {
-            boolean isHandwritten = Propagation.isHandwritten(propagator);
-            if (enclosing.includes(propagator) && !(isHandwritten && named.includes(propagator)) && isRegular(propagator, ofContext)) {
-                add(parts, label, propagator);
-                inheritsHandwritten |= isHandwritten && outer.applied().includes(propagator);
-            }
-        }
-        if (inheritsHandwritten) {
-            parts.addAll(parts.stream().filter(part -> part.source() instanceof CopyingPropagator).toList());
-        }
-        for (Propagator propagator : named.propagators()) {
-            if ((Propagation.isHandwritten(propagator) || !enclosing.includes(propagator)) && isRegular(propagator, ofContext)) {
-                add(parts, label, propagator);
-            }
-        }
-        for (Propagator propagator : all.propagators()) {
-            if (propagator instanceof PropagationCheck) {
-                add(parts, label, propagator);
-            }
-        }
-        return stateOf(bindAll(all.scopedValues()), parts, outer.applied().and(named.inheritable()));
-    }
-
-    private static boolean isRegular(Propagator propagator, ContextPropagators ofContext) {
-        return !(propagator instanceof PropagationCheck) && Propagation.indexIn(ofContext.list(), propagator) < 0;
-    }
-
-    /** Captures the same thread-bound state as {@code earlier} again. The scoped values cannot have changed. */
-    public CapturedState recapture(String label, CapturedState earlier) {
-        List<Capture> parts = new ArrayList<>();
-        for (Capture part : earlier.parts()) {
-            add(parts, label, part.source());
-        }
-        return new CapturedState(earlier.bound(), parts);
+        return new StateCapture(label, Lifetime.DETACHED, CapturedState.NONE).capture(own, ofContext, outer.withHandwrittenOf(ofCreator));
     }
 
     /**
@@ -96,39 +83,13 @@ public enum StateCapture {
      */
     public static List<Capture> forCluster(String label, Propagation own) {
         Propagation chosen = DefaultPropagation.get().and(own);
-        return DETACHED.capture(label, own, ContextPropagators.NONE).parts().stream()
+        return new StateCapture(label, Lifetime.DETACHED, CapturedState.NONE)
+                .capture(own, ContextPropagators.NONE, InheritedPropagation.currentIfInUse())
+                .parts()
+                .stream()
                 .filter(part -> !(part.source() instanceof PropagationCheck) && part.snapshot() != Propagator.Snapshot.NOTHING)
                 .filter(part -> part.snapshot() instanceof Serializable || chosen.includes(part.source()))
                 .toList();
-    }
-
-    /**
-     * Returns the state that a cluster member has received. Nested calls capture Braid's own copies anew. A handwritten propagator is not
-     * sent, so they apply its snapshot again.
-     */
-    public static CapturedState received(
-            ScopedValue.@Nullable Carrier bound, List<ScopedValue<?>> scopedValues, List<Propagator.Snapshot> snapshots) {
-        List<Capture> parts = new ArrayList<>();
-        Propagation sent = Propagation.of(scopedValues, List.of());
-        for (Propagator.Snapshot snapshot : snapshots) {
-            Propagator source = snapshot instanceof CopyingPropagator.ReceivedCopy copy ? copy.propagator() : new SentSnapshot(snapshot);
-            parts.add(new Capture(source, snapshot));
-            sent = sent.with(source);
-        }
-        return stateOf(bound, parts, sent.inheritable());
-    }
-
-    /** Returns the state that a cluster member has received from observers. It is not inherited. */
-    public static CapturedState receivedFromObservers(List<Propagator.Snapshot> snapshots) {
-        return new CapturedState(null, snapshots.stream().map(snapshot -> new Capture(new SentSnapshot(snapshot), snapshot)).toList());
-    }
-
-    private record SentSnapshot(Propagator.Snapshot capture) implements Propagator {
-
-        @Override
-        public String toString() {
-            return SafeText.of(capture);
-        }
     }
 
     /**
@@ -140,37 +101,111 @@ public enum StateCapture {
             return CapturedState.NONE;
         }
         Propagation copies = InheritedPropagation.effective(Propagation.NONE).copies();
-        List<Capture> parts = new ArrayList<>();
+        var capture = new StateCapture("onCancel", Lifetime.DETACHED, CapturedState.NONE);
         for (Propagator propagator : copies.propagators()) {
             try {
-                DETACHED.add(parts, "onCancel", propagator);
+                capture.parts.add(capture.partOf(propagator));
             } catch (RuntimeException e) {
                 CapturedState.logCleanupFailure(e);
             }
         }
         // Always replace what is inherited, or the action's nested calls would act in the role of the cancelling task.
-        var inherited = new InheritedPropagation(copies.inheritable(), Propagation.NONE, List.of());
-        return new CapturedState(bind(bindAll(copies.scopedValues()), InheritedPropagation.CURRENT, inherited), parts);
+        var inherited = new InheritedPropagation(copies.inheritable(), Propagation.NONE, Set.of());
+        return new CapturedState(bind(bindAll(copies.scopedValues()), InheritedPropagation.CURRENT, inherited), capture.parts);
     }
 
-    private void add(List<Capture> parts, String label, Propagator propagator) {
-        Propagator.Snapshot snapshot;
+    /** Captures the values of a pipeline's {@code state} again, after a stage's function may have changed them. Apply them after it. */
+    public static CapturedState forChanges(String label, CapturedState state) {
+        if (state == CapturedState.NONE) {
+            return state;
+        }
+        var capture = new StateCapture(label, Lifetime.ATTACHED, CapturedState.NONE);
+        for (Capture part : state.parts()) {
+            if (canRepeat(part.source())) {
+                capture.parts.add(capture.partOf(part.source()));
+            }
+        }
+        return new CapturedState(null, capture.parts);
+    }
+
+    /**
+     * Returns whether a pipeline may capture with {@code propagator} again on its own threads. A policy's handwritten propagator may read
+     * something that only the caller has, such as a request, and set something else. It would then erase what it has set.
+     */
+    private static boolean canRepeat(Propagator propagator) {
+        return propagator instanceof CopyingPropagator || DefaultPropagation.get().includes(propagator);
+    }
+
+    private static boolean isEmpty(Propagation own, ContextPropagators ofContext, InheritedPropagation outer) {
+        return DefaultPropagation.get() == Propagation.NONE
+                && own == Propagation.NONE
+                && ofContext == ContextPropagators.NONE
+                && outer == InheritedPropagation.NONE;
+    }
+
+    private CapturedState capture(Propagation own, ContextPropagators ofContext, InheritedPropagation outer) {
+        Propagation named = outer.declared().and(own);
+        Propagation all = Propagation.of(List.of(), ofContext.list()).and(DefaultPropagation.get()).and(outer.applied()).and(named);
+        Propagator lastRole = lastHandwritten(outer.applied(), named);
+        for (Propagator propagator : all.propagators()) {
+            if (!(propagator instanceof PropagationCheck)) {
+                Capture part = partOf(propagator);
+                boolean isOnlyInherited = outer.hasApplied(propagator) && !named.includes(propagator);
+                parts.add(isOnlyInherited && lifetime == Lifetime.ATTACHED ? forOtherThreads(part) : part);
+            }
+            if (propagator.equals(lastRole)) {
+                parts.addAll(parts.stream().filter(part -> part.source() instanceof CopyingPropagator).toList());
+            }
+        }
+        for (Propagator propagator : all.propagators()) {
+            if (propagator instanceof PropagationCheck) {
+                parts.add(partOf(propagator));
+            }
+        }
+        return stateOf(bindAll(all.scopedValues()), parts, outer.applied().and(named.inheritable()));
+    }
+
+    /** Returns the last handwritten propagator that is only inherited, or null if there is none. */
+    private static @Nullable Propagator lastHandwritten(Propagation inherited, Propagation named) {
+        for (int i = inherited.propagators().size() - 1; i >= 0; i--) {
+            Propagator propagator = inherited.propagators().get(i);
+            if (Propagation.isHandwritten(propagator) && !named.includes(propagator)) {
+                return propagator;
+            }
+        }
+        return null;
+    }
+
+    private Capture partOf(Propagator propagator) {
+        Capture taken = ofPipeline == CapturedState.NONE || canRepeat(propagator) ? null : ofPipeline.partOf(propagator);
+        return taken == null ? new Capture(propagator, snapshotOf(propagator)) : taken;
+    }
+
+    /** Tests may run a nested call's tasks on the calling thread, where restoring could clear the state of the enclosing task. */
+    private static Capture forOtherThreads(Capture part) {
+        long caller = Thread.currentThread().threadId();
+        return new Capture(
+                part.source(), () -> Thread.currentThread().threadId() == caller ? Propagator.Restore.NOTHING : part.snapshot().set());
+    }
+
+    private Propagator.Snapshot snapshotOf(Propagator propagator) {
         try {
-            snapshot = this == ATTACHED ? propagator.capture() : propagator.captureDetached();
-            Objects.requireNonNull(snapshot, "capture() returned null");
+            Propagator.Snapshot snapshot = lifetime == Lifetime.ATTACHED ? propagator.capture() : propagator.captureDetached();
+            return Objects.requireNonNull(snapshot, "capture() returned null");
         } catch (Exception e) {
             throw Exceptions.fanOutException(
                     label + ": propagator " + SafeText.of(propagator) + " could not capture the caller's values; nothing was run: "
                             + SafeText.of(e),
                     e);
         }
-        parts.add(new Capture(propagator, snapshot));
     }
 
-    private static CapturedState stateOf(ScopedValue.@Nullable Carrier bound, List<Capture> parts, Propagation inheritable) {
-        List<Propagator> handwritten = new ArrayList<>(0);
+    /** Returns a state that also tells nested calls to propagate {@code inheritable}. */
+    static CapturedState stateOf(ScopedValue.@Nullable Carrier bound, List<Capture> parts, Propagation inheritable) {
+        Set<Propagator> handwritten = Set.of();
         for (Capture part : parts) {
             if (Propagation.isHandwritten(part.source())) {
+                handwritten = handwritten.isEmpty() ? new HashSet<>() : handwritten;
                 handwritten.add(part.source());
             }
         }

@@ -5,6 +5,7 @@ import dev.braid.Outcome;
 import dev.braid.TaskCallable;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.InheritedPropagation;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
 import dev.braid.internal.fanin.OutcomesFanIn;
@@ -72,9 +73,13 @@ public final class Forms {
         return Forms.<R>ofCalls(planForCalls(policy), form, List.of(block)).run(ListFanIn.<R>of(OptionalLong.of(1))).getFirst();
     }
 
-    public static List<@Nullable Object> all(RunPlan policy, List<TaskCallable<?, ?>> calls) throws InterruptedException {
+    /** Runs the calls, and returns what {@code combiner} makes of their results. Its checked exceptions are thrown unchanged. */
+    public static <R extends @Nullable Object> R all(
+            RunPlan policy, List<TaskCallable<?, ?>> calls, TaskFunction<List<?>, ? extends R, ?> combiner) throws InterruptedException {
         RunPlan plan = planForCalls(policy).with(policy.elements());
-        return Forms.<@Nullable Object>ofCalls(plan, "all", calls).run(ListFanIn.<@Nullable Object>of(OptionalLong.of(calls.size())));
+        List<?> results =
+                Forms.<@Nullable Object>ofCalls(plan, "all", calls).run(ListFanIn.<@Nullable Object>of(OptionalLong.of(calls.size())));
+        return InheritedPropagation.<R>declare(plan.threads().propagation(), () -> combiner.apply(results));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller knows the types of its calls

@@ -1,6 +1,7 @@
 package dev.braid.internal.wire;
 
 import dev.braid.Propagator;
+import dev.braid.internal.context.ReceivedState;
 import dev.braid.internal.context.StateCapture;
 import dev.braid.internal.run.ContextSnapshot;
 import java.io.Serializable;
@@ -37,12 +38,12 @@ public record SentContext(List<SentValue> scopedValues, List<Propagator.Snapshot
             keys.add(sent.key().get());
             bound = bind(bound, keys.getLast(), sent.value());
         }
-        return ContextSnapshot.of(StateCapture.received(bound, keys, snapshots));
+        return ContextSnapshot.of(ReceivedState.ofPropagators(bound, keys, snapshots));
     }
 
     /** Like {@link #toSnapshot}, for the state that observers have captured. */
     public ContextSnapshot toSnapshotOfObservers() {
-        return ContextSnapshot.of(StateCapture.receivedFromObservers(snapshots));
+        return ContextSnapshot.of(ReceivedState.ofObservers(snapshots));
     }
 
     @SuppressWarnings("unchecked") // the caller had bound this value to the same ScopedValue

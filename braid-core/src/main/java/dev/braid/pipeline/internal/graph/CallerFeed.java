@@ -3,9 +3,12 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.CallerRun;
+import dev.braid.internal.stream.UpstreamState;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class CallerFeed extends Pull {
     private final CallerFeeds caller;
     private final Pull upstream;
+    private final OpeningContext opening;
     private final Segment segment;
     private final IntPredicate hasRoom;
     private final Queue<Object> queue = new ConcurrentLinkedQueue<>();
@@ -51,10 +55,14 @@ final class CallerFeed extends Pull {
     private boolean isStarted;
     private boolean isFed;
 
-    CallerFeed(CallerFeeds caller, Pull upstream, Segment segment, IntPredicate hasRoom) {
+    /** Pulls the input with the values that opening its resource has left on the caller's thread. Set by the caller. */
+    private @Nullable Callable<Object> directPull;
+
+    CallerFeed(CallerFeeds caller, Pull upstream, OpeningContext opening, IntPredicate hasRoom) {
         this.caller = caller;
         this.upstream = upstream;
-        this.segment = segment;
+        this.opening = opening;
+        this.segment = opening.segment();
         this.hasRoom = hasRoom;
     }
 
@@ -67,13 +75,15 @@ final class CallerFeed extends Pull {
             runOnCaller(() -> {
                 readContext = CallerRun.newInputContext(stage);
                 upstream.openResource(stage);
+                ContextSnapshot changes = ContextSnapshot.of(opening.captureChanges());
+                directPull = UpstreamState.wrap(opening.run().plan().label(), changes, upstream::next, segment::takeStateChange);
             });
             isStarted = true;
             isFed = segment.sources().belongToCaller();
             isOpen = isFed;
         }
         if (!isFed) {
-            return forward(upstream.next());
+            return forward(Objects.requireNonNull(directPull).call());
         }
         if (queue.isEmpty()) {
             isAwaited = true;

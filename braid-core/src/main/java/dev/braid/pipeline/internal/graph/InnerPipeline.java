@@ -1,7 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.context.Propagation;
-import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,18 +37,18 @@ final class InnerPipeline {
         return propagation;
     }
 
-    ContextSnapshot snapshot(RunPlan ofRun) {
+    ContextSnapshot snapshot(PipelineRun run) {
         if (last == null) {
-            return capture(ofRun); // the values may have changed again since the stages were opened
+            return capture(run); // the values may have changed again since the stages were opened
         }
         if (snapshot == null) {
-            snapshot = capture(ofRun);
+            snapshot = capture(run);
         }
         return snapshot;
     }
 
-    private ContextSnapshot capture(RunPlan ofRun) {
-        return ContextSnapshot.capture(ofRun.with(ofRun.threads().with(propagation())));
+    private ContextSnapshot capture(PipelineRun run) {
+        return run.contextSnapshot().captureInner(run.plan(), propagation());
     }
 
     /** The opened stages may retain this object, so it drops them. Each stage can then be garbage collected on its own. */

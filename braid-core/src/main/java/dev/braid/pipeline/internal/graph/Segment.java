@@ -35,8 +35,8 @@ public final class Segment {
     /** Null unless the run's sink is {@code forEachOnCaller}. Written before any stage is opened. */
     @Nullable CallerFeeds feeds;
 
-    /** Whether a stage in this segment has opened an inner pipeline. Used by the thread that runs the segment. */
-    private boolean hasOpenedInner;
+    /** See {@link #onStateMayChange}. Used by the thread that runs the segment. */
+    private boolean stateMayHaveChanged;
 
     /** The segment that reads this one, if the caller of {@code forEachOnCaller} opened it. Otherwise, groups would retain one another. */
     private final @Nullable Segment reader;
@@ -117,12 +117,18 @@ public final class Segment {
         return sources;
     }
 
-    void onInnerOpened() {
-        hasOpenedInner = true;
+    /** Called around a function whose changes to thread-locals, such as selecting a tenant, apply to more than one element. */
+    public void onStateMayChange() {
+        stateMayHaveChanged = true;
     }
 
-    boolean hasOpenedInner() {
-        return hasOpenedInner;
+    /** Returns whether {@link #onStateMayChange} was called since the last call of this method. */
+    boolean takeStateChange() {
+        boolean changed = stateMayHaveChanged;
+        if (changed) {
+            stateMayHaveChanged = false;
+        }
+        return changed;
     }
 
     /** Called before the threads of this segment are started. */

@@ -119,6 +119,7 @@ public final class ResourcePull extends Pull {
     @Override
     public void close(PipelineCloser closing) {
         reader.close();
+        opening.segment().onStateMayChange();
         if (elements != null) {
             closing.closeAndRelease(elements); // a discard handler may need the resource
         }

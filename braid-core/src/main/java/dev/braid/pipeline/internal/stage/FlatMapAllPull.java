@@ -69,6 +69,7 @@ public final class FlatMapAllPull extends FusedPull {
             }
             outer = next;
             emittedBefore = emitted();
+            opening.segment().onStateMayChange();
             try {
                 inner = ((Collection<?>) UserFunctions.requireResult(
                                 function.apply(expanded.begin(next)),

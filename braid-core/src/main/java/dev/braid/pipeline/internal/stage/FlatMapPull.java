@@ -88,6 +88,7 @@ public final class FlatMapPull extends FusedPull {
             }
             try {
                 inner = null;
+                opening.segment().onStateMayChange();
                 PipelineCloser.close(open).throwFailure();
             } catch (Throwable t) {
                 return failElement(open, t); // no element is missing, so the run can continue
