@@ -7,10 +7,12 @@ import dev.braid.FanOutException;
 import dev.braid.Propagator;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.support.SmallJvm;
+import dev.braid.support.Tenants;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -72,11 +74,38 @@ class PropagatorProviderTest {
         }
     }
 
+    /** Copies the tenant by hand, and restores by clearing. */
+    public static final class Handwritten implements Propagator.Provider {
+
+        private static final Tenants TENANTS = new Tenants();
+
+        @Override
+        public List<Propagator> propagators() {
+            return List.of(TENANTS.clearing());
+        }
+
+        public static void main(String[] args) throws Exception {
+            TENANTS.tenant.set("acme");
+            Pipeline.of("globex", "initech")
+                    .flatMap(name -> {
+                        TENANTS.tenant.set(name);
+                        return Pipeline.range(0, 5).map(n -> TENANTS.see(name, n)).buffer(1).map(n -> TENANTS.see(name, n));
+                    })
+                    .parallel(FanOut.limit(2).threadPerTask(), n -> n)
+                    .count();
+            System.out.println(new TreeMap<>(TENANTS.seen()) + " " + TENANTS.current());
+        }
+    }
+
     private List<String> run(String provider, String argument) throws Exception {
+        return run(provider, Application.class, argument);
+    }
+
+    private List<String> run(String provider, Class<?> program, String argument) throws Exception {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(Propagator.Provider.class.getName()), provider);
         String path = String.join(File.pathSeparator, location(FanOut.class), location(Application.class), directory.toString());
-        return SmallJvm.run(List.of("-cp", path), Application.class, argument).lines().toList();
+        return SmallJvm.run(List.of("-cp", path), program, argument).lines().toList();
     }
 
     private static String location(Class<?> type) throws Exception {
@@ -91,6 +120,12 @@ class PropagatorProviderTest {
     @Test
     void a_provided_propagator_that_a_policy_names_too_is_applied_once() throws Exception {
         assertThat(run(Application.class.getName(), "once")).containsExactly("1", "1");
+    }
+
+    @Test
+    void a_flatMap_passes_on_the_tenant_that_a_provider_copies_by_hand() throws Exception {
+        assertThat(run(Handwritten.class.getName(), Handwritten.class, ""))
+                .containsExactly("{globex=[globex/nobody], initech=[initech/nobody]} acme/nobody");
     }
 
     @Test

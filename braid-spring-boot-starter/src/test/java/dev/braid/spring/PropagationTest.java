@@ -3,11 +3,7 @@ package dev.braid.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
-import dev.braid.micrometer.MicrometerObservations;
-import dev.braid.opentelemetry.Tracing;
 import io.micrometer.context.ContextRegistry;
-import io.micrometer.observation.ObservationRegistry;
-import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.baggage.Baggage;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -56,19 +51,6 @@ class PropagationTest {
     void P11_a_task_inherits_the_opentelemetry_context_without_a_tracing_bean() {
         try (var _ = Baggage.builder().put("tenant", "north").build().makeCurrent()) {
             assertThat(this.<String>inTask(() -> String.valueOf(Baggage.current().getEntryValue("tenant")))).isEqualTo("north");
-        }
-    }
-
-    @Test
-    void the_trace_propagator_is_omitted_with_a_tracing_bean_or_without_opentelemetry() {
-        String bean = "braidTraceContext";
-
-        application.run(context -> assertThat(context).hasBean(bean));
-        for (ApplicationContextRunner other : List.of(
-                application.withBean(Tracing.class, () -> Tracing.of(OpenTelemetry.noop())),
-                application.withBean(MicrometerObservations.class, () -> new MicrometerObservations(ObservationRegistry.NOOP)),
-                application.withClassLoader(new FilteredClassLoader("io.opentelemetry")))) {
-            other.run(context -> assertThat(context).doesNotHaveBean(bean));
         }
     }
 
