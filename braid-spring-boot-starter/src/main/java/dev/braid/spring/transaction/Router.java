@@ -3,8 +3,6 @@ package dev.braid.spring.transaction;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -13,17 +11,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reads the lookup key of a routing data source, and learns whether a task can lose it.
+ * Reads the lookup key of a routing data source.
  *
- * <p>A task can lose a key that belongs to its caller's thread. Such a key differs from the <i>default key</i>, which a new thread gets.
- * The default key is looked up when a caller first has a key, and again whenever all threads have switched to another key, as in a
- * failover. A router whose key varies between two lookups, or between new threads, balances load. It is ignored from then on, because every
- * further lookup would skew a round robin.
+ * <p>A router whose key varies between two lookups balances load. It is ignored from then on, because every further lookup would skew a
+ * round robin.
  */
 final class Router {
-
-    /** The number of new threads that must agree on the default key. A random choice between two keys passes once in 32,768 times. */
-    private static final int PROBES = 16;
 
     private static final Method LOOKUP =
             Objects.requireNonNull(ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineCurrentLookupKey"));
@@ -31,20 +24,11 @@ final class Router {
     /** Bound during a lookup, so that a key function that calls Braid does not recurse. */
     private static final ScopedValue<Boolean> IN_LOOKUP = ScopedValue.newInstance();
 
-    private static final Executor NEW_THREAD =
-            probe -> Thread.ofPlatform().daemon().name("braid-routing-check").inheritInheritableThreadLocals(false).start(probe);
-
     static {
         ReflectionUtils.makeAccessible(LOOKUP);
     }
 
     private final AbstractRoutingDataSource source;
-
-    /** The key of a new thread, or null if it has none or nobody has asked yet; written by the callers that look it up. */
-    private volatile @Nullable Object defaultKey;
-
-    /** Whether a caller has had a key of its own; written by that caller, after {@link #defaultKey}. */
-    private volatile boolean isPerThread;
 
     /** Whether the key has been seen to vary; written by the thread that saw it. */
     private volatile boolean isBalancing;
@@ -61,38 +45,13 @@ final class Router {
         return isBalancing;
     }
 
-    /** Returns whether {@code key} is what a thread gets if nobody has selected a key for it. */
-    boolean isDefault(@Nullable Object key) {
-        return key == null || key.equals(defaultKey);
-    }
-
     /** Returns whether a task would use another data source if it lost {@code key}, which is the calling thread's key. */
     boolean canLose(@Nullable Object key) {
-        if (!isPerThread && !isBalancing && !isDefault(key)) {
-            probe(key);
-        }
-        if (key == null || isDefault(key) || !isPerThread || isBalancing) {
+        if (key == null || isBalancing) {
             return false;
         }
         DataSource target = targetsByKey().get(key);
-        return target == null || target != targetOf(defaultKey);
-    }
-
-    private void probe(@Nullable Object callersKey) {
-        Object first = keyOfNewThread();
-        if (Stream.generate(this::keyOfNewThread).limit(PROBES - 1).anyMatch(key -> !Objects.equals(key, first))) {
-            isBalancing = true;
-            return;
-        }
-        defaultKey = first;
-        // Read the caller's key again, because all threads may have switched to another key in the meantime.
-        if (!isDefault(callersKey) && Stream.generate(this::steadyKey).limit(PROBES / 2).allMatch(key -> Objects.equals(key, callersKey))) {
-            isPerThread = true;
-        }
-    }
-
-    private @Nullable Object keyOfNewThread() {
-        return CompletableFuture.<@Nullable Object>supplyAsync(this::key, NEW_THREAD).join();
+        return target == null || target != source.getResolvedDefaultDataSource();
     }
 
     /** Returns the data source that the router would choose for {@code key}, if it does not override how it chooses. */

@@ -202,26 +202,16 @@ class RoutingCheckTest {
     }
 
     @Test
-    void a_key_that_falls_back_to_a_default_is_lost_too() {
+    void a_task_may_select_the_key_that_the_router_falls_back_to() throws InterruptedException {
         DataSource source = bean(new Routing(() -> Objects.requireNonNullElse(TENANT.get(), "acme")));
 
-        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
-    }
-
-    @Test
-    void a_thread_local_with_an_initial_value_is_lost_too() {
-        ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "acme");
-        DataSource source = bean(new Routing(tenant::get));
-
-        tenant.set("globex");
-        assertRefused(() -> PLAIN.call(() -> nameOf(source)));
-        tenant.remove();
+        assertThat(PLAIN.map(List.of("acme", "globex"), tenant -> nameAs(tenant, source))).containsExactly("acme", "globex");
     }
 
     @Test
     void a_scoped_value_is_lost_unless_the_policy_propagates_it() throws InterruptedException {
         ScopedValue<String> tenant = ScopedValue.newInstance();
-        DataSource source = bean(new Routing(() -> tenant.orElse("acme")));
+        DataSource source = bean(new Routing(() -> tenant.isBound() ? tenant.get() : null));
 
         assertRefused(() -> ScopedValue.where(tenant, "globex").call(() -> PLAIN.call(() -> nameOf(source))));
         assertThat(ScopedValue.where(tenant, "globex").call(() -> PLAIN.withScopedValues(tenant).call(() ->
@@ -283,6 +273,16 @@ class RoutingCheckTest {
         });
 
         assertThat(names).containsExactly("shared", readOnly ? "acme" : "globex");
+    }
+
+    @Test
+    void a_read_write_split_by_a_thread_local_gives_tasks_its_initial_value() throws InterruptedException {
+        ThreadLocal<String> role = ThreadLocal.withInitial(() -> "acme");
+        DataSource source = bean(new Routing(role::get));
+
+        role.set("globex");
+        assertThat(PLAIN.call(() -> nameOf(source))).isEqualTo("acme");
+        role.remove();
     }
 
     @ParameterizedTest
@@ -361,6 +361,17 @@ class RoutingCheckTest {
 
         assertRefused(() -> PLAIN.call(() -> nameOf(source)));
         assertThat(PLAIN.call(() -> nameAs("acme", source))).isEqualTo("acme");
+    }
+
+    @Test
+    void a_lazy_proxys_read_only_router_is_checked_if_it_is_a_bean() {
+        var lazy = new LazyConnectionDataSourceProxy(database("shared"));
+        lazy.setReadOnlyDataSource(bean(new Routing(TENANT::get)));
+        DataSource source = bean(lazy);
+        var transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+        transactions.setReadOnly(true);
+
+        assertRefused(() -> PLAIN.call(() -> transactions.execute(_ -> nameOf(source))));
     }
 
     @Test
