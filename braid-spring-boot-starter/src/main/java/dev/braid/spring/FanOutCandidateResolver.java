@@ -11,8 +11,10 @@ import org.springframework.beans.FatalBeanException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
@@ -51,18 +53,33 @@ final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateRe
         List<String> policies = Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, FanOut.class, true, false))
                 .filter(name -> beans.isAutowireCandidate(name, place))
                 .toList();
-        if (policies.size() > 1 && policies.stream().noneMatch(name -> isPrimary(beans, name)) && needsUniqueBean(place)) {
+        if (isAmbiguous(beans, policies, place) && needsUniqueBean(place)) {
             List<String> names = policies.stream().map(FanOutRegistrar::parameterName).sorted().toList();
             throw new FatalBeanException(describeMismatch(place.getDependencyName(), names));
         }
     }
 
-    private static boolean isPrimary(ConfigurableListableBeanFactory beans, String name) {
+    /** Follows Spring, which prefers a primary bean, avoids a fallback, and does not inject a bean into its own factory method. */
+    private static boolean isAmbiguous(ConfigurableListableBeanFactory beans, List<String> policies, DependencyDescriptor place) {
+        List<BeanDefinition> candidates = policies.stream()
+                .map(name -> definitionOf(beans, name))
+                .filter(bean -> !isOwnFactory(bean, place))
+                .toList();
+        return candidates.size() > 1
+                && candidates.stream().noneMatch(BeanDefinition::isPrimary)
+                && candidates.stream().filter(bean -> !bean.isFallback()).count() != 1;
+    }
+
+    private static BeanDefinition definitionOf(ConfigurableListableBeanFactory beans, String name) {
         try {
-            return beans.getMergedBeanDefinition(name).isPrimary();
+            return beans.getMergedBeanDefinition(name);
         } catch (NoSuchBeanDefinitionException _) {
-            return false; // a singleton registered as an instance has no definition
+            return new RootBeanDefinition(); // a singleton registered as an instance has no definition
         }
+    }
+
+    private static boolean isOwnFactory(BeanDefinition bean, DependencyDescriptor place) {
+        return bean instanceof RootBeanDefinition root && place.getMember().equals(root.getResolvedFactoryMethod());
     }
 
     /** Returns false for {@code ObjectProvider.getIfUnique}, which must return null if there are several candidates. */

@@ -115,6 +115,29 @@ class UnmatchedPolicyTest {
                 assertThat(context.getBean(ByConstructor.class).supplier()).isSameAs(OWN));
     }
 
+    @Test
+    void a_fallback_policy_does_not_count_as_configured() {
+        unconfigured.withBean("spare", FanOut.class, () -> OWN, bean -> bean.setFallback(true)).withBean(ByConstructor.class).run(context ->
+                assertThat(context.getBean(ByConstructor.class).supplier()).isSameAs(context.getBean("fanOut")));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Derived {
+
+        @Bean
+        FanOut crawl(FanOut base) {
+            return base.withName("crawl").withLimit(3);
+        }
+    }
+
+    @Test
+    void a_policy_bean_does_not_count_as_configured_for_its_own_parameter() {
+        unconfigured.withUserConfiguration(Derived.class).run(context ->
+                assertThat(context.getBean("crawl")).hasToString("FanOut[crawl, limit 3]"));
+        configured.withUserConfiguration(Derived.class).run(context ->
+                assertThat(context).getFailure().rootCause().hasMessageContaining("no policy is named \"base\""));
+    }
+
     @Qualifier
     @Retention(RetentionPolicy.RUNTIME)
     @interface Slow {}
