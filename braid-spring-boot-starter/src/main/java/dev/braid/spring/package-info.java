@@ -37,17 +37,19 @@
  * <h2>Routing data sources</h2>
  *
  * <p>Register the thread-local that holds an {@code AbstractRoutingDataSource}'s lookup key. If the caller has a key, and a task starts
- * with no key or with the one that any new thread gets, the key is lost. The router then refuses the task's connections with an
- * {@code SQLException}, unless the task selects another key, or both keys lead to the same target. The same applies to nested calls,
- * executors and all parts of a pipeline. To use the default target on purpose, register the thread-local and clear it in the task.
+ * with none, the key is lost. The router then refuses the task's connections with an {@code SQLException}, unless the task selects a key,
+ * or the caller's key leads to the default target. The same applies to nested calls, executors and all parts of a pipeline. To use the
+ * default target on purpose, register the thread-local and clear it in the task. Clearing it in a propagator counts as a loss.
  *
- * <p>For this check, the starter calls {@code determineCurrentLookupKey} when a call or task starts, and initially on a few new threads,
- * so that method should have no side effects. It hides the current transaction from these lookups, so a read/write split is not affected.
- * These cases are not checked:
+ * <p>For this check, the starter calls {@code determineCurrentLookupKey} when a call or task starts, so that method should be fast and have
+ * no side effects. It hides the current transaction from these lookups, so a read/write split is not affected. These cases are not checked:
  *
  * <ul>
+ *   <li>A key that falls back to a default, which looks like a key that the task has selected. Return null instead, and call
+ *       {@code setDefaultTargetDataSource}.
  *   <li>A router whose key varies between lookups, such as a round robin.
- *   <li>A router that is neither a proxied bean nor behind one. A Kotlin router must be {@code open}.
+ *   <li>A router that is neither a proxied bean nor behind one. A Kotlin router must be {@code open}, and a lazy proxy's read-only router
+ *       must be a bean itself.
  *   <li>A key of which only a part is lost.
  *   <li>Tasks on other replicas.
  * </ul>
@@ -203,9 +205,14 @@
  *
  * <p>Shutdown rejects, awaits and cancels the application's own runs: those in its requests, and those of injected policies and policies
  * derived from them. Any other run, such as a job's {@code FanOut.limit(8)}, may belong to another application in the JVM. Shutdown waits
- * for such runs until the cancellation is due and then logs them, but never rejects or cancels them. It does not wait for another
- * application's own runs, for idle executors, or for a plain policy's stream that nobody has read for a second. Nor does it wait for a call
- * whose code is closing the application context or has called {@code System.exit}.
+ * for such runs until the cancellation is due and then logs them, but never rejects or cancels them. It does not wait for:
+ *
+ * <ul>
+ *   <li>A plain policy's run that starts during the wait.
+ *   <li>An idle executor, or a plain policy's call that for a second has only waited for a channel or for the reader of its stream.
+ *   <li>Another application's own runs.
+ *   <li>The call whose code is closing the application context, or any call whose code has called {@code System.exit}.
+ * </ul>
  *
  * <p>Once shutdown starts, only active requests and background jobs may use injected policies. A job is an {@code @Async} or
  * {@code @Scheduled} method, or a task on a Spring executor bean or a policy's {@code executor()}. Other threads that a job uses, as with

@@ -8,13 +8,11 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.limit.MemberContext;
 import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LiveRuns;
-import dev.braid.internal.run.ReaderActivity;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,23 +25,19 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A call that waits for the shutdown, because its code is closing the application or has called {@code System.exit}. The tasks of an
  *     executor are independent, so the others are still awaited.
- * <li>A stream without an owner that nobody reads any more. Nothing would cancel it.
+ * <li>An {@linkplain IdleRuns idle} call without an owner. Nothing would cancel it.
  * </ul>
  */
 public final class RunDrain {
 
-    /** How long a reader may stay away from its stream, as it does in a loop over an iterator, before the stream counts as unread. */
-    private static final long UNREAD_NANOS = Duration.ofSeconds(1).toNanos();
-
     private final ContextNode application;
+    private final IdleRuns idle = new IdleRuns();
 
-    /** The runs with a thread that waits for the shutdown. */
-    private final List<LiveRun> closing;
+    /** The threads that were waiting for the shutdown when it started. */
+    private final Set<Thread> closers;
 
-    /** The latest sign of life of each stream's reader. */
-    private final Map<ReaderActivity, Sighting> readers = new ConcurrentHashMap<>();
-
-    private record Sighting(long mark, long nanos) {}
+    /** A thread that waits for the shutdown, and a run that needs it. */
+    private record Closer(Thread thread, LiveRun run) {}
 
     private static final class ApplicationRoot extends ContextNode {
 
@@ -59,11 +53,9 @@ public final class RunDrain {
 
     /** Prepares to wait for the application that got {@code root} from {@link #newRoot}. Called by the thread that closes it. */
     public RunDrain(Context root) {
-        Thread closer = Thread.currentThread();
         this.application = Objects.requireNonNull(ownerOf((ContextNode) root));
-        this.closing = LiveRuns.all().stream()
-                .filter(run -> run.neededThreads().anyMatch(thread -> thread == closer || isExiting(thread)))
-                .toList();
+        Stream<Thread> exiting = LiveRuns.all().stream().flatMap(LiveRun::neededThreads).filter(RunDrain::isExiting);
+        this.closers = Stream.concat(Stream.of(Thread.currentThread()), exiting).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Waits up to {@code timeout} for the application's own runs, and returns the runs that are still in progress. */
@@ -71,45 +63,49 @@ public final class RunDrain {
         return LiveRuns.describe(LiveRuns.awaitNone(this::own, timeout));
     }
 
-    /** Waits up to {@code timeout} for own runs and runs without an owner, and returns the latter if they are still in progress. */
+    /**
+     * Waits up to {@code timeout} for own runs and runs without an owner, and returns the latter if they are still in progress. Runs
+     * without an owner that start later are not awaited, because nothing rejects them and a loop may never stop starting them.
+     */
     public List<RunInfo> awaitOwnAndUnowned(Duration timeout) throws InterruptedException {
-        List<LiveRun> left = LiveRuns.awaitNone(() -> Stream.concat(own().stream(), unowned().stream()).toList(), timeout);
-        return LiveRuns.describe(left.stream().filter(run -> ownerOf(run.context()) == null).toList());
+        Set<LiveRun> started = Set.copyOf(ownedBy(null));
+        List<LiveRun> left = LiveRuns.awaitNone(
+                () -> Stream.concat(own().stream(), unowned().stream().filter(started::contains)).toList(), timeout);
+        return LiveRuns.describe(left.stream().filter(started::contains).toList());
     }
 
     private List<LiveRun> own() {
-        return pending(application, _ -> false);
+        return pending(ownedBy(application), List.of());
     }
 
     private List<LiveRun> unowned() {
-        return pending(null, this::isUnread);
+        List<LiveRun> runs = ownedBy(null);
+        return pending(runs, idle.among(runs, CurrentContext.host().nanoTime()));
     }
 
-    private List<LiveRun> pending(@Nullable ContextNode owner, Predicate<LiveRun> isAbandoned) {
-        List<LiveRun> runs = LiveRuns.all().stream().filter(run -> ownerOf(run.context()) == owner).toList();
-        List<LiveRun> stuck = runs.stream().filter(run -> isAbandoned.test(run) || (isClosing(run) && !run.isBackground())).toList();
+    private List<LiveRun> pending(List<LiveRun> runs, List<LiveRun> abandoned) {
+        List<Closer> closing = LiveRuns.all().stream()
+                .flatMap(run -> run.neededThreads().filter(this::isCloser).map(thread -> new Closer(thread, run)))
+                .toList();
+        List<LiveRun> stuck = Stream.concat(
+                abandoned.stream(), runs.stream().filter(run -> !run.isBackground() && countIn(run, closing) > 0)).toList();
         return runs.stream()
                 .filter(run -> stuck.stream().noneMatch(call -> call.encloses(run)))
-                .filter(run -> !isClosing(run) || run.runningTasks() > 1)
+                .filter(run -> countIn(run, closing) == 0 || run.runningTasks() > countIn(run, closing))
                 .toList();
     }
 
-    private boolean isClosing(LiveRun run) {
-        return closing.stream().anyMatch(run::encloses);
+    /** A thread that calls {@code System.exit} after the shutdown has started blocks on a monitor, so only such stacks need to be read. */
+    private boolean isCloser(Thread thread) {
+        return closers.contains(thread) || (thread.getState() == Thread.State.BLOCKED && isExiting(thread));
     }
 
-    private boolean isUnread(LiveRun run) {
-        ReaderActivity reader = run.reader();
-        if (reader == null) {
-            return false;
-        }
-        long now = CurrentContext.host().nanoTime();
-        Sighting last = readers.get(reader);
-        if (last != null && reader.isIdleSince(last.mark())) {
-            return now - last.nanos() >= UNREAD_NANOS;
-        }
-        readers.put(reader, new Sighting(reader.mark(), now));
-        return false;
+    private static long countIn(LiveRun run, List<Closer> closing) {
+        return closing.stream().filter(closer -> run.encloses(closer.run())).map(Closer::thread).distinct().count();
+    }
+
+    private static List<LiveRun> ownedBy(@Nullable ContextNode owner) {
+        return LiveRuns.all().stream().filter(run -> ownerOf(run.context()) == owner).toList();
     }
 
     private static @Nullable ContextNode ownerOf(ContextNode context) {

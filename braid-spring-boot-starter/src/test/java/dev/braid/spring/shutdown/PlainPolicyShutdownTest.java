@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import dev.braid.FanOut;
 import dev.braid.TaskCallable;
+import dev.braid.channel.Channel;
 import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.spring.FanOutCustomizer;
@@ -14,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -187,6 +190,75 @@ class PlainPolicyShutdownTest {
         }
     }
 
+    /** A call that stores what it receives from a channel, until the channel is closed. */
+    interface Writer {
+
+        void run(Channel<Integer> pending, Consumer<Integer> store) throws Exception;
+    }
+
+    static Stream<Named<Writer>> writers() {
+        return Stream.of(
+                named("forEach", (pending, store) -> PLAIN.forEach(pending.iterator(), store::accept)),
+                named("pipeline", (pending, store) -> Pipeline.from(pending).parallel(PLAIN, i -> i).forEach(store::accept)),
+                named("pipeline with a timed batch", (pending, store) -> Pipeline.from(pending)
+                        .batch(100, Duration.ofDays(1))
+                        .forEach(PLAIN, batch -> batch.forEach(store))),
+                named("sink on the caller", (pending, store) ->
+                        Pipeline.from(pending).buffer(2).parallelUnordered(PLAIN, i -> i).forEachOnCaller(store::accept)),
+                named("tasks that receive", (pending, store) -> PLAIN.forEach(List.of(1, 2), _ -> pending.forEach(store))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("writers")
+    void a_call_that_waits_for_a_channel_is_not_awaited_and_can_be_flushed_by_a_bean(Writer writer) throws Exception {
+        var application = application();
+        Channel<Integer> pending = Channel.rendezvous();
+        var stored = new CopyOnWriteArrayList<Integer>();
+        Future<?> job = start(() -> writer.run(pending, stored::add));
+        pending.send(1);
+        var flushed = whenDestroyed(application, () -> {
+            pending.send(2);
+            pending.close();
+            return job.get();
+        });
+
+        application.close();
+
+        assertThat(flushed).isCompleted();
+        assertThat(stored).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void a_loop_that_keeps_starting_calls_is_not_awaited() throws Exception {
+        var application = application();
+        var stopped = whenDestroyed(application, () -> true);
+        Future<?> poller = start(() -> overlapCallsUntil(stopped));
+        started.await();
+
+        application.close();
+
+        poller.get();
+        assertThat(stopped).isCompleted();
+    }
+
+    /** Lets each call finish only after the next one has started, so that some call is always in progress. */
+    private void overlapCallsUntil(Future<?> stopped) throws InterruptedException {
+        var previous = new CountDownLatch(1);
+        while (!stopped.isDone()) {
+            var running = new CountDownLatch(1);
+            var finish = new CountDownLatch(1);
+            var _ = start(() -> PLAIN.run(() -> {
+                running.countDown();
+                finish.await();
+            }));
+            running.await();
+            started.countDown();
+            previous.countDown();
+            previous = finish;
+        }
+        previous.countDown();
+    }
+
     @ParameterizedTest
     @MethodSource("calls")
     void a_plain_call_that_closes_the_application_is_not_awaited(Call call) throws Exception {
@@ -246,10 +318,11 @@ class PlainPolicyShutdownTest {
         assertThat(destroyedAfterWork.get()).isCompletedWithValue(true);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(classes = {ExitingProgram.class, TwiceExitingProgram.class})
     @Tag("slow")
-    void a_task_that_calls_System_exit_is_not_awaited() throws Exception {
-        Process program = ChildJvm.shortLived().command(ExitingProgram.class).start();
+    void tasks_that_call_System_exit_are_not_awaited(Class<?> main) throws Exception {
+        Process program = ChildJvm.shortLived().command(main).start();
         String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(program.waitFor()).as(output).isEqualTo(3);
@@ -265,6 +338,25 @@ class PlainPolicyShutdownTest {
                 System.exit(3);
                 return 0;
             })).toList();
+        }
+    }
+
+    static final class TwiceExitingProgram {
+
+        private TwiceExitingProgram() {}
+
+        static void main() {
+            application().registerShutdownHook();
+            try (var executor = PLAIN.executor()) {
+                var isRunning = new CompletableFuture<Boolean>();
+                executor.execute(() -> {
+                    isRunning.complete(true);
+                    awaitWaitingOrClosed(new CompletableFuture<>());
+                    System.exit(3);
+                });
+                isRunning.join();
+                executor.execute(() -> System.exit(3));
+            }
         }
     }
 
