@@ -37,7 +37,7 @@ public final class RunDrain {
     private final Set<Thread> closers;
 
     /** A thread that waits for the shutdown, and a run that needs it. */
-    private record Closer(Thread thread, LiveRun run) {}
+    private record BlockedThread(Thread thread, LiveRun run) {}
 
     private static final class ApplicationRoot extends ContextNode {
 
@@ -84,8 +84,8 @@ public final class RunDrain {
     }
 
     private List<LiveRun> pending(List<LiveRun> runs, List<LiveRun> abandoned) {
-        List<Closer> closing = LiveRuns.all().stream()
-                .flatMap(run -> run.neededThreads().filter(this::isCloser).map(thread -> new Closer(thread, run)))
+        List<BlockedThread> closing = LiveRuns.all().stream()
+                .flatMap(run -> run.neededThreads().filter(this::isCloser).map(thread -> new BlockedThread(thread, run)))
                 .toList();
         List<LiveRun> stuck = Stream.concat(
                 abandoned.stream(), runs.stream().filter(run -> !run.isBackground() && countIn(run, closing) > 0)).toList();
@@ -100,8 +100,8 @@ public final class RunDrain {
         return closers.contains(thread) || (thread.getState() == Thread.State.BLOCKED && isExiting(thread));
     }
 
-    private static long countIn(LiveRun run, List<Closer> closing) {
-        return closing.stream().filter(closer -> run.encloses(closer.run())).map(Closer::thread).distinct().count();
+    private static long countIn(LiveRun run, List<BlockedThread> closing) {
+        return closing.stream().filter(closer -> run.encloses(closer.run())).map(BlockedThread::thread).distinct().count();
     }
 
     private static List<LiveRun> ownedBy(@Nullable ContextNode owner) {
