@@ -8,4 +8,6 @@ module dev.braid.micrometer {
     requires static org.jspecify;
 
     exports dev.braid.micrometer;
+    exports dev.braid.micrometer.internal to
+            dev.braid.spring;
 }
