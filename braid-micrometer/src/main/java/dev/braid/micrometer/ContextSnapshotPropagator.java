@@ -1,6 +1,5 @@
 package dev.braid.micrometer;
 
-import dev.braid.Propagator;
 import dev.braid.internal.propagation.CopyingPropagator;
 import dev.braid.micrometer.internal.RegistryPropagator;
 import io.micrometer.context.ContextSnapshotFactory;
@@ -50,6 +49,7 @@ public final class ContextSnapshotPropagator implements CopyingPropagator {
      * @hidden
      */
     @Override
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
     public Object subject() {
         return snapshots == null ? RegistryPropagator.ALL.subject() : snapshots;
     }

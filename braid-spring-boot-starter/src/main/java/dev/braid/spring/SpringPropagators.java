@@ -17,6 +17,7 @@ import org.springframework.util.ClassUtils;
  *
  * @hidden public only for the service loader
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public final class SpringPropagators implements Propagator.Provider {
 
     static final String SPAN = "io.opentelemetry.api.trace.Span";

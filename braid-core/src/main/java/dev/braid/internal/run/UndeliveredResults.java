@@ -10,7 +10,6 @@ import dev.braid.internal.plan.RunPlan;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collector;
@@ -191,7 +190,7 @@ public final class UndeliveredResults {
         if (late != null) {
             late.leave();
         }
-        Map<Object, References> rest;
+        IdentityHashMap<Object, References> rest;
         synchronized (this) {
             rest = undelivered;
             if (rest.isEmpty()) {
