@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CyclicBarrier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -156,6 +157,22 @@ class PipelinePropagationTest {
         });
 
         assertAllSaw(1, "globex/ada");
+    }
+
+    @Test
+    void branches_that_take_turns_reading_do_not_exchange_tenants_with_their_input() throws Exception {
+        var bothHaveRead = new CyclicBarrier(2);
+        Pipeline<Long> rows = Pipeline.of("globex").flatMap(name -> {
+            tenants.tenant.set(name);
+            return source("input");
+        });
+
+        tenants.asAcme(() -> rows.balance(2, branch -> branch.map(n -> {
+            bothHaveRead.await();
+            return tenants.see("branch", n);
+        })).under(tenants.copying).count());
+
+        assertThat(tenants.seen()).isEqualTo(Map.of("input", Set.of("globex/ada"), "branch", Set.of("acme/ada")));
     }
 
     private AutoCloseable select(String name) {

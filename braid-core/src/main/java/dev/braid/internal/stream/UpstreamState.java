@@ -8,9 +8,9 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
 /**
- * Installs a pipeline's state while a parallel stage's threads take turns pulling from the stages upstream. If a pull calls a function such
- * as {@code flatMap}'s, the state that it leaves behind is carried to the next pull, as if one thread did all the pulling. Otherwise, a
- * function that selects a tenant would keep it for only one element.
+ * Installs a pipeline's state while the threads of a parallel stage or of {@code balance} take turns pulling from the stages upstream. If a
+ * pull calls a function such as {@code flatMap}'s, the state that it leaves behind is carried to the next pull, as if one thread did all
+ * the pulling. Otherwise, a function that selects a tenant would keep it for only one element.
  */
 public final class UpstreamState implements Callable<Object> {
 

@@ -3,9 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
-import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.CallerRun;
-import dev.braid.internal.stream.UpstreamState;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -75,8 +73,7 @@ final class CallerFeed extends Pull {
             runOnCaller(() -> {
                 readContext = CallerRun.newInputContext(stage);
                 upstream.openResource(stage);
-                ContextSnapshot changes = ContextSnapshot.of(opening.captureChanges());
-                directPull = UpstreamState.wrap(opening.run().plan().label(), changes, upstream::next, segment::takeStateChange);
+                directPull = opening.withOwnState(upstream);
             });
             isStarted = true;
             isFed = segment.sources().belongToCaller();
