@@ -30,11 +30,10 @@ public final class DefaultPropagation {
         return known;
     }
 
-    /** Uses Braid's class loader, because the context class loader would depend on which thread happens to call first. */
     private static Propagation load() {
         Propagation all = Propagation.NONE;
         try {
-            for (Propagator.Provider provider : ServiceLoader.load(Propagator.Provider.class, Propagator.class.getClassLoader())) {
+            for (Propagator.Provider provider : providers()) {
                 all = all.and(Propagation.of(provider.scopedValues(), provider.propagators()));
             }
         } catch (ServiceConfigurationError | RuntimeException e) {
@@ -42,5 +41,16 @@ public final class DefaultPropagation {
                     + " META-INF/services: " + SafeText.of(e), e);
         }
         return all;
+    }
+
+    /**
+     * Uses Braid's class loader, because the context class loader would depend on which thread happens to call first. Without a class path,
+     * only modules can declare providers. A search by class loader would still open every module's JAR, which slows startup and leaves
+     * descriptors that child processes may inherit.
+     */
+    private static ServiceLoader<Propagator.Provider> providers() {
+        return ModuleLayer.boot().equals(Propagator.class.getModule().getLayer()) && System.getProperty("java.class.path", "").isEmpty()
+                ? ServiceLoader.load(ModuleLayer.boot(), Propagator.Provider.class)
+                : ServiceLoader.load(Propagator.Provider.class, Propagator.class.getClassLoader());
     }
 }
