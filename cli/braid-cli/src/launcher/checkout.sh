@@ -62,7 +62,7 @@ is_built() {
 }
 
 build() {
-  type -P mvn >/dev/null || die "the command must be built first, but Maven (mvn) is not on the PATH; install Maven 3.8 or newer"
+  type -P mvn >/dev/null || die "the command must be built first, but Maven (mvn) is not on the PATH; install Maven 3.10 or newer"
   { mkdir -p "$home/cli/braid-cli/target" && exec {lock}>"$home/cli/braid-cli/target/build.lock"; } 2>/dev/null ||
     die "cannot build the command: $home/cli/braid-cli/target is not writable; as a user with write access, run: $self --version"
   if type -P flock >/dev/null; then

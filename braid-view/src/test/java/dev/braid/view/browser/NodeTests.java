@@ -43,7 +43,8 @@ public final class NodeTests {
                 Files.copy(source, DIRECTORY.resolve(source.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        run(DIRECTORY, List.of("npm", "install", "--no-audit", "--no-fund", "--no-package-lock", "--loglevel=error"), Map.of(), line -> {});
+        run(DIRECTORY, List.of("npm", "install", "--engine-strict", "--no-audit", "--no-fund", "--no-package-lock", "--loglevel=error"),
+                Map.of(), line -> {});
     }
 
     /** Runs a browser test, or skips the calling test if no browser is installed. */
