@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,36 @@ class PropagatorProviderTest {
     @Test
     void P11_plain_policies_propagate_what_a_provider_names() throws Exception {
         assertThat(run(Application.class.getName(), "all")).hasSize(2).containsOnly("[acme/ada, acme/ada, acme/ada]");
+    }
+
+    @Test
+    void a_module_can_declare_a_provider() throws Exception {
+        Path descriptor = Files.writeString(directory.resolve("module-info.java"),
+                "module shop { requires dev.braid; provides dev.braid.Propagator.Provider with shop.Main; }");
+        Path main = Files.writeString(directory.resolve("Main.java"), """
+                package shop;
+                import module dev.braid;
+                import java.util.List;
+                public class Main implements Propagator.Provider {
+                    static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+                    public List<Propagator> propagators() { return List.of(Propagator.of(TENANT)); }
+                    static void main() throws InterruptedException {
+                        TENANT.set("acme");
+                        IO.print(FanOut.limit(1).call(TENANT::get));
+                    }
+                }""");
+        String braid = location(FanOut.class);
+        String shop = directory.resolve("classes").toString();
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        assertThat(javac.run(System.out, System.err, "-p", braid, "-d", shop, descriptor.toString(), main.toString())).isZero();
+
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var builder = new ProcessBuilder(java, "-p", braid + File.pathSeparator + shop, "-m", "shop/shop.Main");
+        builder.environment().remove("CLASSPATH");
+        Process program = builder.start();
+
+        assertThat(program.getInputStream()).hasContent("acme");
+        assertThat(program.waitFor()).isZero();
     }
 
     @Test
