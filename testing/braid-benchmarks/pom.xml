@@ -17,7 +17,6 @@
   <properties>
     <errorprone.more>-XepExcludedPaths:.*/generated-sources/.*</errorprone.more>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <kotlin.version>2.4.21</kotlin.version>
     <jmh.version>1.37</jmh.version>
     <preview.classes>${project.build.directory}/preview-classes</preview.classes>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -60,7 +59,7 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.8.8</version>
+      <version>${reactor.version}</version>
     </dependency>
     <dependency>
       <groupId>io.reactivex.rxjava3</groupId>
@@ -100,7 +99,7 @@
     <dependency>
       <groupId>com.bucket4j</groupId>
       <artifactId>bucket4j_jdk17-core</artifactId>
-      <version>8.21.0</version>
+      <version>8.24.0</version>
     </dependency>
 
     <dependency>
@@ -164,7 +163,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.14</version>
+      <version>42.7.15</version>
       <scope>runtime</scope>
     </dependency>
     <!-- HikariCP requires SLF4J, which other libraries then also use for their warnings. This binding keeps those warnings visible. -->

@@ -23,10 +23,10 @@
     <test.tags>${all.tags}</test.tags>
 
     <!-- results.md lists these versions, and the parent's grpc.version. -->
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <httpclient5.version>5.7</httpclient5.version>
     <jedis.version>8.0.2</jedis.version>
-    <langchain4j.version>1.24.0</langchain4j.version>
+    <langchain4j.version>1.26.0</langchain4j.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <okhttp.version>5.5.1</okhttp.version>
     <openai.version>4.111.0</openai.version>

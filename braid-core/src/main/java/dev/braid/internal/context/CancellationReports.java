@@ -129,7 +129,7 @@ public final class CancellationReports {
                         .forEach(pending::add);
             }
         }
-        return failures;
+        return List.copyOf(failures);
     }
 
     /** Returns {@code thrown} and its causes, up to but excluding {@code reason}. */

@@ -58,7 +58,7 @@ public final class GraphPrinter {
             inputs.addAll(Objects.requireNonNull(numbers.get(input)));
         }
         if (stage.label().isEmpty()) {
-            return inputs;
+            return List.copyOf(inputs);
         }
         nodes.add(new NumberedStage(nodes.size() + 1, stage, List.copyOf(inputs)));
         return List.of(nodes.size());
