@@ -120,19 +120,6 @@ public final class CancellableJdbc {
     }
 
     /**
-     * Returns whether the calling task or block has been cancelled, and a framework can roll back the open transaction of
-     * {@code connection} without losing a cleanup write. That is the case if the transaction has made no writes since the cancellation and
-     * no writes in a shield. Every statement counts as a write, except for a query that reads tables and calls only common functions.
-     *
-     * <p>Returns false if a write could have gone unnoticed. That can happen if the connection is not wrapped, if the transaction has used
-     * the connection on another thread or through {@link Connection#unwrap}, or if the transaction has obtained a {@code Blob} or
-     * {@code Clob}.
-     */
-    public static boolean hasAbandonedTransaction(Connection connection) {
-        return JdbcProxy.hasAbandonedTransaction(Objects.requireNonNull(connection, "connection"));
-    }
-
-    /**
      * Calls {@code function}, and repeatedly cancels {@code statement} if the {@linkplain Context#current() current context} is cancelled
      * during the call. Use this method in code that Braid does not interrupt, such as a request thread. This method does not defer
      * interrupts or protect the transaction, so roll back if the call throws.

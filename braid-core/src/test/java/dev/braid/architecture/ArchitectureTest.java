@@ -67,7 +67,7 @@ class ArchitectureTest {
     private static final List<String> LAYERS =
             List.of(
                     "host", "text", "crew", "flight", "propagation", "context", "observe", "fanin", "plan", "run", "limit", "attempt",
-                    "form", "executor", "stream", "jdbc", "wire", "member", "remote", "throttle", "guard");
+                    "form", "executor", "stream", "guard", "jdbc", "wire", "member", "remote", "throttle");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "text", "crew", "flight");

@@ -123,32 +123,45 @@
  * <p>For a native image, declare the bean by its concrete class, as Spring Boot does, so that AOT processing generates the proxy. In a
  * native image, only connections obtained in tasks are wrapped. The tests cover AOT processing but do not build an image.
  *
- * <h2>Abandoned transactions</h2>
+ * <h2>Interrupted transactions</h2>
  *
- * <p>If a cancelled task or block throws an {@code InterruptedException} out of a {@code @Transactional} method, and none of the method's
- * own rules matches, the starter rolls back the transaction or savepoint that the method started. This is only a fallback for a missing
- * {@code rollbackFor} rule. It never discards a possible cleanup write, so Spring commits as usual in these cases:
+ * <p>A read-write transaction rolls back if Braid interrupts the task or block in which it began, or if an interrupt aborts a call into
+ * Braid inside it. If its method throws, that exception reaches the caller. If the method or {@code TransactionTemplate} callback returns,
+ * the commit throws a {@link dev.braid.CancelledException}. As after any rollback, the entities of a session that outlives the transaction
+ * are detached.
+ *
+ * <p>These transactions still commit:
  *
  * <ul>
- *   <li>The transaction has written in a shield or since the cancellation.
- *   <li>It has unflushed changes or synchronizations, such as a pending {@code @TransactionalEventListener}.
- *   <li>It uses any resource other than wrapped connections and its own Hibernate session.
+ *   <li>The method that began the transaction has a {@code noRollbackFor} rule that matches its exception.
+ *   <li>The method returns normally, and the cancellation arrived inside one of its shields, or it has cancelled its own scope.
+ *   <li>The transaction began after the interrupt. A pending interrupt is held back during such a transaction for the
+ *       {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}. If the interrupt is repeated, the transaction rolls back. Each call
+ *       site can begin transactions only for the cleanup time, which stops a loop that ignores its cancellation.
  * </ul>
  *
- * <p>The fallback does not apply to the methods of Spring Data repositories, to returned futures, or in AspectJ mode.
- * It depends on private members of Spring, and logs one warning if it needs a member that your version lacks.
+ * <p>A transaction can catch the timeout of a call or block that it has started, and commit a fallback. However, if that timeout has
+ * interrupted a read-write {@code @Transactional} method that joined the transaction, the transaction is marked for rollback.
  *
- * <p>{@link dev.braid.Context#callUnchecked} and {@code runUnchecked} throw a {@link dev.braid.CancelledException} instead of an
- * {@code InterruptedException}. It is unchecked, so Spring rolls back unless {@code noRollbackFor} lists it too.
+ * <p>These rules cover the transaction manager beans that extend {@code AbstractPlatformTransactionManager}, even if
+ * {@code braid.jdbc.enabled} is false. They do not cover reactive transactions. In the methods of Spring Data repositories and in AspectJ
+ * mode, {@code noRollbackFor} does not save an interrupted transaction.
+ *
+ * <h2>After-commit callbacks</h2>
+ *
+ * <p>In a task or block, the synchronizations and transactional event listeners of a read-write transaction run in a
+ * {@linkplain dev.braid.Context#shielded() shield} once it has committed, so their nested calls and HTTP requests finish too. The shield
+ * delays a cancellation by the time that Braid waits before it first repeats an interrupt. If the cancellation arrives during the commit or
+ * the callbacks, the task keeps its result and is not retried. Without the JDBC wrapper, the shield misses an {@code afterCommit} method
+ * whose synchronization is registered during the commit's own flush.
  *
  * <h2>Compensating writes</h2>
  *
  * <p>Suppose that a {@code @Transactional} method books a debit and, if it is cancelled, refunds it in a {@code REQUIRES_NEW} transaction.
- * A {@code rollbackFor} rule or the fallback above rolls back the debit, so <b>only the refund is stored</b>. To store both:
+ * The debit is rolled back, so <b>only the refund is stored</b>. Remove the refund, or do this to store both:
  *
  * <ul>
- *   <li>Declare {@code noRollbackFor = InterruptedException.class} instead of {@code rollbackFor}, on the method that starts the
- *       transaction.
+ *   <li>Declare {@code noRollbackFor = InterruptedException.class} on the method that starts the transaction.
  *   <li>Refund only after an {@code InterruptedException}. If the cancellation stops a statement instead, the debit is still rolled back.
  *   <li>If you use {@code callUnchecked}, treat {@code CancelledException} in the same way. Also run the refund in a
  *       {@linkplain dev.braid.Context#shielded() shield}, because the interrupt status is set.

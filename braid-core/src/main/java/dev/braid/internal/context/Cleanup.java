@@ -17,13 +17,18 @@ public final class Cleanup {
         runUnrecorded(() -> Context.shielded().<@Nullable Object, Exception>call(block::call));
     }
 
-    /** Calls {@code shielding}, which enters a shield. The task is shielded first, because it records only its outermost shield. */
-    static void runUnrecorded(TaskCallable<? extends @Nullable Object, ?> shielding) throws Exception {
+    /** Calls {@code shielding}, which enters a shield. The task and block are shielded first, because they record only the outermost. */
+    public static void runUnrecorded(TaskCallable<? extends @Nullable Object, ?> shielding) throws Exception {
         RunningTask task = CurrentContext.task();
         RunningTask shielded = task != null && task.shield() ? task : null;
+        Shieldable block = CurrentContext.block();
+        Shieldable shieldedBlock = block != null && block.shield() ? block : null;
         try {
             shielding.call();
         } finally {
+            if (shieldedBlock != null) {
+                shieldedBlock.unshield();
+            }
             if (shielded != null) {
                 shielded.unshield();
             }

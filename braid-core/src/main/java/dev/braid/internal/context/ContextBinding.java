@@ -39,6 +39,9 @@ public final class ContextBinding implements ThreadContext, Cancellation {
             if (shieldedTask != null) {
                 shieldedTask.onShieldEntered();
             }
+            if (shieldedBlock != null) {
+                shieldedBlock.onShieldEntered();
+            }
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
             if (context.isShielding() && task != null) {
@@ -54,6 +57,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
             }
             if (shieldedBlock != null) {
                 shieldedBlock.unshield();
+                shieldedBlock.onShieldLeft();
             }
             if (shieldedTask != null) {
                 shieldedTask.unshield();

@@ -14,10 +14,4 @@ public interface RunningTask extends Shieldable {
      * afterward.
      */
     void onShieldThrew();
-
-    /** Called when the task's own code has entered its outermost shield. Shields in which Braid runs cleanup code do not count. */
-    void onShieldEntered();
-
-    /** Called when that shield has ended, normally or not. */
-    void onShieldLeft();
 }

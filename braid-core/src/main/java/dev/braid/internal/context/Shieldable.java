@@ -12,4 +12,10 @@ public interface Shieldable {
 
     /** Undoes {@link #shield()}, and delivers any deferred interrupt. */
     void unshield();
+
+    /** Called when the code has entered a shield. Only its own outermost shield counts, not one in which Braid runs cleanup code. */
+    void onShieldEntered();
+
+    /** Called when that shield has ended, normally or not. */
+    void onShieldLeft();
 }

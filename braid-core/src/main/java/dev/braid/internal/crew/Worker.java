@@ -85,6 +85,9 @@ public abstract class Worker {
     /** When the current task was cancelled; written by its canceller while the phase is INTERRUPTING, read after that. */
     private long cancelledAt;
 
+    /** Counts the repeated interrupts of all this worker's tasks. Written while the phase is INTERRUPTING, and read after that. */
+    private int repeats;
+
     /** The enforcer's record of the last cancelled task; written by the enforcer. */
     volatile @Nullable CancelledTask cancelledTask;
 
@@ -446,6 +449,16 @@ public abstract class Worker {
         return isCancelled(now) && (now & PHASE) != SHIELDED_CANCELLED;
     }
 
+    /** Returns whether the current task is inside a shield. Called by the worker's own thread. */
+    protected final boolean isShielded() {
+        for (long spin = 0; ; spin = Spinner.backOff(spin)) {
+            long phase = state & PHASE;
+            if (phase != INTERRUPTING) {
+                return phase == SHIELDED || phase == SHIELDED_CANCELLED;
+            }
+        }
+    }
+
     /** Returns whether the current task was interrupted, and has cleared its interrupt status since. Called by the worker's own thread. */
     protected final boolean hasConsumedInterrupt() {
         for (long spin = 0; (state & PHASE) == INTERRUPTING; ) {
@@ -495,11 +508,16 @@ public abstract class Worker {
     }
 
     /** Interrupts the task with the given epoch again, if it {@linkplain #hasTakenInterrupt has consumed} the last interrupt. */
-    final void interruptAgain(long epoch) {
+    protected final void interruptAgain(long epoch) {
         long now = state;
         if (hasTakenInterrupt(epoch) && lockState(now)) {
+            repeats++;
             markCancelled(now, INTERRUPTED, true);
         }
+    }
+
+    protected final int repeats() {
+        return repeats;
     }
 
     /**

@@ -1,6 +1,6 @@
 /**
- * Lets the Spring Boot starter keep a run's input and stages from leaving their caller's transaction, and wait for runs during shutdown.
- * Exported only to that module.
+ * Lets the Spring Boot starter roll back interrupted transactions, keep a run's input and stages from leaving their caller's transaction,
+ * and wait for runs during shutdown. Exported only to that module.
  */
 @NullMarked
 package dev.braid.internal.guard;

@@ -14,7 +14,23 @@ public final class Interrupts {
         V await(long nanos) throws X, InterruptedException;
     }
 
+    /** Set once, by the code that tracks transactions. Until then, an interrupted call pays nothing for that tracking. */
+    private static volatile @Nullable Runnable listener;
+
     private Interrupts() {}
+
+    /** Has {@code onInterruptedCall} run on each thread whose call into Braid is aborted by an interrupt. */
+    public static void setListener(Runnable onInterruptedCall) {
+        listener = onInterruptedCall;
+    }
+
+    /** Reports that an interrupt has aborted the calling thread's call into Braid. */
+    public static void reportInterruptedCall() {
+        Runnable known = listener;
+        if (known != null) {
+            known.run();
+        }
+    }
 
     /** Waits for up to {@code nanos}. Inside a shield, resumes waiting after an interrupt. */
     public static <V extends @Nullable Object, X extends Exception> V await(long nanos, TimedWait<V, X> wait) throws X, InterruptedException {
@@ -37,8 +53,12 @@ public final class Interrupts {
                 && !(Cancellation.CALLER.isBound() && Cancellation.CALLER.get().takeInterrupt());
     }
 
-    /** Like {@link Thread#interrupted()}, but returns false inside a shield. */
+    /** Like {@link Thread#interrupted()}, but returns false inside a shield. If this method returns true, the call must be aborted. */
     public static boolean interrupted() {
-        return isInterrupted() && Thread.interrupted();
+        if (!isInterrupted()) {
+            return false;
+        }
+        reportInterruptedCall();
+        return Thread.interrupted();
     }
 }

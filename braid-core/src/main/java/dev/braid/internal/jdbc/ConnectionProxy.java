@@ -50,7 +50,6 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         reclaimer.onUse();
         // Driver-specific methods stay interruptible, because they may block for a long time, for example while waiting for notifications.
         if (!STANDARD_METHODS.contains(method.getName())) {
-            guard.onDriverExposed();
             return forward(method, arguments);
         }
         InterruptTarget caller = InterruptTarget.ofCaller();

@@ -48,10 +48,6 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
         return object instanceof Proxy && Proxy.getInvocationHandler(object) instanceof JdbcProxy<?> handler ? handler.delegate : object;
     }
 
-    public static boolean hasAbandonedTransaction(Connection connection) {
-        return unwrap(connection) != connection && ((ConnectionProxy) Proxy.getInvocationHandler(connection)).guard.isAbandoned();
-    }
-
     @Override
     public final @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
         for (int i = 0; arguments != null && i < arguments.length; i++) {

@@ -32,10 +32,6 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
             }
             case "insertRow", "updateRow", "deleteRow" ->
                     owner.execute(new SqlText("update"), CallKind.EXECUTE, _ -> forward(method, arguments));
-            case "getBlob", "getClob", "getNClob" -> {
-                owner.connection.guard.onDriverExposed(); // the caller can write to a large object without executing a statement
-                yield forward(method, arguments);
-            }
             case "getStatement" -> forward(method, arguments) == null ? null : owner.proxy;
             default -> forward(method, arguments);
         };

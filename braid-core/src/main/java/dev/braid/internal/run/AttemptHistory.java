@@ -8,6 +8,8 @@ public final class AttemptHistory {
     private boolean hasEffects;
     private boolean isShieldInTime;
     private boolean wasCancelledInShield;
+    private boolean wasCancelledInCommit;
+    private boolean hasCancelledItself;
     private boolean isSettled;
 
     AttemptHistory(long epoch) {
@@ -36,8 +38,28 @@ public final class AttemptHistory {
         isSettled = true;
     }
 
+    /** Records that the cancellation has arrived during a commit or its callbacks, which then count as a shield. */
+    public void onCancelledInCommit() {
+        wasCancelledInCommit = true;
+    }
+
+    void onCancelledItself() {
+        hasCancelledItself = true;
+        isSettled = true;
+    }
+
+    /** Returns whether the attempt has run a shield or committed a write, which a retry would repeat. */
+    public boolean hasEffects() {
+        return hasEffects;
+    }
+
+    /** Returns whether the cancellation may have arrived in the middle of the attempt's work, rather than at a point that it chose. */
+    boolean mayBeCutShort() {
+        return !wasCancelledInShield && !hasCancelledItself;
+    }
+
     AttemptEnding ending(boolean hasPendingInterrupt) {
-        if (wasCancelledInShield) {
+        if (wasCancelledInShield || wasCancelledInCommit) {
             return AttemptEnding.CANCELLED_IN_SHIELD;
         }
         if (isSettled || !hasPendingInterrupt) {

@@ -1,9 +1,12 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.ThreadContext;
 import dev.braid.internal.host.InterruptHandler;
 import dev.braid.internal.plan.Interruption;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Code that Braid stops by interruption: a task, or the block of a scope. Used only by the thread that runs that code. */
@@ -30,12 +33,6 @@ public interface InterruptTarget {
         return (caller != null && caller.isAskedToStop()) || (inContextBlock && CurrentContext.node().isCancelled());
     }
 
-    /** Returns whether the calling code has entered a shield inside its task or block. */
-    static boolean isCallerShielded() {
-        InterruptTarget caller = ofCaller();
-        return caller != null && CurrentContext.binding() != caller && CurrentContext.node().isShielding();
-    }
-
     @Nullable InterruptHandler interruptHandler();
 
     /**
@@ -57,6 +54,28 @@ public interface InterruptTarget {
 
     /** Like {@link #isInterrupted()}, but also true if the interrupt is still on its way, held back by a shield, or disabled. */
     boolean isAskedToStop();
+
+    /**
+     * Makes an interrupt that is still on its way arrive now. Code that polls its context can notice a cancellation before the canceller
+     * has reached its thread.
+     *
+     * @return whether this code is {@linkplain #isInterrupted() interrupted}
+     */
+    @CanIgnoreReturnValue
+    boolean receiveDueInterrupt();
+
+    /**
+     * Returns a number that grows with each interrupt that may have cut this code short, including repeats. An interrupt does not count if
+     * its cancellation arrived inside one of the code's own shields, or if the code has cancelled itself. Inside a shield, the number can
+     * be lower than before.
+     */
+    int interruptCount();
+
+    /** Returns an action with which any thread can repeat the interrupt that this code has received. */
+    Runnable interruptRepeater();
+
+    /** Returns the contexts whose cancellation interrupts this code. There are none inside a shield. */
+    Stream<ContextNode> interruptingContexts();
 
     Interruption interruption();
 

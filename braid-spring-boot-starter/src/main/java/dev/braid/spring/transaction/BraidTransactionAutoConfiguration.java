@@ -24,7 +24,7 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Cancels the JDBC statements of cancelled tasks, and rolls back the transactions that they abandon. Also keeps sources and sinks from
+ * Cancels the JDBC statements of cancelled tasks, and rolls back interrupted transactions. Also keeps sources and sinks from
  * leaving their caller's transaction, refuses connections to tasks that lost their caller's routing key, and warns when tasks use their
  * caller's Hibernate session or transactional data source.
  */
@@ -59,13 +59,12 @@ class BraidTransactionAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(ConnectionHolder.class)
-    @ConditionalOnBooleanProperty(name = "braid.jdbc.enabled", matchIfMissing = true)
+    @ConditionalOnClass(TransactionSynchronizationManager.class)
     static class RollbackConfiguration {
 
         @Bean
-        static RollbackRuleRegistrar braidRollbackRuleRegistrar() {
-            return new RollbackRuleRegistrar();
+        static CommitGuardRegistrar braidCommitGuardRegistrar() {
+            return new CommitGuardRegistrar();
         }
     }
 

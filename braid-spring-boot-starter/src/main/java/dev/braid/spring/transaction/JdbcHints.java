@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Registers the proxy and reflection hints that statement cancellation and the rollback rule need in a native image. */
+/** Registers the proxy and reflection hints that statement cancellation and the transaction check need in a native image. */
 final class JdbcHints implements RuntimeHintsRegistrar {
 
     @Override
@@ -37,12 +37,6 @@ final class JdbcHints implements RuntimeHintsRegistrar {
                 .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.PoolEntry", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD))
                 .registerTypeIfPresent(loader, "org.springframework.jdbc.datasource.ConnectionHolder",
-                        type -> type.withField(CallerTransactions.TRANSACTION_FIELD))
-                .registerTypeIfPresent(loader, "org.springframework.transaction.interceptor.TransactionAspectSupport")
-                .registerTypeIfPresent(loader, "org.springframework.orm.jpa.JpaTransactionManager$JpaTransactionObject",
-                        type -> type.withField(SpringInternals.JPA_FIELD))
-                .registerTypeIfPresent(loader,
-                        "org.springframework.orm.jpa.hibernate.HibernateTransactionManager$HibernateTransactionObject",
-                        type -> type.withField(SpringInternals.HIBERNATE_FIELD));
+                        type -> type.withField(CallerTransactions.TRANSACTION_FIELD));
     }
 }

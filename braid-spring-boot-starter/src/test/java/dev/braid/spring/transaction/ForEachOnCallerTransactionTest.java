@@ -60,11 +60,6 @@ class ForEachOnCallerTransactionTest {
             block.run();
         }
 
-        @Transactional(rollbackFor = InterruptedException.class)
-        public void withRollbackRule(TaskRunnable<Exception> block) throws Exception {
-            block.run();
-        }
-
         @Transactional(noRollbackFor = Throwable.class)
         public void alwaysCommitting(TaskRunnable<Exception> block) throws Exception {
             block.run();
@@ -275,18 +270,15 @@ class ForEachOnCallerTransactionTest {
 
     @ParameterizedTest
     @EnumSource
-    void an_external_interrupt_commits_the_earlier_writes_unless_there_is_a_rollback_rule(Loop loop) {
+    void an_external_interrupt_rolls_back_a_pipeline_but_not_a_plain_loop(Loop loop) {
         TaskRunnable<Exception> interrupted = () -> loop.forEach(storingThen(() -> {
             Thread.currentThread().interrupt();
             awaitInterrupt();
         }));
 
-        assertThatThrownBy(() -> Caller.THREAD.run(() -> transactions.withRollbackRule(interrupted)))
-                .isInstanceOf(InterruptedException.class);
-        assertThat(stored()).isEmpty();
-
         assertThatThrownBy(() -> Caller.THREAD.run(() -> transactions.required(interrupted))).isInstanceOf(InterruptedException.class);
-        assertThat(stored()).containsExactly(1, 2);
+
+        assertThat(stored()).isEqualTo(loop == Loop.PLAIN ? List.of(1, 2) : List.of());
     }
 
     @ParameterizedTest

@@ -7,9 +7,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.orm.jpa.hibernate.HibernateTransactionManager;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Tests the reflection hints for native images against the real classes. */
 class JdbcHintsTest {
@@ -32,16 +29,5 @@ class JdbcHintsTest {
     @Test
     void the_hints_cover_the_field_that_identifies_a_transactional_connection() {
         assertThat(hints).matches(reflection().onFieldAccess(ConnectionHolder.class, CallerTransactions.TRANSACTION_FIELD));
-    }
-
-    @Test
-    void the_hints_cover_the_private_members_that_the_rollback_rule_reads() throws ClassNotFoundException {
-        String jpa = JpaTransactionManager.class.getName() + "$JpaTransactionObject";
-        String hibernate = HibernateTransactionManager.class.getName() + "$HibernateTransactionObject";
-
-        assertThat(hints)
-                .matches(reflection().onType(TransactionAspectSupport.class))
-                .matches(reflection().onFieldAccess(jpa, SpringInternals.JPA_FIELD))
-                .matches(reflection().onFieldAccess(hibernate, SpringInternals.HIBERNATE_FIELD));
     }
 }

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tests the transactional method that the manual quotes. The starter's fallback is left out, because it would hide a missing rule. */
+/** Tests the transactional method that the manual quotes. */
 class TransactionalMethodTest {
 
     private static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1));
@@ -42,16 +42,11 @@ class TransactionalMethodTest {
             this.request = request;
         }
 
-        @Transactional(rollbackFor = InterruptedException.class)
+        @Transactional
         public void transfer(int cents) throws InterruptedException {
             book(-cents);
             checks.forEach(List.of("fraud", "sanctions"), this::check);
             book(cents);
-        }
-
-        @Transactional
-        public void transferWithoutRule(int cents) throws InterruptedException {
-            transfer(cents); // a call on this object bypasses the proxy, and with it the rule
         }
 
         private void book(int cents) {
@@ -75,8 +70,8 @@ class TransactionalMethodTest {
             .withUserConfiguration(Application.class, Accounts.class);
 
     @Test
-    void with_the_rollback_rule_a_cancelled_transfer_stores_nothing() {
-        application.run(beans -> {
+    void with_the_starter_a_cancelled_transfer_stores_nothing() {
+        application.withConfiguration(AutoConfigurations.of(BraidTransactionAutoConfiguration.class)).run(beans -> {
             Accounts accounts = beans.getBean(Accounts.class);
 
             assertThat(bookingsAfter(beans, () -> accounts.transfer(100))).isEmpty();
@@ -84,11 +79,11 @@ class TransactionalMethodTest {
     }
 
     @Test
-    void without_the_rollback_rule_a_cancelled_transfer_commits_its_debit() {
+    void without_the_starter_a_cancelled_transfer_commits_its_debit() {
         application.run(beans -> {
             Accounts accounts = beans.getBean(Accounts.class);
 
-            assertThat(bookingsAfter(beans, () -> accounts.transferWithoutRule(100))).containsExactly(-100);
+            assertThat(bookingsAfter(beans, () -> accounts.transfer(100))).containsExactly(-100);
         });
     }
 
