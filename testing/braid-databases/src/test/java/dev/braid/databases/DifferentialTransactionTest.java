@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>The wrapper must not cause a partial transaction that the bare pool avoids, and must leave a clean connection in the pool. Each
  * program writes an audit record in a {@code finally} block, and that record must be stored. If a commit returned normally, all rows of the
- * transaction must be stored too.
+ * transaction must be stored too. Under the Spring Boot starter, no transaction may be partial, with or without the wrapper.
  */
 @ParameterizedClass
 @EnumSource(Product.class)
@@ -94,6 +94,12 @@ class DifferentialTransactionTest {
     }
 
     private static @Nullable String compare(Program program, Result bare, Result wrapped) {
+        if (program.style() == Style.STARTER && (bare.isPartOf(program) || wrapped.isPartOf(program))) {
+            return "the starter let a partial transaction commit";
+        }
+        if (program.style() == Style.STARTER && bare.sawCommit() && !bare.rows().equals(program.rows())) {
+            return "an acknowledged commit lost rows without the wrapper";
+        }
         if (wrapped.isPartOf(program) && !wrapped.rows().equals(bare.rows())) {
             return "the wrapper added a partial transaction";
         }

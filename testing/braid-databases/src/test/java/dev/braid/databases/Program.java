@@ -8,8 +8,14 @@ import java.util.stream.Stream;
 /** A generated task that performs one write transaction. {@link ProgramRun} executes the task. */
 record Program(Style style, List<Step> steps, Interrupts interrupts, Lock lock, Audit audit) {
 
-    /** How the transaction is demarcated. */
-    enum Style { ROLLBACK_ON_FAILURE, AUTO_COMMIT_IN_FINALLY, LEFT_TO_THE_POOL, SQL, SCRIPT, SPRING }
+    /** How the transaction is demarcated. {@code SPRING} is a template, and {@code STARTER} a transactional method under the starter. */
+    enum Style {
+        ROLLBACK_ON_FAILURE, AUTO_COMMIT_IN_FINALLY, LEFT_TO_THE_POOL, SQL, SCRIPT, SPRING, STARTER;
+
+        boolean isManaged() {
+            return this == SPRING || this == STARTER;
+        }
+    }
 
     enum Action { INSERT, QUERY, BATCH }
 

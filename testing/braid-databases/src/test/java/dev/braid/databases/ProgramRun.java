@@ -66,7 +66,7 @@ final class ProgramRun {
     void execute() throws Exception {
         cancelAt(Boundary.START);
         try {
-            if (program.style() == Style.SPRING) {
+            if (program.style().isManaged()) {
                 inSpringTransaction(() -> runSteps(DataSourceUtils.getConnection(source)));
                 committed = true;
             } else {
@@ -122,7 +122,7 @@ final class ProgramRun {
                 afterCommit();
                 cancelScriptAt(Moment.AFTER);
             }
-            case SPRING -> throw new AssertionError("SPRING must not use this method, because Spring borrows its own connection");
+            case SPRING, STARTER -> throw new AssertionError("Spring must not use this method, because it borrows its own connection");
         }
     }
 
@@ -170,7 +170,7 @@ final class ProgramRun {
     }
 
     private void withSavepoint(Connection connection, TaskRunnable<Exception> block) throws Exception {
-        if (program.style() == Style.SPRING) {
+        if (program.style().isManaged()) {
             inSpringTransaction(block);
         } else if (program.style() == Style.SQL) {
             send(connection, "savepoint step");
@@ -234,7 +234,7 @@ final class ProgramRun {
         }
     }
 
-    private void writeAuditRecord() throws SQLException {
+    private void writeAuditRecord() throws Exception {
         if (program.audit() == Audit.TRANSACTION) {
             inSpringTransaction(() -> send(DataSourceUtils.getConnection(source), ledger.insert(AUDIT_ROW)));
         } else {
@@ -245,7 +245,11 @@ final class ProgramRun {
     }
 
     /** Runs the block in a new Spring transaction, or under a savepoint if a transaction is already active. */
-    private void inSpringTransaction(TaskRunnable<Exception> block) {
+    private void inSpringTransaction(TaskRunnable<Exception> block) throws Exception {
+        if (program.style() == Style.STARTER) {
+            Starter.transactionsOn(source).run(block);
+            return;
+        }
         var template = new TransactionTemplate(new JdbcTransactionManager(source));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
         template.executeWithoutResult(_ -> {

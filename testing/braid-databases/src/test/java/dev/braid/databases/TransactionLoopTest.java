@@ -1,6 +1,7 @@
 package dev.braid.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import dev.braid.databases.Ledger.AtGate;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,10 +23,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/**
- * Tests the transaction loop shown in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores that
- * order's event.
- */
+/** Tests a loop of transactions under the starter. Each stores an order, and an after-commit listener stores that order's event. */
 class TransactionLoopTest {
 
     private static final int CANCELLED_ORDER = 3;
@@ -53,7 +50,7 @@ class TransactionLoopTest {
             this.point = point;
         }
 
-        @Transactional(rollbackFor = InterruptedException.class)
+        @Transactional
         public void place(int id) {
             insert(id, Point.BEFORE_ORDER, Point.IN_ORDER, Point.AFTER_ORDER);
             events.publishEvent(id);
@@ -86,37 +83,40 @@ class TransactionLoopTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_loop_that_checks_for_cancellation_stores_no_further_orders_and_loses_at_most_one_event(Point point) throws Exception {
-        for (AtGate fate : AtGate.values()) {
-            List<Integer> rows = storedBy(point, fate, (orders, ids) -> {
-                for (int id : ids) {
-                    Context.current().throwIfCancelled();
-                    orders.place(id); // @Transactional(rollbackFor = InterruptedException.class)
-                }
-            });
+    void a_loop_that_checks_for_cancellation_stores_no_further_orders_and_loses_no_event(Point point) throws Exception {
+        List<Integer> rows = storedBy(point, (orders, ids) -> {
+            for (int id : ids) {
+                Context.current().throwIfCancelled();
+                orders.place(id);
+            }
+        });
 
-            assertThat(rows).contains(1, 2, 1 + EVENT, 2 + EVENT).allMatch(row -> row % EVENT <= CANCELLED_ORDER);
-            assertThat(ordersWithoutEvents(rows)).hasSizeLessThanOrEqualTo(1);
-        }
+        assertThat(rows).contains(1, 2).allMatch(row -> row % EVENT <= CANCELLED_ORDER);
+        assertThat(ordersWithoutEvents(rows)).isEmpty();
     }
 
-    /** This is a known, documented limitation. */
-    @Test
-    void a_loop_that_ignores_cancellation_stores_further_orders_without_their_events() throws Exception {
-        List<Integer> rows = storedBy(Point.IN_EVENT, AtGate.STAYS_BLOCKED, (orders, ids) -> ids.forEach(orders::place));
+    @ParameterizedTest
+    @EnumSource
+    void a_loop_that_ignores_cancellation_and_failures_loses_no_event(Point point) throws Exception {
+        List<Integer> rows = storedBy(point, (orders, ids) -> ids.forEach(id -> {
+            var _ = catchThrowable(() -> orders.place(id));
+        }));
 
-        assertThat(ordersWithoutEvents(rows)).hasSizeGreaterThan(1);
+        assertThat(rows).contains(1, 2);
+        assertThat(rows.contains(CANCELLED_ORDER)).isEqualTo(point.compareTo(Point.BEFORE_EVENT) >= 0);
+        assertThat(ordersWithoutEvents(rows)).isEmpty();
     }
 
-    private List<Integer> storedBy(Point point, AtGate fate, Loop loop) throws Exception {
+    private List<Integer> storedBy(Point point, Loop loop) throws Exception {
         try (var ledger = new Ledger(Product.POSTGRESQL, directory); var context = new AnnotationConfigApplicationContext()) {
             DataSource source = CancellableJdbc.wrap(ledger.driver()); // unpooled, because the listener needs a second connection
-            context.register(Application.class);
+            context.register(Application.class, Starter.CONFIGURATION);
             context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
             context.registerBean(Orders.class, () -> new Orders(source, context, ledger, point));
             context.refresh();
 
-            ledger.run(fate, () -> loop.run(context.getBean(Orders.class), IntStream.rangeClosed(1, 10).boxed().toList()));
+            List<Integer> ids = IntStream.rangeClosed(1, 10).boxed().toList();
+            ledger.run(AtGate.FINISHES, () -> loop.run(context.getBean(Orders.class), ids));
 
             return ledger.rows();
         }
