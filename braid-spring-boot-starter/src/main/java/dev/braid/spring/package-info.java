@@ -135,13 +135,16 @@
  * <ul>
  *   <li>The method that began the transaction has a {@code noRollbackFor} rule that matches its exception.
  *   <li>The method returns normally, and the cancellation arrived inside one of its shields, or it has cancelled its own scope.
- *   <li>The transaction began after the interrupt. A pending interrupt is held back during such a transaction for the
- *       {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}. If the interrupt is repeated, the transaction rolls back. Each call
- *       site can begin transactions only for the cleanup time, which stops a loop that ignores its cancellation.
+ *   <li>The transaction began after the interrupt. It rolls back if the interrupt is repeated, or if a pending interrupt aborts one of
+ *       its calls. Braid cannot notice the latter if the method returns with its interrupt status set, unless a call into Braid has
+ *       thrown {@code InterruptedException}.
  * </ul>
  *
- * <p>A transaction can catch the timeout of a call or block that it has started, and commit a fallback. However, if that timeout has
- * interrupted a read-write {@code @Transactional} method that joined the transaction, the transaction is marked for rollback.
+ * <p>After an interrupt, each call site can begin transactions only for the {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}, and
+ * none once an interrupt has rolled one back. That stops a loop that ignores its cancellation.
+ *
+ * <p>A transaction can catch the timeout of a call or block that it has started, and commit a fallback. However, if that timeout makes a
+ * read-write {@code @Transactional} method throw that has joined the transaction, the transaction is marked for rollback.
  *
  * <p>These rules cover the transaction manager beans that extend {@code AbstractPlatformTransactionManager}, even if
  * {@code braid.jdbc.enabled} is false. They do not cover reactive transactions. In the methods of Spring Data repositories and in AspectJ
@@ -149,11 +152,11 @@
  *
  * <h2>After-commit callbacks</h2>
  *
- * <p>In a task or block, the synchronizations and transactional event listeners of a read-write transaction run in a
+ * <p>In a task or block, or under a deadline, the synchronizations and transactional event listeners of a read-write transaction run in a
  * {@linkplain dev.braid.Context#shielded() shield} once it has committed, so their nested calls and HTTP requests finish too. The shield
- * delays a cancellation by the time that Braid waits before it first repeats an interrupt. If the cancellation arrives during the commit or
- * the callbacks, the task keeps its result and is not retried. Without the JDBC wrapper, the shield misses an {@code afterCommit} method
- * whose synchronization is registered during the commit's own flush.
+ * delays a cancellation by the time that Braid waits before it first repeats an interrupt. It does not delay interrupts from other sources.
+ * If the cancellation arrives during the commit or the callbacks, the task keeps its result and is not retried. Without the JDBC wrapper,
+ * the shield misses an {@code afterCommit} method whose synchronization is registered during the commit's own flush.
  *
  * <h2>Compensating writes</h2>
  *

@@ -17,7 +17,7 @@ public final class Cleanup {
         runUnrecorded(() -> Context.shielded().<@Nullable Object, Exception>call(block::call));
     }
 
-    /** Calls {@code shielding}, which enters a shield. The task and block are shielded first, because they record only the outermost. */
+    /** Calls {@code shielding} with the task and block shielded, so that they do not record a shield that it enters as their own. */
     public static void runUnrecorded(TaskCallable<? extends @Nullable Object, ?> shielding) throws Exception {
         RunningTask task = CurrentContext.task();
         RunningTask shielded = task != null && task.shield() ? task : null;

@@ -3,6 +3,7 @@ package dev.braid.internal.context;
 import dev.braid.Context;
 import dev.braid.TaskCallable;
 import dev.braid.internal.host.Cancellation;
+import dev.braid.internal.host.Interrupts;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public final class ContextBinding implements ThreadContext, Cancellation {
             }
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
+            if (e instanceof InterruptedException) {
+                Interrupts.reportInterruptedCall();
+            }
             if (context.isShielding() && task != null) {
                 task.onShieldThrew();
             }

@@ -112,6 +112,9 @@ public abstract class Worker {
     /** Whether the task had consumed its interrupt when it entered its current shield; used by the worker's thread only. */
     private boolean interruptTaken;
 
+    /** Whether the task had been cancelled when it entered its current shield; used by the worker's thread only. */
+    private boolean isShieldLate;
+
     /** Whether a task was cancelled outside a shield since {@link #loop} was set; used by the worker's thread only. */
     private boolean wasInterrupted;
 
@@ -459,6 +462,11 @@ public abstract class Worker {
         }
     }
 
+    /** Returns whether the current task is cancelled, unless a shield has kept that from it so far. Called by the worker's own thread. */
+    protected final boolean hasReceivedCancellation() {
+        return isCancelled() && (isShieldLate || !isShielded());
+    }
+
     /** Returns whether the current task was interrupted, and has cleared its interrupt status since. Called by the worker's own thread. */
     protected final boolean hasConsumedInterrupt() {
         for (long spin = 0; (state & PHASE) == INTERRUPTING; ) {
@@ -648,6 +656,7 @@ public abstract class Worker {
                 }
                 case (int) INTERRUPTED -> {
                     if (STATE.compareAndSet(this, now, now - INTERRUPTED + SHIELDED_CANCELLED)) {
+                        isShieldLate = true;
                         if (interrupt) {
                             interruptTaken = !Thread.interrupted(); // a pending interrupt is restored by unshield
                         }
@@ -679,7 +688,7 @@ public abstract class Worker {
                 if (cancelled && interrupt && !interruptTaken) {
                     Thread.currentThread().interrupt();
                 }
-                interruptTaken = false;
+                interruptTaken = isShieldLate = false;
                 return;
             }
         }

@@ -1,7 +1,7 @@
 package dev.braid.internal.guard;
 
 import dev.braid.Context;
-import dev.braid.internal.context.CancellableContextNode;
+import dev.braid.TaskCallable;
 import dev.braid.internal.context.Cleanup;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * A shield that delays a cancellation by the time that Braid waits before it repeats an interrupt. After that time, the code in the shield
  * is cancelled, and interrupted if it would have been without the shield.
  *
- * <p>Deferring only the interrupt would not be enough, because nested calls and the starter's HTTP clients react to the context.
+ * <p>Deferring only the interrupt would not be enough, because nested calls and the starter's HTTP clients react to the context. Unlike a
+ * user's shield, this one leaves interrupts from other sources alone, because no timer would bound their delay.
  */
 final class BoundedShield implements AutoCloseable {
 
-    private final ContextNode context = new CancellableContextNode(CurrentContext.node().shield());
+    private final ContextNode context = new ContextNode(CurrentContext.node().shield(), ContextNode.NO_DEADLINE, false);
     private final Interruption options;
+    private final boolean isInterruptible;
     private final List<Context.Registration> registrations = new ArrayList<>();
     private final TimerChain cancellation = new TimerChain();
     private final TimerChain interrupts = new TimerChain();
@@ -40,14 +42,17 @@ final class BoundedShield implements AutoCloseable {
     /** The block that receives the interrupts; written by the shielded thread, read by the timer. */
     private volatile @Nullable ScopeBlock block;
 
-    /** Creates a shield for the calling code, which belongs to {@code target}. */
-    BoundedShield(InterruptTarget target) {
-        Interruption ofTarget = target.interruption();
+    /** Creates a shield for the calling code. */
+    BoundedShield() {
+        InterruptTarget target = InterruptTarget.ofCaller();
+        Interruption ofTarget = target == null ? Interruption.DEFAULTS : target.interruption();
+        List<ContextNode> interruptingContexts = target == null ? List.of() : target.interruptingContexts().toList();
+        isInterruptible = !interruptingContexts.isEmpty();
         options = new Interruption(true, true, ofTarget.chosenCleanupTime(), ofTarget.grace());
         long delay = Durations.nanos(options.firstCleanupTime());
         ContextNode current = CurrentContext.node();
         registrations.add(current.onCancelled(() -> cancellation.schedule(context.host(), delay, () -> cancel(current))));
-        target.interruptingContexts().forEach(interrupting -> registrations.add(interrupting.onCancelled(() -> {
+        interruptingContexts.forEach(interrupting -> registrations.add(interrupting.onCancelled(() -> {
             if (isInterruptScheduled.compareAndSet(false, true)) {
                 interrupts.schedule(context.host(), delay, () -> interrupt(interrupting));
             }
@@ -57,7 +62,11 @@ final class BoundedShield implements AutoCloseable {
     /** Runs {@code code} in the shield. All calls share one delay. */
     void run(Runnable code) {
         try {
-            Cleanup.runUnrecorded(() -> context.<Boolean, Exception>call(() -> callInBlock(code)));
+            TaskCallable<Boolean, Exception> body = () -> {
+                code.run();
+                return true;
+            };
+            Cleanup.runUnrecorded(() -> context.<Boolean, Exception>call(isInterruptible ? () -> callInBlock(body) : body));
         } catch (Exception e) {
             throw Exceptions.<RuntimeException>sneakyThrow(e);
         }
@@ -70,14 +79,11 @@ final class BoundedShield implements AutoCloseable {
         interrupts.close();
     }
 
-    private boolean callInBlock(Runnable code) throws Exception {
+    private boolean callInBlock(TaskCallable<Boolean, Exception> body) throws Exception {
         var interruptible = new ScopeBlock(() -> isInterruptDue, context, options);
         block = interruptible;
         try {
-            return interruptible.<Boolean>call(() -> {
-                code.run();
-                return true;
-            });
+            return interruptible.<Boolean>call(body);
         } finally {
             interruptible.leave(null);
         }

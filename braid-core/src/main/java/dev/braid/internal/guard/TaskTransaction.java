@@ -2,6 +2,8 @@ package dev.braid.internal.guard;
 
 import dev.braid.CancelledException;
 import dev.braid.TaskTimeoutException;
+import dev.braid.internal.context.CancellationReports;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.Host;
@@ -24,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * its code has skipped. An interrupt of a block that was opened inside the transaction does not count, because that block reports its own
  * timeout to the transaction's code.
  *
- * <p>A transaction that begins after the interrupt is <em>cleanup</em>. A pending interrupt is held back while it runs. Otherwise it would
- * abort the first blocking call, and if the code caught the exception and restored the interrupt status, nothing would show that half of
- * the work is missing. When the cleanup time is over, the interrupt is repeated, which cuts the transaction short.
+ * <p>A transaction that begins after the interrupt is <em>cleanup</em>. It is cut short by a repeated interrupt, or if there is a sign that
+ * the pending one has aborted a call: an exception, or a cleared interrupt status. Holding that interrupt back would make signs
+ * unnecessary, but a race's loser or a loop would then go on with work that its first blocking call should have stopped.
  *
  * <p>Cleanup looks just like a loop that has not noticed its interrupt, and the shield around each commit's callbacks keeps postponing the
- * next interrupt. So each call site may begin transactions only for the cleanup time.
+ * next interrupt. So each call site may begin transactions only for the cleanup time, and none after one that was cut short.
  */
 public abstract class TaskTransaction {
 
@@ -47,7 +49,9 @@ public abstract class TaskTransaction {
 
     private int interruptsAtBegin;
     private boolean isCleanup;
+    private boolean wasPendingAtBegin;
     private boolean hasInterruptedCall;
+    private boolean isKnownToWrapper;
     private boolean wasInterruptedBeforeCommit;
     private boolean hasEnded;
     private @Nullable HeldInterrupt held;
@@ -86,15 +90,17 @@ public abstract class TaskTransaction {
     public static void onConnectionCommitted() {
         TaskTransaction open = innermost();
         if (open != null) {
+            open.isKnownToWrapper = true;
             open.onResourceCommitted();
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a target is identified by its instance
     private static void onCallInterrupted() {
-        if (!isCallerInterrupted()) { // Braid's own interrupts are counted by their targets
-            for (TaskTransaction open = innermost(); open != null; open = open.outer) {
-                open.hasInterruptedCall = true;
-            }
+        // Braid's own interrupts are counted by their targets, except for one that was already pending when the transaction began.
+        boolean isForeign = !isCallerInterrupted();
+        for (TaskTransaction open = innermost(); open != null; open = open.outer) {
+            open.hasInterruptedCall |= isForeign || (open.isCleanup && open.target == InterruptTarget.ofCaller());
         }
     }
 
@@ -106,14 +112,14 @@ public abstract class TaskTransaction {
 
     // The steps of a transaction, in order
 
-    /** Throws a {@link CancelledException} if the calling code has been beginning transactions for too long since its interrupt. */
+    /** Throws a {@link CancelledException} if the calling code is interrupted, and its call site has used up its cleanup time. */
     public static void checkBegin() {
         InterruptTarget caller = InterruptTarget.ofCaller();
         if (caller != null && caller.receiveDueInterrupt()) {
             Interruption options = caller.interruption();
             Duration allowed = Thread.currentThread().isInterrupted() ? options.cleanupTime() : options.firstCleanupTime();
             if (caller.cleanupBudget().remaining(Host.ofCaller().nanoTime(), Durations.nanos(allowed)) <= 0) {
-                throw cancelled("no transaction was started, because its task was cancelled and the cleanup time is over");
+                throw cancelled("no transaction was started, because its task was cancelled and has no cleanup time left for it");
             }
         }
     }
@@ -124,28 +130,30 @@ public abstract class TaskTransaction {
         if (target != null) {
             target.receiveDueInterrupt();
             interruptsAtBegin = target.interruptCount();
-            isCleanup = target.receiveDueInterrupt(); // asks again, so that each interrupt in the count has arrived and can be held
-            if (isCleanup) {
-                held = HeldInterrupt.hold(target, target.interruption().cleanupTime());
-            }
+            isCleanup = target.receiveDueInterrupt(); // asks again, so that each interrupt in the count has arrived
+            wasPendingAtBegin = isCleanup && Thread.currentThread().isInterrupted();
         }
     }
 
-    /** Returns whether the transaction began in a task or block. */
-    protected final boolean isInTask() {
-        return target != null;
+    /** Returns whether a cancellation could stop the transaction's callbacks: it runs in a task or block, or under a deadline. */
+    protected final boolean isCancellable() {
+        return target != null || (!CurrentContext.isAbsent() && CurrentContext.node().deadlineNanos() != ContextNode.NO_DEADLINE);
     }
 
     protected final boolean isCutShort() {
-        if (target != null) {
-            target.receiveDueInterrupt();
+        if (hasInterruptedCall || target == null) {
+            return hasInterruptedCall;
         }
-        return hasInterruptedCall || (target != null && target.interruptCount() > interruptsAtBegin);
+        boolean isInterrupted = target.receiveDueInterrupt();
+        return target.interruptCount() > interruptsAtBegin
+                || (wasPendingAtBegin && isInterrupted && !Thread.currentThread().isInterrupted());
     }
 
-    /** Returns whether {@code thrown} may be the consequence of an interrupt, which can surface as any exception. */
+    /** Returns whether {@code thrown} may be the consequence of a cancellation. An interrupt can surface as any exception. */
     protected final boolean mayBeCausedByInterrupt(Throwable thrown) {
-        return isCutShort() || (isCallerInterrupted() && (!isCleanup || thrown instanceof InterruptedException));
+        boolean hadDealtWithInterrupt = isCleanup && !wasPendingAtBegin;
+        return isCutShort()
+                || (isCallerInterrupted() && (!hadDealtWithInterrupt || CancellationReports.failuresIn(thrown, null).isEmpty()));
     }
 
     /** Returns the exception that replaces the result of a transaction that was cut short. */
@@ -161,10 +169,10 @@ public abstract class TaskTransaction {
         return cancelled("the transaction was rolled back, because an interrupt may have cut its work short");
     }
 
-    /** Called when the transaction is about to commit. Holds back a pending interrupt, which would keep its changes from being flushed. */
+    /** Called before the commit. Holds back an interrupt that is pending, which would keep the remaining changes from being flushed. */
     protected final void prepareCommit() {
         wasInterruptedBeforeCommit = target != null && target.receiveDueInterrupt();
-        if (target != null && wasInterruptedBeforeCommit && held == null) {
+        if (target != null && wasInterruptedBeforeCommit && !isCleanup && held == null) {
             held = HeldInterrupt.hold(target, target.interruption().firstCleanupTime());
         }
     }
@@ -172,25 +180,38 @@ public abstract class TaskTransaction {
     /** Runs after-commit callbacks, from which Braid keeps a cancellation for a bounded time. */
     protected final void runAfterCommit(Runnable callbacks) {
         releaseInterrupt();
-        if (callbackShield == null && target != null) {
-            callbackShield = new BoundedShield(target);
-        }
         if (callbackShield == null) {
-            callbacks.run();
-        } else {
-            callbackShield.run(callbacks);
+            callbackShield = new BoundedShield();
+        }
+        callbackShield.run(callbacks);
+    }
+
+    /** Called when the last callback has run. */
+    protected final void closeShield() {
+        if (callbackShield != null) {
+            callbackShield.close();
         }
     }
 
     /** Called after the commit and its callbacks. Tells a cancelled task that its work is stored, so that a retry does not repeat it. */
     protected final void onCommitted() {
         TaskWorker task = TaskWorker.current();
-        if (task != null && task.receiveDueInterrupt()) {
+        if (task == null) {
+            return;
+        }
+        if (!isKnownToWrapper) { // the wrapper knows better, because it can tell whether the transaction has written anything
             task.history().onCommitted();
-            if (!wasInterruptedBeforeCommit) {
-                task.history().onCancelledInCommit();
-                task.context().reportCancellationInShield();
-            }
+        }
+        if (!wasInterruptedBeforeCommit && task.receiveDueInterrupt()) {
+            task.history().onCancelledInCommit();
+            task.context().reportCancellationInShield();
+        }
+    }
+
+    /** Called after a rollback. A loop that catches the exception and goes on would only begin more transactions that get cut short. */
+    protected final void onRolledBack() {
+        if (target != null && isCutShort() && target.receiveDueInterrupt()) {
+            target.cleanupBudget().onCallInterrupted();
         }
     }
 
@@ -216,9 +237,6 @@ public abstract class TaskTransaction {
         if (!hasEnded) {
             hasEnded = true;
             releaseInterrupt();
-            if (callbackShield != null) {
-                callbackShield.close();
-            }
         }
     }
 

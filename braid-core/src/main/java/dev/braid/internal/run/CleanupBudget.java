@@ -2,12 +2,13 @@ package dev.braid.internal.run;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * Limits the JDBC calls that a cancelled task makes while its interrupt is still pending. Used by the task's thread only.
+ * Limits the JDBC calls and transactions that a cancelled task starts while its interrupt is pending. Used by the task's thread only.
  *
  * <p>A pending interrupt does not show whether the task has noticed its cancellation: a closed socket leaves the interrupt status set, and
  * so does code that restores the status before a {@code finally} block. So any call may be the start of the cleanup. Each <em>call
@@ -26,6 +27,10 @@ public final class CleanupBudget {
 
     /** The maximum number of call sites. The cap stops recursive code, in which every call has a different stack. */
     private static final int MAX_SITES = 256;
+
+    /** The innermost frames that are not part of a site, so that a Spring transaction begins and ends at the same one. */
+    private static final List<String> PLUMBING =
+            List.of("dev.braid.internal.", "dev.braid.spring.", "org.springframework.transaction.", "java.util.");
 
     private final Map<Long, Long> firstUse = new HashMap<>();
     private final Set<Long> interrupted = new HashSet<>();
@@ -46,7 +51,7 @@ public final class CleanupBudget {
 
     private static long callSite() {
         return StackWalker.getInstance().walk(frames -> frames
-                .dropWhile(frame -> frame.getClassName().startsWith("dev.braid.internal."))
+                .dropWhile(frame -> PLUMBING.stream().anyMatch(frame.getClassName()::startsWith))
                 .mapToLong(frame -> ((long) Objects.hash(frame.getClassName(), frame.getMethodName()) << 32) + frame.getByteCodeIndex())
                 .reduce(0, (hash, frame) -> hash * 1_000_003 + frame));
     }

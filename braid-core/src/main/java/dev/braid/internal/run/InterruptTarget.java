@@ -66,8 +66,7 @@ public interface InterruptTarget {
 
     /**
      * Returns a number that grows with each interrupt that may have cut this code short, including repeats. An interrupt does not count if
-     * its cancellation arrived inside one of the code's own shields, or if the code has cancelled itself. Inside a shield, the number can
-     * be lower than before.
+     * its cancellation arrived inside one of the code's own shields, or if the code has cancelled itself.
      */
     int interruptCount();
 

@@ -17,13 +17,17 @@ final class CommitCallbacks implements TransactionSynchronization {
 
     private final Runnable check;
     private final Executor shield;
+    private final Runnable onCompleted;
     private final List<TransactionSynchronization> synchronizations = new ArrayList<>();
+
+    /** Whether any synchronizations that are registered now belong to a transaction that a callback has started. */
     private boolean isSuspended;
 
     /** Creates a synchronization that runs {@code check} first of all, so that no callback prepares a commit that will be refused. */
-    CommitCallbacks(Runnable check, Executor shield) {
+    CommitCallbacks(Runnable check, Executor shield, Runnable onCompleted) {
         this.check = check;
         this.shield = shield;
+        this.onCompleted = onCompleted;
     }
 
     /** Replaces the synchronizations that are registered by now. Their callbacks before the commit must have run. */
@@ -62,8 +66,13 @@ final class CommitCallbacks implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(int outcome) {
-        invoke(outcome == STATUS_COMMITTED ? shield : Runnable::run,
-                due -> TransactionSynchronizationUtils.invokeAfterCompletion(due, outcome));
+        isSuspended = true; // Spring has already cleared the synchronizations, so it no longer calls suspend()
+        try {
+            invoke(outcome == STATUS_COMMITTED ? shield : Runnable::run,
+                    due -> TransactionSynchronizationUtils.invokeAfterCompletion(due, outcome));
+        } finally {
+            onCompleted.run();
+        }
     }
 
     @Override

@@ -19,7 +19,7 @@ final class GuardedTransaction extends TaskTransaction {
     /** Whether the rollback rules have judged an exception of the method that began the transaction. */
     private boolean isLeftToRules;
 
-    /** Null if the transaction is not in a task or block, or has no synchronizations of its own. */
+    /** Null if the transaction is not cancellable, or has no synchronizations of its own. */
     private @Nullable CommitCallbacks callbacks;
 
     private boolean isChecked;
@@ -56,8 +56,8 @@ final class GuardedTransaction extends TaskTransaction {
 
     void begin() {
         open();
-        if (isInTask() && status.isNewSynchronization()) {
-            callbacks = new CommitCallbacks(this::checkCommit, this::runAfterCommit);
+        if (isCancellable() && status.isNewSynchronization()) {
+            callbacks = new CommitCallbacks(this::checkCommit, this::runAfterCommit, this::closeShield);
             TransactionSynchronizationManager.registerSynchronization(callbacks);
         }
     }
@@ -80,6 +80,7 @@ final class GuardedTransaction extends TaskTransaction {
      * asking the guard. This method then throws in place of Spring's {@code UnexpectedRollbackException}, which would look like a failure.
      */
     void afterRollback(@Nullable Throwable failure) {
+        onRolledBack();
         close();
         if (failure == null && !isChecked && !status.isLocalRollbackOnly() && isCutShort() && isInCommit()) {
             throw refuseCommit();

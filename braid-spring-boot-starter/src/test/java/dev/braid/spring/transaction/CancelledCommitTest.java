@@ -41,6 +41,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -52,6 +54,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the time that a cancelled task gets for after-commit callbacks and for cleanup transactions, and when it is retried. */
 class CancelledCommitTest {
@@ -83,6 +86,11 @@ class CancelledCommitTest {
 
         @Transactional(propagation = Propagation.REQUIRES_NEW)
         public void run(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW, readOnly = true)
+        public void read(TaskRunnable<Exception> block) throws Exception {
             block.run();
         }
 
@@ -281,7 +289,83 @@ class CancelledCommitTest {
         assertThat(calls).containsExactly(1, 2, 3, -1, -2, -3);
     }
 
+    @Test
+    void a_listener_that_uses_a_transaction_with_callbacks_of_its_own_runs_once() throws Exception {
+        var calls = new AtomicInteger();
+
+        POLICY.run(() -> place(Callback.EVENT_LISTENER, () -> {
+            if (calls.incrementAndGet() == 1) {
+                transactions.read(() -> {
+                    Callback.SYNCHRONIZATION.register(() -> {});
+                    Callback.EVENT_LISTENER.register(() -> {});
+                });
+            }
+        }));
+
+        assertThat(calls).hasValue(1);
+    }
+
+    @Test
+    void an_interrupt_from_another_source_still_aborts_the_calls_of_a_callback() {
+        Throwable thrown = Runner.BLOCK.outcomeOf(request, POLICY, () -> place(Callback.SYNCHRONIZATION, () -> {
+            Thread.currentThread().interrupt();
+            Context.sleep(ofDays(1));
+        }));
+
+        assertThat(thrown).hasCauseInstanceOf(InterruptedException.class);
+    }
+
+    @Test
+    void a_deadline_outside_tasks_reaches_a_callback_only_after_the_cleanup_time() throws Exception {
+        List<Boolean> cancelled = new ArrayList<>();
+
+        request.withTimeout(ofSeconds(1)).run(() -> place(Callback.SYNCHRONIZATION, () -> {
+            for (int step = 0; step < 2; step++) {
+                clock.advance(ofSeconds(4));
+                cancelled.add(Context.current().isCancelled() && !Thread.currentThread().isInterrupted());
+            }
+        }));
+
+        assertThat(cancelled).containsExactly(false, true);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_commit_that_a_shield_has_saved_is_interrupted_after_the_cleanup_time(Runner runner) {
+        Throwable thrown = runner.outcomeOf(request, POLICY, () -> transactions.run(() -> {
+            store(ORDER);
+            Context.shielded().run(request::cancel);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    clock.advance(ofMillis(4_990));
+                    assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                    clock.advance(ofMillis(10));
+                    assertThat(Thread.currentThread().isInterrupted()).isTrue();
+                }
+            });
+        }));
+
+        assertThat(thrown).isInstanceOf(CancelledException.class);
+        assertThat(entries()).isEmpty();
+    }
+
     // Retries
+
+    @Test
+    void an_attempt_that_returns_late_after_a_commit_is_not_retried_even_without_the_jdbc_wrapper() {
+        var unwrapped = new DriverManagerDataSource("jdbc:h2:mem:");
+        var manager = new JdbcTransactionManager(unwrapped);
+        application.getAutowireCapableBeanFactory().initializeBean(manager, "unwrapped");
+        var commits = new AtomicInteger();
+
+        assertThatThrownBy(() -> request.run(() -> RETRYING.run(() -> {
+            new TransactionTemplate(manager).executeWithoutResult(_ -> commits.incrementAndGet());
+            clock.advance(ofSeconds(2));
+        }))).isInstanceOf(TaskTimeoutException.class);
+
+        assertThat(commits).hasValue(1);
+    }
 
     @ParameterizedTest
     @EnumSource
@@ -331,24 +415,6 @@ class CancelledCommitTest {
     }
 
     // Transactions that begin after the interrupt
-
-    @ParameterizedTest
-    @EnumSource
-    void a_cleanup_transaction_that_outlasts_the_cleanup_time_is_interrupted_and_rolled_back(Runner runner) {
-        Throwable thrown = runner.outcomeOf(request, POLICY, () -> {
-            request.cancel();
-            transactions.run(() -> {
-                store(ORDER);
-                clock.advance(ofMillis(990));
-                assertThat(Thread.currentThread().isInterrupted()).isFalse();
-                clock.advance(ofMillis(10));
-                assertThat(Thread.currentThread().isInterrupted()).isTrue();
-            });
-        });
-
-        assertThat(thrown).isInstanceOf(CancelledException.class);
-        assertThat(entries()).isEmpty();
-    }
 
     @Test
     void a_repeated_interrupt_rolls_back_the_transaction_of_a_task_that_swallowed_the_first() {
