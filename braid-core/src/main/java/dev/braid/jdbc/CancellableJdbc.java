@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <h2>Transactions</h2>
  *
  * <p><b>A cancellation never proves that nothing was stored.</b> If cancellation occurs during a transaction's last statement or later, the
- * transaction is stored completely or not at all. The same holds for an auto-commit statement, except on a table that cannot roll back. In
- * auto-commit mode, a batch, script or procedure keeps whatever it has committed.
+ * transaction is stored completely or not at all. The same holds for an auto-commit statement. In auto-commit mode, a batch, script or
+ * procedure keeps whatever it has committed.
  *
  * <p>Once a statement has been rejected or cancelled, the cancelled task cannot commit that transaction, unless the commit bypasses the
  * wrapper, as a JTA commit does. Braid cannot know about statements that a task never attempts, so <b>roll back if you leave a transaction
@@ -61,13 +61,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If an auto-commit write is cancelled while waiting for a synchronous standby, PostgreSQL commits it, but <b>a failover may lose the
  *       write</b>.
- *   <li><b>Do not use the wrapper with MariaDB or MySQL behind a TCP load balancer or a rotating DNS name.</b> A cancel request can reach
- *       another server and kill an unrelated query. Without the wrapper, {@linkplain dev.braid.jdbc##connection-pools avoid HikariCP
- *       7.1.0}.
- *   <li><b>MariaDB 10.11 may answer a cancel request by evaluating subqueries as NULL.</b> A procedure that commits its own {@code INSERT}
- *       can then store NULL, so declare the column {@code NOT NULL} or call the procedure in a shield.
- *   <li><b>An update of a MyISAM or Aria table can stop halfway</b>, because these engines cannot roll back. Run such writes in a shield.
- *   <li>With MariaDB's driver, part of a cancelled batch may still run, so run batches in a transaction.
+ *   <li>On MySQL and MariaDB, an auto-commit write, DDL or a procedure call is not stopped, and keeps running after its task is cancelled.
+ *   <li><b>A write to a MyISAM or Aria table can stop halfway inside a transaction</b>, or in a function that a query calls, because these
+ *       engines cannot roll back. Run such writes in a shield.
  *   <li>An interrupt can close an H2 file database and <b>lose committed rows</b>, so {@linkplain Context#shielded() shield} each use of a
  *       connection.
  * </ul>
@@ -126,8 +122,12 @@ public final class CancellableJdbc {
      *
      * <p>This method waits for a cancel request in flight, which could otherwise hit the next statement. If the requests fail or hang for
      * one second, Braid tries to abort the connection. The driver decides when the statement then returns. If a request gets no answer,
-     * PostgreSQL's driver waits for its {@code cancelSignalTimeout}, 10 seconds by default, and MariaDB's for its {@code connectTimeout},
-     * 30 seconds by default. With a multi-host URL, MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
+     * PostgreSQL's driver waits for its {@code cancelSignalTimeout}, 10 seconds by default.
+     *
+     * <p>On MySQL and MariaDB, this method first asks the session for its {@linkplain dev.braid.jdbc##mysql identity}, once per physical
+     * connection, which resets {@code ROW_COUNT()} and {@code FOUND_ROWS()}. An auto-commit write is left to finish. However, this method
+     * sees only the SQL that the server is running at that moment, so it may stop a procedure or script during a query. With a multi-host
+     * URL, MySQL Connector/J can neither cancel nor abort, so the statement runs to completion.
      *
      * <p><b>With DuckDB, use a wrapped connection and {@link Context#callInterruptibly} instead.</b> A cancel request can stop the BEGIN or
      * COMMIT that the driver adds to a batch or a transaction. Unless the wrapper repairs that, later transactions cannot roll back.

@@ -22,12 +22,6 @@ enum CallKind {
     BATCH,
 
     /**
-     * Executes a statement that a cancel request could corrupt. The call is rejected under the same conditions as {@link #EXECUTE}, but is
-     * stopped by an interrupt instead of a cancel request.
-     */
-    UNCANCELLABLE,
-
-    /**
      * Reads or closes a result. The call is cancelled like {@link #EXECUTE} but never rejected, so that the task can still find out what
      * its statement did.
      */

@@ -66,6 +66,10 @@ final class PoolQuirks {
         }
         try {
             Connection physical = physical(connection);
+            MySqlSession mySql = MySqlSession.of(connection);
+            if (mySql != null) {
+                mySql.disconnect(); // if a task is still running a statement, MariaDB's abort would send an unverified KILL
+            }
             physical.abort(Runnable::run);
             if (physical != handle(connection)) {
                 // A transaction manager may still hold the pool's handle. Closing the physical connection keeps the manager from

@@ -1,9 +1,6 @@
 package dev.braid.internal.jdbc;
 
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides whether a session must be evicted because it may hold locks or settings that no rollback undoes. Like its connection, this object
@@ -11,26 +8,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionState {
 
-    private static final Pattern SELECTS_SCHEMA = Pattern.compile("(?im)set_config\\('search_path'.*\\bfalse\\b"
-            + "|(^|;|\\*/)\\s*(use|(reset|discard)\\s+all|(re)?set\\s+(session\\s+)?(search_path|schema))\\b");
-
     /**
-     * Whether the borrower has selected a schema or catalog, and whether a cancellation may have kept the borrower from restoring the
-     * original.
+     * Whether the borrower has called {@code setSchema} or {@code setCatalog}, and whether a cancellation may have kept the borrower from
+     * restoring the original.
      */
     private boolean schemaSelected;
     private boolean schemaAbandoned;
 
-    /** Whether the borrower may have taken a lock or changed a setting. The borrower's cleanup code has to undo such changes. */
+    /** Whether the borrower has changed a setting with a JDBC method. The borrower's cleanup code has to undo such changes. */
     private boolean changed;
 
-    /** Null until the borrower executes SQL that may acquire a resource. */
-    private @Nullable Map<SessionResource, Long> held;
+    /** The widest reach of the borrower's SQL. Nothing narrows it, because Braid cannot tell a reset from another change. */
+    private SqlText.Reach reach = SqlText.Reach.STATEMENT;
 
-    /**
-     * Whether a call has failed because of a cancellation. The exception may have skipped code that releases a resource, unless that code
-     * is in a {@code finally} block.
-     */
+    /** Whether a call has failed because of a cancellation. */
     private boolean cutShort;
 
     /** Whether cleanup code has failed, or a statement with unknown effects was stopped. */
@@ -54,18 +45,23 @@ final class SessionState {
         return schemaAbandoned;
     }
 
+    void beforeExecuting(SqlText sql) {
+        reach = reach.widen(sql.reach());
+    }
+
+    /** A function call counts only once it has returned, so that a slow function can be cancelled like any other query. */
     void afterExecuted(SqlText sql) {
-        for (String entry : sql.resourceEntries()) {
-            if (SELECTS_SCHEMA.matcher(entry).find()) {
-                onSchemaSelected();
-            }
-            if (held == null) {
-                held = new EnumMap<>(SessionResource.class);
-            }
-            for (SessionResource resource : SessionResource.values()) {
-                held.put(resource, resource.heldAfter(entry, held.getOrDefault(resource, 0L)));
-            }
+        if (reach != SqlText.Reach.SESSION && sql.isCallForSideEffect()) {
+            reach = SqlText.Reach.SESSION;
         }
+    }
+
+    boolean isChangedBySql(BooleanSupplier hasTransactionSettings) {
+        return reach == SqlText.Reach.SESSION || (reach == SqlText.Reach.TRANSACTION && !hasTransactionSettings.getAsBoolean());
+    }
+
+    boolean wasCutShort() {
+        return cutShort;
     }
 
     void onCutShort() {
@@ -83,6 +79,6 @@ final class SessionState {
     }
 
     boolean mustBeEvicted() {
-        return tainted || (cutShort && held != null && held.values().stream().anyMatch(count -> count > 0));
+        return tainted;
     }
 }

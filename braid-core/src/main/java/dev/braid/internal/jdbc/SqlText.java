@@ -12,6 +12,20 @@ import java.util.stream.Stream;
  */
 final class SqlText {
 
+    /** How long the SQL's effect on settings, variables, locks and temporary tables may last. */
+    enum Reach {
+        STATEMENT,
+
+        /** Until the end of the transaction in PostgreSQL. Other databases may keep the effect for the session. */
+        TRANSACTION,
+
+        SESSION;
+
+        Reach widen(Reach other) {
+            return other.compareTo(this) > 0 ? other : this;
+        }
+    }
+
     private static final Pattern BEGINS = Pattern.compile(
             "begin( (work|tran|transaction|deferred|immediate|exclusive|isolation|read|(not )?deferrable)\\b.*)?"
                     + "|(start transaction|xa (start|begin)|savepoint|set (session )?autocommit (0|off|false))\\b.*");
@@ -23,6 +37,20 @@ final class SqlText {
     private static final Pattern FROM = Pattern.compile("(?i)\\bfrom\\b");
     private static final Pattern WRITE_IN_QUERY = Pattern.compile("(?is)\\binto\\b|\\bwith\\b.*\\b(update|delete)\\b");
     private static final Pattern SETTING = Pattern.compile("(?is)\\s*((set|use|alter session)\\s|select set_config\\((?!.*\\bfrom\\b))");
+
+    private static final Pattern WRITE_AFTER_WITH = Pattern.compile("(?i)\\b((?<!\\bfor\\s)update|delete)\\b");
+    private static final Pattern DIAGNOSTICS = Pattern.compile("(?i)\\b(found_rows|row_count|warning|error|diagnostics)");
+
+    private static final Pattern SETS_FOR_TRANSACTION = Pattern.compile("set (local|constraints|transaction)\\b.*");
+    private static final Pattern LOCK_FUNCTION =
+            Pattern.compile("(?i)\\b(pg_(try_)?advisory_(un)?lock(_shared|_all)?|get_lock|release_(lock|all_locks))\\s*\\(");
+    private static final Pattern SESSION_CONFIG = Pattern.compile("(?i)\\bset_config\\s*\\((?![^()]*,\\s*true\\s*\\))");
+    private static final Pattern INTO_SESSION = Pattern.compile("(?i)\\binto\\s*([@#]|(local\\s+)?temp(orary)?\\b)");
+
+    /** Finds the calls that programs often send as queries without tables, and that leave nothing for the next borrower. */
+    private static final Pattern HARMLESS_CALL = Pattern.compile("(?i)\\b(nextval|currval|last_insert_(row)?id|scope_identity|(pg_)?sleep"
+            + "|set_config|pg_(try_)?advisory_xact_lock(_shared)?|hashtext|version|database|current_\\w+|connection_id|pg_backend_pid"
+            + "|found_rows|row_count)\\s*\\(");
 
     /** Finds a word before a parenthesis, except for keywords and common standard functions. */
     private static final Pattern UNKNOWN_FUNCTION = Pattern.compile("(?iU)(?<![\\w$])(?!("
@@ -36,9 +64,14 @@ final class SqlText {
     /** The kind of each statement, in order; never empty. */
     private final List<SqlKind> kinds = new ArrayList<>(1);
 
-    /** The SQL string or batch entries that may affect the schema or a {@link SessionResource}. Almost always empty. */
-    private final List<String> resourceEntries = new ArrayList<>(0);
+    private Reach reach = Reach.STATEMENT;
+    private boolean writesRows;
+    private boolean hasWithClause;
 
+    /** Whether a statement may make a change that is not part of the caller's transaction. */
+    private boolean mayCommit;
+
+    /** Whether this SQL contains both a subquery and an INSERT or REPLACE. */
     private boolean insertsSubquery;
 
     SqlText(String text) {
@@ -60,8 +93,9 @@ final class SqlText {
         if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
             kinds.add(SqlKind.OTHER); // makes isOrdinary() false for a script, even if it contains only queries and DML
         }
-        if (kinds.subList(first, kinds.size()).contains(SqlKind.OTHER) || callsLockFunction(entry) || entry.contains("'search_path'")) {
-            resourceEntries.add(entry);
+        mayCommit |= scanner.isAmbiguous();
+        if (scanner.isAmbiguous() || hidesSessionChange(entry, kinds.get(first))) {
+            reach = Reach.SESSION;
         }
         return this;
     }
@@ -70,8 +104,8 @@ final class SqlText {
         return kinds;
     }
 
-    List<String> resourceEntries() {
-        return resourceEntries;
+    Reach reach() {
+        return reach;
     }
 
     boolean startsWith(SqlKind kind) {
@@ -109,7 +143,26 @@ final class SqlText {
      * Returns whether this SQL may leave state that no rollback undoes. Even a cancelled call to a lock function may have taken the lock.
      */
     boolean mayChangeSession() {
-        return !isOrdinary() || !resourceEntries.isEmpty();
+        return !isOrdinary() || reach == Reach.SESSION;
+    }
+
+    /** Returns whether this is a query such as {@code SELECT set_tenant(?)}, which reads no table but calls an unknown function. */
+    boolean isCallForSideEffect() {
+        return startsWith(SqlKind.QUERY) && !text.contains("from") && !text.contains("FROM") && text.indexOf('(') >= 0
+                && UNKNOWN_FUNCTION.matcher(HARMLESS_CALL.matcher(text).replaceAll("(")).find();
+    }
+
+    /**
+     * Returns whether MySQL or MariaDB can stop this SQL without keeping a part of its writes. Outside a transaction, the table may be one
+     * that cannot roll back. DDL, a procedure or a script may commit even inside a transaction.
+     */
+    boolean isSafeToKill(boolean inTransaction) {
+        return !mayCommit && (inTransaction || !(writesRows || (hasWithClause && WRITE_AFTER_WITH.matcher(text).find())));
+    }
+
+    /** Returns whether another statement could change this one's result just by running first. Too slow to call for every statement. */
+    boolean describesPreviousStatement() {
+        return DIAGNOSTICS.matcher(text).find();
     }
 
     /**
@@ -125,42 +178,63 @@ final class SqlText {
         return SETTING.matcher(text).lookingAt();
     }
 
-    /** Returns whether this SQL contains both a subquery and an INSERT or REPLACE. */
-    boolean insertsSubquery() {
-        return insertsSubquery;
-    }
-
     /** Returns whether this SQL may return or insert the value of a subquery. */
     boolean mayYieldSubquery() {
-        return insertsSubquery || contains(SqlKind.CALL) || (startsWith(SqlKind.QUERY) && hasSubquery(text));
+        return insertsSubquery || (startsWith(SqlKind.QUERY) && hasSubquery(text));
     }
 
     private static boolean hasSubquery(String sql) {
         return (sql.contains("elect") || sql.contains("ELECT")) && SUBQUERY.matcher(sql).find();
     }
 
+    /** Finds the session changes that a query or DML statement can make. Every statement is checked, so the common case must be fast. */
+    private static boolean hidesSessionChange(String sql, SqlKind kind) {
+        return callsLockFunction(sql)
+                || (sql.indexOf('@') >= 0 && sql.contains(":="))
+                || ((sql.contains("_config") || sql.contains("_CONFIG")) && SESSION_CONFIG.matcher(sql).find())
+                || (kind == SqlKind.QUERY && (sql.contains("into") || sql.contains("INTO")) && INTO_SESSION.matcher(sql).find());
+    }
+
     private static boolean callsLockFunction(String sql) {
-        // Every statement is checked, so the common case must be fast.
         return (sql.contains("lock") || sql.contains("LOCK"))
                 && Stream.of("advisory_", "get_lock", "release_").anyMatch(sql.toLowerCase(Locale.ROOT)::contains)
-                && SessionResource.NAMED_LOCK.isUsedBy(sql);
+                && LOCK_FUNCTION.matcher(sql).find();
     }
 
     private void classify(String keyword, SqlScanner scanner, int first) {
         switch (keyword) {
-            case "select", "with", "values", "table" -> kinds.add(SqlKind.QUERY);
-            case "insert", "update", "delete", "merge", "replace", "upsert", "show", "explain", "describe" -> kinds.add(SqlKind.DML);
-            case "call", "execute" -> kinds.add(SqlKind.CALL);
+            case "select", "with", "values", "table" -> {
+                kinds.add(SqlKind.QUERY);
+                hasWithClause |= keyword.equals("with");
+            }
+            case "insert", "update", "delete", "merge", "replace", "upsert" -> {
+                kinds.add(SqlKind.DML);
+                writesRows = true;
+            }
+            case "show", "explain", "describe" -> kinds.add(SqlKind.DML);
+            case "call", "execute" -> add(SqlKind.CALL, keyword, keyword);
             case "begin", "start", "savepoint", "set", "commit", "end", "prepare", "rollback", "abort", "xa" -> {
                 String words = keyword + scanner.followingWords().toLowerCase(Locale.ROOT);
                 // In a script, END closes the body of a trigger or a procedure, unless the script started a transaction.
                 boolean closesBlock = keyword.equals("end") && kinds.size() > first && kinds.get(first) != SqlKind.BEGIN;
-                kinds.add(closesBlock ? SqlKind.OTHER : controlKind(keyword, words));
+                add(closesBlock ? SqlKind.OTHER : controlKind(keyword, words), keyword, words);
                 if (words.endsWith(" and chain")) {
                     kinds.add(SqlKind.BEGIN);
                 }
             }
-            default -> kinds.add(SqlKind.OTHER);
+            default -> add(SqlKind.OTHER, keyword, keyword);
+        }
+    }
+
+    /** Adds a statement that is neither a query nor DML. */
+    private void add(SqlKind kind, String keyword, String words) {
+        kinds.add(kind);
+        // MariaDB's SET STATEMENT is a prefix for any other statement.
+        mayCommit |= !keyword.equals("set") || words.startsWith("set statement") || words.contains("autocommit");
+        if (keyword.equals("lock") || SETS_FOR_TRANSACTION.matcher(words).matches()) {
+            reach = reach.widen(Reach.TRANSACTION);
+        } else if (keyword.equals("set") || kind == SqlKind.CALL || (kind == SqlKind.OTHER && !keyword.equals("release"))) {
+            reach = Reach.SESSION;
         }
     }
 

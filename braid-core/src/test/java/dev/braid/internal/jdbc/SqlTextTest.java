@@ -90,8 +90,8 @@ class SqlTextTest {
             update t set a = (select 1)                                       | false
             """)
     void an_insert_with_a_subquery_is_recognized(String sql, boolean expected) {
-        assertThat(new SqlText(sql).insertsSubquery()).isEqualTo(expected);
-        assertThat(new SqlText("delete from t").append(sql).append("insert into t values (1)").insertsSubquery()).isEqualTo(expected);
+        assertThat(new SqlText(sql).mayYieldSubquery()).isEqualTo(expected);
+        assertThat(new SqlText("delete from t").append(sql).append("insert into t values (1)").mayYieldSubquery()).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -104,6 +104,28 @@ class SqlTextTest {
             """)
     void a_statement_that_only_changes_a_setting_is_recognized(String sql, boolean expected) {
         assertThat(new SqlText(sql).changesSetting()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            select a from t for update                             | true  | true
+            with u as (select 1) select updated from u for update  | true  | true
+            set @a = @@sort_buffer_size; select 1; set @a = null   | true  | true
+            show tables                                            | true  | true
+            /* raise */ UPDATE t SET a = 1                         | false | true
+            with u as (select 1) delete from t                     | false | true
+            select 1; insert into t values (1)                     | false | true
+            update t set a = 1; commit; update t set a = 2         | false | false
+            set autocommit = 1; update t set a = 1                 | false | false
+            set statement max_statement_time = 9 for delete from t | false | false
+            {call raise_prices()}                                  | false | false
+            load data infile 'a' into table t                      | false | false
+            repair table t                                         | false | false
+            /*! delete from t */                                   | false | false
+            """)
+    void mysql_may_stop_only_queries_and_the_dml_of_a_transaction(String sql, boolean inAutoCommitMode, boolean inTransaction) {
+        assertThat(new SqlText(sql).isSafeToKill(false)).isEqualTo(inAutoCommitMode);
+        assertThat(new SqlText(sql).isSafeToKill(true)).isEqualTo(inTransaction);
     }
 
     @Test

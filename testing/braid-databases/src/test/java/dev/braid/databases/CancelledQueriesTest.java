@@ -68,6 +68,7 @@ class CancelledQueriesTest {
     private static final FanOut TIMED = QUERIES.withTimeout(TIMEOUT);
     private static final String PASS_GATE_1 = "update gate set passes = passes + 1 where id = 1";
     private static final String PASS_GATE_2 = "update gate set passes = passes + 1 where id = 2";
+    private static final String LOCK_GATE_1 = "select passes from gate where id = 1 for update";
     private static final String INSERT_ITEM = "insert into item (id) values (1)";
     private static final String VALIDATE_AFTER_MILLIS = "com.zaxxer.hikari.aliveBypassWindowMs";
 
@@ -201,10 +202,10 @@ class CancelledQueriesTest {
     @Test
     void a_deadline_stops_the_queries_of_a_nested_run() throws Exception {
         lockGate(1);
-        Future<?> call = start(() -> TIMED.run(() -> QUERIES.forEach(List.of(1, 2, 3), _ -> execute(PASS_GATE_1))));
+        Future<?> call = start(() -> TIMED.run(() -> QUERIES.forEach(List.of(1, 2, 3), _ -> execute(LOCK_GATE_1))));
         await(() -> server.runningQueries().size() == 3);
 
-        timeOutDuring(PASS_GATE_1, call);
+        timeOutDuring(LOCK_GATE_1, call);
 
         assertNothingLeaked();
     }
@@ -256,7 +257,10 @@ class CancelledQueriesTest {
     void a_deadline_stops_a_statement_that_is_waiting_for_a_lock() throws Exception {
         lockGate(1);
 
-        timeOutDuring(PASS_GATE_1, startStatement(statement -> statement.executeUpdate(PASS_GATE_1)));
+        timeOutDuring(PASS_GATE_1, startStatement(statement -> {
+            statement.getConnection().setAutoCommit(false); // MariaDB's auto-commit writes are never stopped
+            statement.executeUpdate(PASS_GATE_1);
+        }));
 
         assertNothingLeaked();
     }
@@ -369,12 +373,15 @@ class CancelledQueriesTest {
 
     @Test
     void a_write_in_a_finally_block_is_stopped_after_the_cleanup_time() throws Exception {
-        lockGate(1);
+        Connection lock = lockGate(1);
         Future<?> call = startCleanupAtGate();
 
         clock.advance(CLEANUP_TIME);
 
         assertTimesOut(call);
+        if (database == Database.MARIADB) {
+            lock.close(); // only the task has stopped, because its write is auto-committed
+        }
         assertOneConnectionWasReplaced();
     }
 
@@ -535,7 +542,7 @@ class CancelledQueriesTest {
         lockGate(1); // block on a lock, because MariaDB can take seconds to kill concurrent sleep() calls
 
         for (int request = 0; request < 1_000; request += POOL_SIZE) {
-            String query = "update gate set passes = " + request + " where id = 1";
+            String query = "select " + request + " from gate where id = 1 for update";
             var calls = Stream.generate(() -> start(() -> policy.run(() -> execute(query)))).limit(POOL_SIZE).toList();
             await(() -> server.runningQueries().stream().filter(query::equals).count() == POOL_SIZE);
             clock.advance(TIMEOUT);
@@ -567,6 +574,7 @@ class CancelledQueriesTest {
     @Test
     void a_cancel_request_that_overtakes_its_statement_is_repeated() throws Exception {
         Future<?> call = startStatement(statement -> {
+            statement.execute("select 1"); // on MariaDB, a session's first statement is preceded by a query for its identity
             relay.holdExistingConnections();
             statement.execute(dialect.endlessQuery());
         });
@@ -587,16 +595,16 @@ class CancelledQueriesTest {
         relay.holdNewConnections();
         Future<?> call = startStatement(statement -> {
             try {
-                statement.execute(PASS_GATE_1);
+                statement.execute(LOCK_GATE_1);
             } finally {
                 Context.shielded().run(() -> statement.execute(PASS_GATE_2));
             }
         });
-        expireDuring(PASS_GATE_1);
+        expireDuring(LOCK_GATE_1);
         runTimersUntil(relay::isHoldingData);
 
         firstLock.close();
-        await(() -> passes(1) == 1);
+        await(() -> !server.runningQueries().contains(LOCK_GATE_1));
         elapse(Duration.ofMillis(100));
         relay.release();
         await(() -> relay.open() <= POOL_SIZE);
@@ -633,11 +641,11 @@ class CancelledQueriesTest {
     void a_connection_is_not_reused_after_a_hung_cancel_request_even_if_the_statement_finishes() throws Exception {
         Connection lock = lockGate(1);
         relay.holdNewConnections();
-        Future<?> call = start(() -> TIMED.run(() -> execute(PASS_GATE_1)));
-        expireDuring(PASS_GATE_1);
+        Future<?> call = start(() -> TIMED.run(() -> execute(LOCK_GATE_1)));
+        expireDuring(LOCK_GATE_1);
         runTimersUntil(relay::isHoldingData);
         lock.close();
-        await(() -> passes(1) == 1);
+        await(() -> server.runningQueries().isEmpty());
 
         // Stay just under 10 s. By default, PostgreSQL's driver stops waiting after 10 s and reports that the cancel request succeeded.
         clock.advance(Duration.ofMillis(9_500));
@@ -732,6 +740,7 @@ class CancelledQueriesTest {
         try (Connection connection = source.getConnection();
                 Statement plain = connection.createStatement();
                 PreparedStatement prepared = connection.prepareStatement("update gate set passes = ? where id = 1")) {
+            connection.setAutoCommit(database != Database.MARIADB);
             for (int i = 0; i < entries; i++) {
                 plain.addBatch(PASS_GATE_1);
                 prepared.setInt(1, i);

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a MariaDB quirk: after a cancel request, the server may evaluate subqueries as NULL and report success. With an ordinary subquery,
@@ -46,7 +44,6 @@ class CancelledSubqueriesTest {
     void takeLock() throws Exception {
         server = Servers.get(Database.MARIADB);
         server.execute("create table answer (id int)");
-        server.execute("create or replace procedure store_answer() " + INSERT);
         server.execute("do get_lock('subquery', 86400)");
         connection = CancellableJdbc.wrap(server.connect());
         statement = connection.createStatement();
@@ -66,12 +63,11 @@ class CancelledSubqueriesTest {
         assertThat(awaitFailure(cancelDuring("select " + SUBQUERY))).isInstanceOf(SQLException.class);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {INSERT, "call store_answer()"})
-    void a_cancelled_write_fails_and_cannot_be_committed_even_by_an_uncancelled_transaction_owner(String sql) throws Exception {
+    @Test
+    void a_cancelled_write_fails_and_cannot_be_committed_even_by_an_uncancelled_transaction_owner() throws Exception {
         connection.setAutoCommit(false);
 
-        assertThat(awaitFailure(cancelDuring(sql))).isInstanceOf(SQLException.class);
+        assertThat(awaitFailure(cancelDuring(INSERT))).isInstanceOf(SQLException.class);
 
         assertThatThrownBy(connection::commit).isInstanceOf(SQLTransactionRollbackException.class);
         assertThat(server.query("select id from answer")).isEmpty();
@@ -88,28 +84,6 @@ class CancelledSubqueriesTest {
         connection.commit();
 
         assertThat(server.query("select id from answer")).containsExactly("7");
-    }
-
-    @Test
-    void an_insert_in_auto_commit_mode_may_finish_during_the_cleanup_time() throws Exception {
-        CompletableFuture<@Nullable Throwable> outcome = cancelDuring(INSERT);
-
-        clock.advance(CLEANUP_TIME.dividedBy(2));
-        await(() -> clock.runningActions() == 0);
-        releaseLock();
-
-        assertThat(outcome.get()).isNull();
-        assertThat(server.query("select id from answer")).containsExactly("1");
-    }
-
-    @Test
-    void an_insert_in_auto_commit_mode_is_interrupted_after_the_cleanup_time() throws Exception {
-        CompletableFuture<@Nullable Throwable> outcome = cancelDuring(INSERT);
-
-        clock.advance(CLEANUP_TIME);
-
-        assertThat(outcome.get()).isInstanceOf(SQLException.class);
-        assertThat(connection.isClosed()).isTrue();
     }
 
     /**

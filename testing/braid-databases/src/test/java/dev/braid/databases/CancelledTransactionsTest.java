@@ -448,7 +448,9 @@ class CancelledTransactionsTest {
         use(kind);
 
         run((_, statement) -> {
-            String script = ledger.script(List.of(ledger.insert(1), ledger.insert(ledger.gate())));
+            String script = product == Product.MARIADB // where a script that writes is never stopped
+                    ? "set @zero = " + ledger.gate()
+                    : ledger.script(List.of(ledger.insert(1), ledger.insert(ledger.gate())));
             assertThatThrownBy(() -> statement.executeUpdate(script)).isInstanceOf(SQLException.class);
             statement.execute(ledger.insert(99));
         });
@@ -511,7 +513,9 @@ class CancelledTransactionsTest {
 
         for (String sql : List.of("/* load Order; */ select ';', " + ledger.gate() + ";", "-- it's new\n" + ledger.insert(ledger.gate()),
                 "select " + ledger.gate() + " as widget_lock")) {
-            run((_, statement) -> cancelDuring(statement, sql));
+            if (product != Product.MARIADB || !sql.contains("insert")) { // MariaDB's auto-commit writes are never stopped
+                run((_, statement) -> cancelDuring(statement, sql));
+            }
             runInTransaction((_, statement) -> cancelDuring(statement, sql));
             run((_, statement) -> {
                 statement.execute("BEGIN");
@@ -541,35 +545,29 @@ class CancelledTransactionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"skipped", "in finally", "before the query"})
-    void a_cancelled_query_evicts_its_connection_only_if_a_temporary_table_is_left_behind(String drop) throws Exception {
+    @ValueSource(strings = {"skipped", "in finally"})
+    void a_cancelled_query_evicts_its_connection_if_the_task_has_created_a_temporary_table(String drop) throws Exception {
         run((_, statement) -> {
             statement.execute("create temporary table scratch (id int)");
-            if (drop.equals("before the query")) {
-                statement.execute("drop table scratch");
-            }
             cancelDuring(statement, "select " + ledger.gate());
             if (drop.equals("in finally")) {
                 statement.execute("drop table scratch");
             }
         });
 
-        assertThat(connectionsLost()).isEqualTo(drop.equals("skipped") ? 1 : 0);
+        assertThat(connectionsLost()).isOne();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void a_cancelled_query_evicts_its_connection_only_if_a_lock_is_left_behind(int locks) throws Exception {
+    @Test
+    void a_cancelled_query_evicts_its_connection_if_a_lock_is_left_behind() throws Exception {
         run((_, statement) -> {
-            for (int lock = 0; lock < locks; lock++) {
-                statement.execute(ledger.lock());
-            }
+            statement.execute(ledger.lock());
+            statement.execute(ledger.lock());
             cancelDuring(statement, "select " + ledger.gate());
             statement.execute(ledger.unlock());
         });
 
-        // On SQLite, the "lock" is only a session setting, which does not cause an eviction.
-        assertThat(connectionsLost()).isEqualTo(product == Product.SQLITE ? 0 : locks - 1);
+        assertThat(connectionsLost()).isOne();
     }
 
     // Connections that are not closed

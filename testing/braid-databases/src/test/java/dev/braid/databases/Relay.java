@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A TCP relay that forwards to a loopback port and can delay the data that clients send. The PostgreSQL and MariaDB drivers send each
@@ -17,17 +18,17 @@ final class Relay implements AutoCloseable {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
     private final ServerSocket listener = new ServerSocket(0, 50, LOOPBACK);
-    private final int serverPort;
 
     // Connections are numbered from 0 in the order of their arrival.
     private final Set<Integer> open = new HashSet<>();
     private int accepted;
+    private IntUnaryOperator serverPort;
     private IntPredicate held = _ -> false;
     private IntPredicate refused = _ -> false;
     private int waiting;
 
     Relay(int serverPort) throws IOException {
-        this.serverPort = serverPort;
+        this.serverPort = _ -> serverPort;
         Thread.startVirtualThread(this::accept);
     }
 
@@ -54,6 +55,12 @@ final class Relay implements AutoCloseable {
 
     synchronized void refuseNewConnections() {
         refused = fromNowOn();
+    }
+
+    /** Distributes new connections over loopback ports in round-robin order, like a load balancer. */
+    synchronized void routeNewConnections(int... ports) {
+        int first = accepted;
+        serverPort = connection -> ports[(connection - first) % ports.length];
     }
 
     synchronized boolean isHoldingData() {
@@ -94,12 +101,13 @@ final class Relay implements AutoCloseable {
             client.close();
         } else {
             open.add(connection);
-            Thread.startVirtualThread(() -> relay(connection, client));
+            int port = serverPort.applyAsInt(connection);
+            Thread.startVirtualThread(() -> relay(connection, client, port));
         }
     }
 
-    private void relay(int connection, Socket client) {
-        try (client; var server = new Socket(LOOPBACK, serverPort)) {
+    private void relay(int connection, Socket client, int port) {
+        try (client; var server = new Socket(LOOPBACK, port)) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             Thread.startVirtualThread(() -> forwardRequests(connection, client, server));

@@ -130,7 +130,7 @@ class TenantSchemaTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"SET_SCHEMA", "SET_CATALOG"})
     void the_connection_is_reused_if_the_cancelled_task_resets_the_schema(Selection selection) throws Exception {
         open(selection.product);
 
