@@ -1,6 +1,8 @@
 package dev.braid.spring.transaction;
 
+import static org.springframework.aot.hint.MemberCategory.ACCESS_PUBLIC_FIELDS;
 import static org.springframework.aot.hint.MemberCategory.INVOKE_DECLARED_METHODS;
+import static org.springframework.aot.hint.MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS;
 import static org.springframework.aot.hint.MemberCategory.INVOKE_PUBLIC_METHODS;
 
 import java.sql.CallableStatement;
@@ -26,6 +28,15 @@ final class JdbcHints implements RuntimeHintsRegistrar {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, INVOKE_PUBLIC_METHODS);
         }
+        for (String type : List.of("org.mariadb.jdbc.Driver", "org.mariadb.jdbc.Configuration", "org.mariadb.jdbc.Configuration$Builder",
+                "org.mariadb.jdbc.HostAddress", "org.mariadb.jdbc.export.HaMode", "org.mariadb.jdbc.client.Client",
+                "com.mysql.cj.Query", "com.mysql.cj.Query$CancelStatus", "com.mysql.cj.Session", "com.mysql.cj.NativeSession",
+                "com.mysql.cj.conf.HostInfo", "com.mysql.cj.jdbc.JdbcConnection", "com.mysql.cj.jdbc.ConnectionImpl")) {
+            hints.reflection().registerTypeIfPresent(loader, type, INVOKE_PUBLIC_METHODS, ACCESS_PUBLIC_FIELDS);
+        }
+        hints.reflection()
+                .registerTypeIfPresent(loader, "org.mariadb.jdbc.client.impl.StandardClient", type -> type.withField("socket"))
+                .registerTypeIfPresent(loader, "com.mysql.cj.jdbc.NonRegisteringDriver", INVOKE_PUBLIC_CONSTRUCTORS);
         for (String type : List.of("org.postgresql.PGConnection", "org.postgresql.PGStatement", "org.postgresql.util.PSQLWarning",
                 "org.postgresql.util.ServerErrorMessage", "org.mariadb.jdbc.Connection", "org.mariadb.jdbc.client.Context",
                 "org.sqlite.SQLiteConnection", "org.apache.commons.dbcp2.PoolableConnection",
