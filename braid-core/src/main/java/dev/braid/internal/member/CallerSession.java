@@ -42,7 +42,6 @@ final class CallerSession {
     private final Host host;
     private final long caller;
     private final long number;
-    private final boolean acceptsWarnings;
     private final long token;
     private final Responder responder;
 
@@ -74,7 +73,6 @@ final class CallerSession {
         this.host = member.host();
         this.caller = first.caller();
         this.number = first.session();
-        this.acceptsWarnings = first.revision() > 0;
         this.token = host.random().nextLong(1, Long.MAX_VALUE);
         this.responder = new Responder(member, token);
         this.leaseEnd = host.nanoTime() + LEASE_NANOS;
@@ -171,7 +169,6 @@ final class CallerSession {
                     responder.dropLargeResults(result -> result.run() == run);
                 }
             }
-            case Command.KeepResults(int run) -> Optional.ofNullable(runs.get(run)).ifPresent(MemberRun::keepResults);
             case Command.Reserve reserve -> reserve(reserve);
             case Command.Standby(long id, List<Need> needs) -> send(member.resources().addStandby(newReservation(id, needs)));
             case Command.Release(long reservation) -> release(takeReservation(reservation));
@@ -229,11 +226,7 @@ final class CallerSession {
         }
         String text = permit.name() + " is " + permit.total() + " in one call and " + other.get() + " in another; the smaller limit"
                 + " applies while both run. Pass the same number to withSharedLimit everywhere, or use different names";
-        if (acceptsWarnings) {
-            report(new Event.Warning(text));
-        } else {
-            send(() -> BraidLog.log(Level.WARNING, text, null));
-        }
+        report(new Event.Warning(text));
     }
 
     private synchronized Reservation newReservation(long id, List<Need> needs) {

@@ -151,8 +151,7 @@ final class Responder {
         cancel(request.hold);
         cancel(request.flush);
         int otherTasks = member.taskCount() - tasks;
-        var response =
-                new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), otherTasks, Response.REVISION);
+        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), otherTasks);
         hasUrgent &= events.unsent() > 0;
         Runnable complete = () -> request.response.complete(toBytes(response));
         return () -> SystemHost.runOffTimer(complete); // completing the future runs the engine's callbacks

@@ -89,7 +89,6 @@ final class Connection {
     private long newestResponse; // the timestamp of the newest response, on the member's clock
     private int slots; // as reported in the newest response
     private int otherTasks; // as reported in the newest response
-    private int revision; // as reported in the newest response
     private long clockOffset; // a lower bound on how far the member's clock is ahead of ours
     private long roundTripNanos; // the shortest round trip so far
     private long jitterNanos; // the average difference between the transit times of successive responses (RFC 3550)
@@ -196,8 +195,7 @@ final class Connection {
             }
         }
         confirmedEvents = events.expected();
-        var request =
-                new Request(caller, session, token, contactOnMemberClock, inFlight.isEmpty(), confirmedEvents, batch, Request.REVISION);
+        var request = new Request(caller, session, token, contactOnMemberClock, inFlight.isEmpty(), confirmedEvents, batch);
         var outgoing = new Outgoing(request, ++lastSent, lastActivity, firstTask);
         inFlight.add(outgoing);
         hasUrgent = commands.unsent() > 0;
@@ -223,7 +221,6 @@ final class Connection {
             newestResponse = contactOnMemberClock = response.time();
             slots = response.slots();
             otherTasks = response.otherTasks();
-            revision = response.revision();
             long offset = response.time() - clock.hostTime();
             jitterNanos += token == 0 ? 0 : (Math.min(Math.abs(offset - clockOffset), MAX_JITTER_NANOS) - jitterNanos) / JITTER_SMOOTHING;
             clockOffset = offset;
@@ -267,7 +264,7 @@ final class Connection {
 
     /** Returns how many tasks from other callers the member had when it last responded. */
     int otherTasks() {
-        return Math.max(0, otherTasks);
+        return otherTasks;
     }
 
     /** Estimates how long it takes to get the response to a command. The command may first have to wait for a request in flight. */
@@ -282,18 +279,6 @@ final class Connection {
 
     long unconfirmedBytes() {
         return commands.bytes();
-    }
-
-    boolean supportsStartDeadlines() {
-        return revision > 0;
-    }
-
-    boolean supportsKeepingResults() {
-        return revision > 1;
-    }
-
-    boolean supportsStandby() {
-        return otherTasks != Response.NOT_REPORTED;
     }
 
     /** Returns whether at least {@link #OVERDUE_NANOS} have passed since a request was last sent, answered or lost. */

@@ -207,10 +207,8 @@ final class MemberLink {
         int siblings = runs.getOrDefault(task.run, 0);
         if (runs.put(task.run, siblings + 1) == null) {
             task.run.links.add(this);
-            connection.send(new Command.Open(task.run.id, task.run.settings, task.run.function, task.remainingNanos()));
-            if (task.run.hasDiscardHandler && connection.supportsKeepingResults()) {
-                connection.send(new Command.KeepResults(task.run.id));
-            }
+            RemoteRun run = task.run;
+            connection.send(new Command.Open(run.id, run.settings, run.function, task.remainingNanos(), run.hasDiscardHandler));
         }
         task.link = this;
         task.run.tasksAtMembers++;
@@ -315,14 +313,8 @@ final class MemberLink {
         return reserve(reservation, new Command.Reserve(reservation.id, needsOf(backlog), false));
     }
 
-    /**
-     * Requests the resources for one task. If the member's version of Braid supports standby reservations, the request does not block later
-     * reservations.
-     */
+    /** Requests the resources for one task, without blocking later reservations. */
     SentReservation reserveStandby(Backlog backlog) {
-        if (!connection.supportsStandby()) {
-            return reserveResources(backlog);
-        }
         var reservation = new SentReservation(this, nextReservation++, backlog);
         return reserve(reservation, new Command.Standby(reservation.id, needsOf(backlog)));
     }

@@ -31,7 +31,7 @@ final class StartDeadlines {
 
     /** Returns the {@linkplain Command.Begin#startBy deadline} for a task that is about to be sent. */
     long assign(SentTask task) {
-        if (task.pacing == null || !connection.supportsStartDeadlines()) {
+        if (task.pacing == null) {
             return Command.Begin.ANY_TIME;
         }
         long now = connection.memberTime();

@@ -14,8 +14,9 @@ public sealed interface Command extends Message {
      * @param function the function and its {@link SentContext} as a {@linkplain Payload#pair pair}; the context is empty if nothing is
      *     propagated
      * @param remainingNanos the time until the deadline; negative if there is none
+     * @param keepsResults whether the caller needs all large results even after cancellation
      */
-    record Open(int run, RunSettings settings, Payload function, long remainingNanos) implements Command {
+    record Open(int run, RunSettings settings, Payload function, long remainingNanos, boolean keepsResults) implements Command {
 
         @Override
         public Payload payload() {
@@ -24,7 +25,7 @@ public sealed interface Command extends Message {
 
         @Override
         public Open with(Payload payload) {
-            return new Open(run, settings, payload, remainingNanos);
+            return new Open(run, settings, payload, remainingNanos, keepsResults);
         }
     }
 
@@ -42,7 +43,7 @@ public sealed interface Command extends Message {
     record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy)
             implements Command {
 
-        /** Means that there is no start deadline. Members older than {@linkplain Response#REVISION revision} 1 support only this value. */
+        /** Means that there is no start deadline. */
         public static final long ANY_TIME = Long.MAX_VALUE;
 
         @Override
@@ -68,12 +69,6 @@ public sealed interface Command extends Message {
     record End(int run) implements Command {}
 
     /**
-     * Asks the member to send a run's large results even after cancellation, because the caller's discard handler needs them. Requires
-     * protocol revision 2 on the member.
-     */
-    record KeepResults(int run) implements Command {}
-
-    /**
      * Requests all of {@code needs} atomically. The member sends {@link Event.Granted} when it grants the reservation.
      *
      * @param reservation the reservation's ID, unique among this caller's reservations on this member; starts at 1
@@ -93,15 +88,16 @@ public sealed interface Command extends Message {
     @Override
     default void write(DataOutput out) throws IOException {
         switch (this) {
-            case Open(int run, RunSettings settings, Payload function, long remainingNanos) -> {
+            case Open(int run, RunSettings settings, Payload function, long remainingNanos, boolean keepsResults) -> {
                 out.writeByte(0);
                 out.writeInt(run);
                 settings.write(out);
                 function.write(out);
                 out.writeLong(remainingNanos);
+                out.writeBoolean(keepsResults);
             }
             case Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy) -> {
-                out.writeByte(startBy == Begin.ANY_TIME ? 1 : 7);
+                out.writeByte(1);
                 out.writeLong(task);
                 out.writeInt(run);
                 out.writeLong(index);
@@ -109,9 +105,7 @@ public sealed interface Command extends Message {
                 out.writeLong(reservation);
                 argument.write(out);
                 observed.write(out);
-                if (startBy != Begin.ANY_TIME) {
-                    out.writeLong(startBy);
-                }
+                out.writeLong(startBy);
             }
             case Cancel(long task) -> {
                 out.writeByte(2);
@@ -119,10 +113,6 @@ public sealed interface Command extends Message {
             }
             case End(int run) -> {
                 out.writeByte(3);
-                out.writeInt(run);
-            }
-            case KeepResults(int run) -> {
-                out.writeByte(8);
                 out.writeInt(run);
             }
             case Reserve(long reservation, List<Need> needs, boolean isInUse) -> {
@@ -152,16 +142,15 @@ public sealed interface Command extends Message {
 
     static Command read(byte kind, DataInput in) throws IOException {
         return switch (kind) {
-            case 0 -> new Open(in.readInt(), RunSettings.read(in), Payload.read(in), in.readLong());
-            case 1, 7 -> new Begin(
+            case 0 -> new Open(in.readInt(), RunSettings.read(in), Payload.read(in), in.readLong(), in.readBoolean());
+            case 1 -> new Begin(
                     in.readLong(), in.readInt(), in.readLong(), in.readInt(), in.readLong(), Payload.read(in), Payload.read(in),
-                    kind == 1 ? Begin.ANY_TIME : in.readLong());
+                    in.readLong());
             case 2 -> new Cancel(in.readLong());
             case 3 -> new End(in.readInt());
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
             case 5 -> new Release(in.readLong());
             case 6 -> new Standby(in.readLong(), Frames.readList(in, Need::read));
-            case 8 -> new KeepResults(in.readInt());
             default -> throw new IOException("unknown command type " + kind);
         };
     }

@@ -15,10 +15,10 @@ import java.util.List;
 final class Frames {
 
     /**
-     * The protocol version. Peers with different versions reject each other, so incrementing the version breaks rolling upgrades. Instead,
-     * append fields to a frame, because older readers ignore them. Send new kinds of messages only to peers whose frames have those fields.
+     * The protocol version. Peers with different versions refuse each other. Increment it with any change to what is sent, including the
+     * command's requests and replies.
      */
-    static final byte VERSION = 2;
+    static final byte VERSION = 3;
 
     private static final int MAX_BYTES = 1 << 30;
 
@@ -55,8 +55,7 @@ final class Frames {
      */
     static <M> M read(byte[] bytes, Reader<M> content) {
         if (bytes.length == 0 || bytes[0] != VERSION) {
-            throw new IncompatibleException("speaks version " + (bytes.length == 0 ? 0 : bytes[0])
-                    + " of Braid's protocol, not " + VERSION + "; use the same version of Braid everywhere");
+            throw new IncompatibleException(describeMismatch(bytes.length == 0 ? 0 : bytes[0]));
         }
         try {
             return content.read(new DataInputStream(new ByteStreams.ArrayInput(bytes, 1)));
@@ -65,16 +64,10 @@ final class Frames {
         }
     }
 
-    /**
-     * Reads a field that a later revision appended to the frame; returns {@code absent} if an older peer wrote the frame. {@code in} must
-     * be the stream that {@link #read} supplied.
-     */
-    static int readAppendedInt(DataInput in, int absent) throws IOException {
-        return hasMore(in) ? in.readInt() : absent;
-    }
-
-    static boolean hasMore(DataInput in) throws IOException {
-        return ((DataInputStream) in).available() > 0;
+    /** Explains why a peer with another protocol version is refused. The text is worded to follow the peer's name. */
+    static String describeMismatch(int version) {
+        return "speaks version " + version + " of Braid's protocol, not " + VERSION
+                + "; restart all members and callers with the same version of Braid";
     }
 
     static void writeBytes(DataOutput out, byte[] bytes) throws IOException {

@@ -12,12 +12,8 @@ package dev.braid.internal.wire;
  * @param contact when the caller started waiting for a response, on the member's clock. The lease is measured from this time
  * @param isAlone whether the caller has no other request in flight. If so, any events that the caller has not received were lost
  * @param expected the sequence number of the next event; the caller has received all earlier events
- * @param revision which compatible protocol additions the caller supports: 0 for none, or {@link #REVISION}
  */
-public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands, int revision) {
-
-    /** The caller's protocol revision. Revision 1 adds support for {@link Event.Warning}. */
-    public static final int REVISION = 1;
+public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands) {
 
     public byte[] toBytes() {
         return Frames.write(out -> {
@@ -28,7 +24,6 @@ public record Request(long caller, long session, long token, long contact, boole
             out.writeBoolean(isAlone);
             out.writeLong(expected);
             commands.write(out);
-            out.writeInt(revision);
         });
     }
 
@@ -42,6 +37,6 @@ public record Request(long caller, long session, long token, long contact, boole
                 bytes,
                 in -> new Request(
                         in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(), in.readLong(),
-                        Batch.read(in, Command::read), Frames.readAppendedInt(in, 0)));
+                        Batch.read(in, Command::read)));
     }
 }

@@ -125,7 +125,7 @@ public final class RequestSigner {
             return "rejected " + key + "; use the same secret everywhere, and restart members after changing it";
         }
         return reply.length == 1 // see Response.ofOtherVersion
-                ? "has no cluster secret, or its version of Braid predates secrets; restart it with " + key
+                ? (reply[0] == Frames.VERSION ? "has no cluster secret; restart it with " + key : Frames.describeMismatch(reply[0]))
                 : "sent a reply that failed authentication with " + key + "; check what else answers at its address";
     }
 }

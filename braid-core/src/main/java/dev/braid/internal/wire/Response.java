@@ -8,22 +8,15 @@ package dev.braid.internal.wire;
  * @param time the current time on the member's clock
  * @param slots the member's maximum number of concurrent tasks per run; 0 if the member is not accepting tasks
  * @param expected the sequence number of the next command; the member has executed all earlier commands
- * @param otherTasks the number of tasks from other callers on the member, or {@link #NOT_REPORTED}
- * @param revision which compatible protocol additions the member supports, from 0 for none to {@link #REVISION}
+ * @param otherTasks the number of tasks from other callers on the member
  */
-public record Response(long token, long time, int slots, long expected, Batch events, int otherTasks, int revision) {
-
-    /** The member's protocol revision. Revision 1 adds {@link Command.Begin#startBy}, and revision 2 adds {@link Command.KeepResults}. */
-    public static final int REVISION = 2;
-
-    /** Marks a member with an older version of Braid, which neither reports its load nor supports {@link Command.Standby}. */
-    public static final int NOT_REPORTED = -1;
+public record Response(long token, long time, int slots, long expected, Batch events, int otherTasks) {
 
     /** The member does not know the session, and has none of the caller's tasks. */
-    public static final Response NO_SESSION = new Response(0, 0, 0, 0, Batch.EMPTY, 0, REVISION);
+    public static final Response NO_SESSION = new Response(0, 0, 0, 0, Batch.EMPTY, 0);
 
     /** The member ran out of memory while responding. The caller treats the request as lost. */
-    public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY, 0, REVISION);
+    public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY, 0);
 
     /**
      * Returns the response for a caller with an incompatible version of Braid. The response contains only this member's protocol version.
@@ -40,7 +33,6 @@ public record Response(long token, long time, int slots, long expected, Batch ev
             out.writeLong(expected);
             events.write(out);
             out.writeInt(otherTasks);
-            out.writeInt(revision);
         });
     }
 
@@ -51,7 +43,6 @@ public record Response(long token, long time, int slots, long expected, Batch ev
      */
     public static Response of(byte[] bytes) {
         return Frames.read(bytes, in -> new Response(
-                in.readLong(), in.readLong(), in.readInt(), in.readLong(), Batch.read(in, Event::read),
-                Frames.readAppendedInt(in, NOT_REPORTED), Frames.readAppendedInt(in, 0)));
+                in.readLong(), in.readLong(), in.readInt(), in.readLong(), Batch.read(in, Event::read), in.readInt()));
     }
 }

@@ -16,8 +16,7 @@ import java.util.List;
  *   <li>the exception's {@link ThrownText}.
  * </ol>
  *
- * <p>The parts may accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. The parts
- * are appended to the frame. Older callers ignore the parts, and older members send none.
+ * <p>The parts may accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects.
  */
 public final class ThrownCodec {
 
@@ -89,7 +88,7 @@ public final class ThrownCodec {
                 problem = SafeText.of(e);
             }
             ThrownText text = ThrownText.read(in);
-            Payload parts = Frames.hasMore(in) ? Payload.read(in) : Payload.EMPTY;
+            Payload parts = Payload.read(in);
             try {
                 return parts.isEmpty() ? text.standIn(problem, null) : ThrownAssembler.assemble(parts, text, codec);
             } catch (IOException | StackOverflowError e) {

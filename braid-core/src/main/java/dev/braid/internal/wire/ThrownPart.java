@@ -72,7 +72,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
     static List<ThrownPart> readAll(Payload payload, ThrownText rootText) throws IOException {
         var in = new DataInputStream(new ByteStreams.ArrayInput(payload.all(), 0));
         List<ThrownPart> parts = new ArrayList<>();
-        while (Frames.hasMore(in)) {
+        while (in.available() > 0) {
             parts.add(new ThrownPart(
                     Payload.read(in), Frames.readText(in), ThrownText.readRelativeTo(rootText, in), Frames.readList(in, Frames::readText),
                     in.readInt(), Frames.readList(in, DataInput::readInt)));

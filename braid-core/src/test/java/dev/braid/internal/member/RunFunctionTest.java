@@ -45,6 +45,6 @@ class RunFunctionTest {
         var member = new MemberNode(2, new Event.Offer(Set.of(), Map.of()), null, filter);
         var settings = new RunSettings("calls", "", List.of(), 0, 0, 0, true, false, false);
         Payload bytes = Payload.pair(ObjectCodec.write(List.of("any serialized object")), Payload.EMPTY);
-        return new RunFunction(member, new Command.Open(1, settings, bytes, -1));
+        return new RunFunction(member, new Command.Open(1, settings, bytes, -1, false));
     }
 }

@@ -2,57 +2,24 @@ package dev.braid.internal.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.EngineException;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the exception format stays compatible with older peers, which do not write or read {@link ThrownPart}s. */
 class ThrownCodecTest {
 
     private static final StackTraceElement FRAME = new StackTraceElement("Crawler", "fetch", "Crawler.java", 7);
 
-    private static byte[] oldFrame(Payload object, String problem) {
-        return Frames.write(out -> {
-            object.write(out);
-            Frames.writeText(out, problem);
-            Frames.writeText(out, "java.io.IOException");
-            Frames.writeText(out, "503");
-            out.writeInt(1);
-            Frames.writeText(out, "Crawler");
-            Frames.writeText(out, "fetch");
-            Frames.writeText(out, "Crawler.java");
-            out.writeInt(7);
-        });
-    }
-
     @Test
-    void a_frame_starts_with_the_fields_that_old_callers_read() throws IOException {
-        var thrown = new IOException("503", new IllegalStateException());
-        thrown.setStackTrace(new StackTraceElement[] {FRAME});
+    void a_chain_of_jdk_exceptions_is_sent_without_parts() {
+        byte[] frame = ThrownCodec.write(new IOException("503", new IllegalStateException())).all();
 
-        assertThat(ThrownCodec.write(thrown).all()).startsWith(oldFrame(ObjectCodec.write(thrown), ""));
-    }
-
-    @Test
-    void a_chain_of_jdk_exceptions_is_sent_without_parts() throws IOException {
-        var thrown = new IOException("503", new IllegalStateException());
-        thrown.setStackTrace(new StackTraceElement[] {FRAME});
-
-        assertThat(ThrownCodec.write(thrown).all()).hasSize(oldFrame(ObjectCodec.write(thrown), "").length + Integer.BYTES);
-    }
-
-    @Test
-    void an_unserializable_exception_from_an_old_member_arrives_as_text() {
-        Throwable thrown = ThrownCodec.read(new Payload(oldFrame(Payload.EMPTY, "a socket")), new ObjectCodec(null, null));
-
-        assertThat(thrown).isInstanceOf(EngineException.class)
-                .hasMessage("java.io.IOException: 503 (the exception itself could not be sent: a socket)");
-        assertThat(thrown.getStackTrace()).containsExactly(FRAME);
+        assertThat(new String(frame, StandardCharsets.ISO_8859_1)).containsOnlyOnce("java.lang.IllegalStateException").endsWith("\0\0\0\0");
     }
 
     @Test

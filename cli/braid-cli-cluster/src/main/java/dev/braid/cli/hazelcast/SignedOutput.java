@@ -112,7 +112,7 @@ final class SignedOutput {
         return switch (kind) {
             case READ_OUT, READ_ERR -> new OutputRequest.Read(bytes.getLong(), kind == READ_ERR, bytes.getLong());
             case DELETE -> new OutputRequest.Delete(bytes.getLong());
-            default -> throw new IOException("the member does not support this request; use the same version of Braid on all machines");
+            default -> throw new IOException("unknown request kind " + kind);
         };
     }
 

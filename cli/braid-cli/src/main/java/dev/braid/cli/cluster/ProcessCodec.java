@@ -1,7 +1,6 @@
 package dev.braid.cli.cluster;
 
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
-import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
@@ -15,9 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes and decodes requests and replies. Java serialization of these records would take longer than starting a process. The format is
- * unversioned, because callers reject members that run a different Braid version. Builds of the same version can still differ, so new
- * fields must be added at the end, where older builds ignore them.
+ * Encodes and decodes requests and replies. Java serialization of these records would take longer than starting a process. The format has no
+ * version of its own, so any change requires a new version of the library's protocol.
  */
 final class ProcessCodec {
 
@@ -25,6 +23,7 @@ final class ProcessCodec {
     private static final int BUSY = 1;
     private static final int NOT_STARTED = 2;
     private static final int NOT_STORED = 3;
+    private static final int INTERRUPTED = 4;
 
     private ProcessCodec() {}
 
@@ -34,7 +33,6 @@ final class ProcessCodec {
         request.variables().forEach((name, value) -> out.putText(name).putText(value));
         return out.putDuration(request.grace())
                 .putDuration(request.timeout().orElse(Duration.ZERO))
-                .putInt(request.failures() == Failures.THROWN ? 1 : 0)
                 .putDuration(request.slotWait())
                 .putWords(request.fallback())
                 .putLong(request.reservation())
@@ -49,14 +47,8 @@ final class ProcessCodec {
             variables.put(getBytes(in).text(), getBytes(in).text());
         }
         Duration grace = getDuration(in);
-        if (!in.hasRemaining()) {
-            return new ProcessRequest(command, variables, grace, Optional.empty(), Failures.RETURNED, ProcessRequest.MAX_SLOT_WAIT);
-        }
         Optional<Duration> timeout = Optional.of(getDuration(in)).filter(Duration::isPositive);
-        Failures failures = in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN;
-        return new ProcessRequest(
-                command, variables, grace, timeout, failures, getDuration(in), in.hasRemaining() ? getWords(in) : List.of(),
-                in.hasRemaining() ? in.getLong() : ProcessRequest.NO_RESERVATION);
+        return new ProcessRequest(command, variables, grace, timeout, getDuration(in), getWords(in), in.getLong());
     }
 
     static byte[] write(ProcessReply reply) {
@@ -77,7 +69,7 @@ final class ProcessCodec {
                     .putLong(ended.err().size())
                     .putDuration(ended.end().signalWait());
             case ProcessReply.Busy() -> new Output().putInt(BUSY);
-            case ProcessReply.Interrupted() -> new Output().putInt(BUSY).putInt(1);
+            case ProcessReply.Interrupted() -> new Output().putInt(INTERRUPTED);
             case ProcessReply.NotStarted(int exitStatus, String message, boolean isShortage) ->
                     new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message).putInt(isShortage ? 1 : 0);
             case ProcessReply.NotStored(String message) -> new Output().putInt(NOT_STORED).putText(message);
@@ -90,8 +82,9 @@ final class ProcessCodec {
         int kind = in.getInt();
         return switch (kind) {
             case ENDED -> getEnded(in);
-            case BUSY -> in.hasRemaining() && in.getInt() != 0 ? new ProcessReply.Interrupted() : new ProcessReply.Busy();
-            case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text(), in.hasRemaining() && in.getInt() != 0);
+            case BUSY -> new ProcessReply.Busy();
+            case INTERRUPTED -> new ProcessReply.Interrupted();
+            case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text(), in.getInt() != 0);
             case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
             default -> throw new IllegalArgumentException("a member sent a reply of unknown kind " + kind);
         };
@@ -107,7 +100,7 @@ final class ProcessCodec {
         long output = in.getLong();
         var out = new StreamStart(getBytes(in), in.getLong());
         var err = new StreamStart(getBytes(in), in.getLong());
-        var end = new ProcessEnd(termination, wasStopped, leftBackgroundProcesses, in.hasRemaining() ? getDuration(in) : Duration.ZERO);
+        var end = new ProcessEnd(termination, wasStopped, leftBackgroundProcesses, getDuration(in));
         return new ProcessReply.Ended(member, file, pid, end, output, out, err);
     }
 

@@ -6,11 +6,6 @@ import dev.braid.cli.text.Bytes;
 /** A member's reply to a {@link ProcessRequest}. */
 sealed interface ProcessReply {
 
-    /** Returns the suffix that identifies the member in an error message. Older callers rely on it. */
-    static String memberSuffix(String member) {
-        return " (at " + member + ")";
-    }
-
     /**
      * The process has exited or was killed.
      *
@@ -47,13 +42,13 @@ sealed interface ProcessReply {
     /** The process was not started because this member is full or is shutting down. The caller can try another member. */
     record Busy() implements ProcessReply {}
 
-    /** The process failed after it got the signal that is stopping the member. Older callers see {@link Busy}, and also resubmit it. */
+    /** The process failed after it got the signal that is stopping the member. */
     record Interrupted() implements ProcessReply {}
 
     /**
      * The program could not be started. {@code exitStatus} is the status that a shell would report.
      *
-     * @param isShortage whether the member lacked a resource; always false from older members
+     * @param isShortage whether the member lacked a resource
      */
     record NotStarted(int exitStatus, String message, boolean isShortage) implements ProcessReply {}
 

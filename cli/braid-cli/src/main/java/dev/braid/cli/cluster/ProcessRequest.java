@@ -14,27 +14,22 @@ import java.util.Optional;
  * @param variables changes to the member's environment; an empty value removes the variable
  * @param grace the time between {@code SIGTERM} and {@code SIGKILL}
  * @param timeout how long the process may run once it has a slot
- * @param failures how the caller wants to receive the reply for a failed job
  * @param slotWait how long the process waits for a slot before its caller looks for another member
  * @param fallback the command to run instead if the member lacks the program; empty if there is no fallback
- * @param reservation the ID of the slot reservation to use, or to create if the command is empty; older members ignore it
+ * @param reservation the ID of the slot reservation to use, or to create if the command is empty
  */
 record ProcessRequest(
         List<Bytes> command, Map<String, String> variables, Duration grace,
-        Optional<Duration> timeout, Failures failures, Duration slotWait, List<Bytes> fallback, long reservation) {
+        Optional<Duration> timeout, Duration slotWait, List<Bytes> fallback, long reservation) {
 
     static final Duration MAX_SLOT_WAIT = Duration.ofMillis(500);
     static final long NO_RESERVATION = 0;
 
-    ProcessRequest(
-            List<Bytes> command, Map<String, String> variables, Duration grace,
-            Optional<Duration> timeout, Failures failures, Duration slotWait) {
-        this(command, variables, grace, timeout, failures, slotWait, List.of(), NO_RESERVATION);
-    }
+    /** Runs nothing, and succeeds on any member that accepts the caller. */
+    static final ProcessRequest ACCESS_CHECK = toReserve(NO_RESERVATION, Duration.ZERO);
 
     static ProcessRequest toReserve(long reservation, Duration slotWait) {
-        return new ProcessRequest(
-                List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED, slotWait, List.of(), reservation);
+        return new ProcessRequest(List.of(), Map.of(), Duration.ZERO, Optional.empty(), slotWait, List.of(), reservation);
     }
 
     boolean reservesSlot() {
@@ -43,11 +38,5 @@ record ProcessRequest(
 
     ProcessSpec toSpec() {
         return new ProcessSpec(command, fallback, variables, Optional.empty(), StandardInput.EMPTY);
-    }
-
-    enum Failures {
-        /** A failure is returned as a normal reply. Older callers need this, because they lack {@link JobFailedException}. */
-        RETURNED,
-        THROWN
     }
 }

@@ -15,7 +15,7 @@ final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeExcep
             throw ProcessHost.current().tryReserve(request) ? new SlotReservedException() : new MemberBusyException();
         }
         ProcessReply reply = ProcessHost.current().run(request);
-        if (request.failures() == ProcessRequest.Failures.THROWN && !Context.current().isCancelled()) {
+        if (!request.command().isEmpty() && !Context.current().isCancelled()) {
             throwUnlessSucceeded(reply);
         }
         return ProcessCodec.write(reply);

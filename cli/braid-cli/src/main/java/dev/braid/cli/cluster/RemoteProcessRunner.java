@@ -7,9 +7,7 @@ import dev.braid.EngineException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
-import dev.braid.TaskTimeoutException;
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
-import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
@@ -20,7 +18,6 @@ import dev.braid.engine.RemoteFanOut;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -39,12 +36,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Effectively disables the warning about tasks that ignore cancellation. The library already times out unresponsive members. */
     private static final Duration NO_WARNING = Duration.ofDays(10_000);
-
-    /**
-     * Added to the job's timeout to get the library's task timeout. The task timeout is a fallback for older members, which ignore the
-     * timeout in a request. It includes the wait for a slot, so without a margin it would fire before the job's timeout.
-     */
-    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     /**
      * The initial wait for a slot, which is short because another member may be idle. The wait doubles after each rejection, so that a busy
@@ -122,10 +113,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Sends an empty request, so that if the cluster rejects this caller, the run fails up front instead of once per job. */
     private void checkAccess() {
-        byte[] request =
-                ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED, Duration.ZERO));
         try {
-            onCluster(FanOut.unlimited()).map(List.of(request), PROCESS);
+            onCluster(FanOut.unlimited()).map(List.of(ProcessCodec.write(ProcessRequest.ACCESS_CHECK)), PROCESS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -160,9 +149,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
             case ProcessReply.Interrupted() ->
                     throw new IOException("the job was abandoned because " + MAX_INTERRUPTIONS + " member shutdowns interrupted it");
             case ProcessReply.NotStarted(int status, String message, boolean isShortage) -> throw isShortage
-                    ? SpawnException.shortageElsewhere(call.withoutMember(message))
-                    : SpawnException.elsewhere(status, call.withoutMember(message));
-            case ProcessReply.NotStored(String message) -> throw new IOException(call.withoutMember(message));
+                    ? SpawnException.shortageElsewhere(message)
+                    : SpawnException.elsewhere(status, message);
+            case ProcessReply.NotStored(String message) -> throw new IOException(message);
         };
     }
 
@@ -171,10 +160,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
         boolean isBusy() {
             return reply instanceof ProcessReply.Busy;
-        }
-
-        String withoutMember(String message) {
-            return message.replace(ProcessReply.memberSuffix(member), "");
         }
     }
 
@@ -224,10 +209,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private Call callPaced(ProcessSpec process, Listener listener, StartPacer starts) throws InterruptedException, IOException {
         Reservation reservation = Reservation.NONE;
         long token = starts.awaitToken();
-        // The longer waits normally apply only to older members, because a job with a reservation does not wait for a slot.
-        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
+        while (true) {
             listener.onTokenAcquired();
-            Call call = tryRun(process, wait, reservation);
+            Call call = tryRun(process, FIRST_SLOT_WAIT, reservation);
             if (!call.isBusy()) {
                 return call;
             }
@@ -244,10 +228,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
             listener.onRequeue();
             var observer = new CallObserver();
             try {
-                if (!(call(ProcessRequest.toReserve(id, wait), Optional.empty(), observer) instanceof ProcessReply.Busy)) {
-                    // Older members do not support reservations, and reject the request as an empty command.
-                    return new Reservation(id, Optional.empty());
-                }
+                var _ = call(ProcessRequest.toReserve(id, wait), Optional.empty(), observer); // returns only if the member is busy
             } catch (SlotReservedException _) {
                 return new Reservation(id, keyOwnedBy(observer.member));
             }
@@ -272,8 +253,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     private Call tryRun(ProcessSpec process, Duration slotWait, Reservation reservation) throws InterruptedException, IOException {
-        var request = new ProcessRequest(
-                process.command(), process.variables(), grace, timeout, Failures.THROWN, slotWait, process.fallback(), reservation.id);
+        var request = new ProcessRequest(process.command(), process.variables(), grace, timeout, slotWait, process.fallback(), reservation.id);
         var observer = new CallObserver();
         ProcessReply reply = call(request, reservation.affinity, observer);
         return new Call(observer.member, reply);
@@ -283,7 +263,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private ProcessReply call(ProcessRequest request, Optional<Integer> affinity, CallObserver observer)
             throws InterruptedException, IOException {
         FanOut policy = FanOut.limit(1).withName(RUN_NAME).keepingLateResults().withGrace(NO_WARNING).withObserver(observer);
-        policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
         try {
             RemoteFanOut remote = affinity.isEmpty() ? onCluster(policy) : onCluster(policy).withAffinity(_ -> affinity.get());
             return ProcessCodec.readReply(remote.map(List.of(ProcessCodec.write(request)), PROCESS).getFirst());
@@ -291,8 +270,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
             return e.reply();
         } catch (MemberBusyException e) {
             return e.reply();
-        } catch (TaskTimeoutException e) {
-            return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {
             String message = TASK_NAME.matcher(String.valueOf(e.getMessage())).replaceAll("the job");
             boolean isPoison = Stream.of(e.getSuppressed()).anyMatch(note -> note.getClass().getName().equals(POISON_NOTE));

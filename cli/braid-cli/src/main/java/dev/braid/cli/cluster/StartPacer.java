@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * the slots.
  *
  * <p>The library already paces tasks that wait for a cluster resource. Job slots are not modeled as a resource, because reserving it would
- * add a round trip to every job, even on an idle cluster, and older members would not offer it.
+ * add a round trip to every job, even on an idle cluster.
  */
 public final class StartPacer {
 

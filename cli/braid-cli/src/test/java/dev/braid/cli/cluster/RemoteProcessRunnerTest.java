@@ -7,7 +7,6 @@ import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.Rate;
-import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.task.ProcessRunner;
@@ -64,21 +63,15 @@ class RemoteProcessRunnerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"false", "no-such-program", "seq 1000000"})
-    void a_job_failure_is_thrown_to_current_callers_but_returned_to_older_callers(String command) throws Exception {
-        List<Bytes> words = words(command.split(" "));
-        byte[] older = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.RETURNED, Duration.ZERO));
-        byte[] current = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
+    void a_job_failure_is_thrown_so_that_the_library_can_detect_a_broken_member(String command) {
+        byte[] request = ProcessCodec.write(request(command.split(" ")));
 
-        ProcessReply returned = ProcessCodec.readReply(new RemoteProcess().apply(older));
-
-        assertThatThrownBy(() -> new RemoteProcess().apply(current))
-                .isInstanceOfSatisfying(JobFailedException.class, thrown -> assertThat(thrown.reply()).hasSameClassAs(returned));
+        assertThatThrownBy(() -> new RemoteProcess().apply(request)).isInstanceOf(JobFailedException.class);
     }
 
     @Test void a_full_member_declines_a_job_with_CancellationException() throws Exception {
         Job holder = holdSlot();
-        byte[] request =
-                ProcessCodec.write(new ProcessRequest(words("true"), Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
+        byte[] request = ProcessCodec.write(request("true"));
 
         assertThatThrownBy(() -> new RemoteProcess().apply(request)).isInstanceOf(CancellationException.class);
 
@@ -221,8 +214,7 @@ class RemoteProcessRunnerTest {
     @Test void a_member_that_is_signaled_with_its_job_declines_further_jobs() throws Exception {
         signaledJob("true").start().end.get();
 
-        assertThat(host.run(new ProcessRequest(words("true"), Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO)))
-                .isEqualTo(new ProcessReply.Busy());
+        assertThat(host.run(request("true"))).isEqualTo(new ProcessReply.Busy());
     }
 
     @Test void a_failure_on_a_draining_member_is_not_rerun() throws Exception {
@@ -289,6 +281,11 @@ class RemoteProcessRunnerTest {
             LockSupport.parkNanos(1_000_000);
         }
         return job;
+    }
+
+    private static ProcessRequest request(String... command) {
+        return new ProcessRequest(
+                words(command), Map.of(), GRACE, Optional.empty(), Duration.ZERO, List.of(), ProcessRequest.NO_RESERVATION);
     }
 
     private static List<Bytes> words(String... command) {
