@@ -42,7 +42,7 @@ sealed interface ProcessReply {
     /** The process was not started because this member is full or is shutting down. The caller can try another member. */
     record Busy() implements ProcessReply {}
 
-    /** The process failed after it got the signal that is stopping the member. */
+    /** The process got the signal that is stopping the member, so its exit status means nothing. The caller resubmits the job. */
     record Interrupted() implements ProcessReply {}
 
     /**

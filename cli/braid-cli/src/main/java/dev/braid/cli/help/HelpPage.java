@@ -221,9 +221,8 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             eventually expelled, and rejoins when it resumes. If braid run is killed or suspended, members terminate
                             its jobs, which restart if it resumes."""),
                     new Paragraph("""
-                            If SIGTERM reaches a member and its jobs together, the member keeps the results of jobs that exit with 0,
-                            and the others run elsewhere. A job fails after ten such interruptions. Under systemd, set KillMode=mixed
-                            so that the jobs can finish."""),
+                            If SIGTERM reaches a member and its jobs together, the jobs run elsewhere, whatever their exit status. A job
+                            fails after ten such interruptions. Under systemd, set KillMode=mixed so that the jobs can finish."""),
                     new Paragraph("""
                             A member that fails far more jobs than the others triggers a warning, and receives only occasional jobs
                             until it recovers. --retries reruns a failed job on a different member. Messages, the summary, --jsonl,

@@ -203,16 +203,29 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    @Test void a_member_that_is_signaled_with_its_job_keeps_a_successful_result() throws Exception {
-        Job job = signaledJob("echo done").start();
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 0", "exit 1", "kill $$"})
+    void a_job_that_is_signaled_with_its_member_is_handed_back_whatever_its_status(String script) throws Exception {
+        host.markDraining();
 
-        assertThat(job.end.get().termination().isSuccess()).isTrue();
-        assertThat(job.end.get().wasStopped()).isFalse();
-        assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("done\n");
+        assertThat(host.run(request(signaling(script)))).isEqualTo(new ProcessReply.Interrupted());
+    }
+
+    @Test void a_job_that_exits_with_0_is_run_again_if_it_is_signaled_long_before_its_member() throws Exception {
+        assertThat(host.run(request(signaling("exit 0")))).isEqualTo(new ProcessReply.Interrupted());
+
+        assertThat(host.run(request("true"))).isInstanceOf(ProcessReply.Ended.class);
+    }
+
+    @Test void a_job_that_finishes_on_a_draining_member_is_not_rerun() throws Exception {
+        host.markDraining();
+
+        assertThat(host.run(request("true"))).isInstanceOf(ProcessReply.Ended.class);
     }
 
     @Test void a_member_that_is_signaled_with_its_job_declines_further_jobs() throws Exception {
-        signaledJob("true").start().end.get();
+        host.markDraining();
+        host.run(request(signaling("true")));
 
         assertThat(host.run(request("true"))).isEqualTo(new ProcessReply.Busy());
     }
@@ -224,7 +237,8 @@ class RemoteProcessRunnerTest {
     }
 
     @Test void an_interrupted_job_that_no_member_can_rerun_is_not_reported_as_never_run() throws Exception {
-        Job job = signaledJob("exit 1");
+        host.markDraining();
+        Job job = new Job(Optional.empty(), signaling("exit 1"));
         job.onRequeue = () -> cluster.failure = Optional.of(new EngineException("cluster/0 was not run: no member is left"));
 
         assertThatThrownBy(job.start().end::get).cause().isExactlyInstanceOf(IOException.class)
@@ -242,10 +256,9 @@ class RemoteProcessRunnerTest {
         assertThat(clock.elapsed()).isGreaterThan(Duration.ofDays(8));
     }
 
-    /** Returns a job that simulates a service manager by signaling the member's watchdog, and then runs {@code script}. */
-    private Job signaledJob(String script) throws IOException {
-        host.markDraining();
-        return new Job(Optional.empty(), "sh", "-c", "kill " + awaitWatchdog() + "; " + script);
+    /** Returns a command that simulates a service manager by signaling the member's watchdog, and then runs {@code script}. */
+    private static String[] signaling(String script) throws IOException {
+        return new String[] {"sh", "-c", "kill " + awaitWatchdog() + "; " + script};
     }
 
     /** Returns the watchdog's PID once it has changed its directory. Before that, it may discard signals. */

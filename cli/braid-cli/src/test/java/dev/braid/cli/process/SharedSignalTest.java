@@ -99,6 +99,26 @@ class SharedSignalTest {
     }
 
     @Test
+    void a_child_that_succeeds_in_a_drain_is_interrupted_if_the_signal_reaches_the_watchdog_last() {
+        signal.markDraining();
+        assertThat(isInterrupted(SUCCEEDED)).isFalse();
+
+        onPause = () -> isWatchdogSignaled = true;
+
+        assertThat(isInterrupted(SUCCEEDED)).isTrue();
+    }
+
+    @Test
+    void a_child_that_succeeds_in_a_drain_is_interrupted_if_a_false_alarm_may_hide_its_signal() {
+        isWatchdogSignaled = true;
+        assertThat(isInterrupted(SUCCEEDED)).isFalse();
+
+        signal.markDraining();
+
+        assertThat(isInterrupted(SUCCEEDED)).isTrue();
+    }
+
+    @Test
     void a_child_that_kills_itself_later_in_a_drain_fails() {
         signal.markDraining();
         assertThat(isInterrupted(TERMINATED)).isTrue();
