@@ -68,9 +68,10 @@ import org.jspecify.annotations.Nullable;
  * call waits for at most the member timeout of 12 seconds, or for the {@linkplain #withJoinTimeout join timeout} if that is shorter. The
  * member itself cancels the tasks when its lease expires, after 10 seconds without contact with the caller.
  *
- * <p>A member starts no more of the call's tasks once the cancellation arrives, and <b>elements that were sent but not started are
- * lost</b>, even with {@link FanOut#handlingUnstarted}. An element that was taken from an iterator but not sent is available from
- * {@link FanOut#unstarted} if the call throws.
+ * <p>A member starts no more of the call's tasks once the cancellation arrives. Elements that no member has started in any attempt go to
+ * {@link FanOut#handlingUnstarted}, or are available from {@link FanOut#unstarted} if the call throws. That includes an element that fails
+ * the call because no member accepts it. <b>Elements that were sent to a member that was then lost count as started,</b> because the caller
+ * cannot know whether they did. So do those whose join timeout expires.
  *
  * <p>A task on an unreachable member {@linkplain dev.braid.engine##cancellation can outlive the call}, for example if the task ignores
  * cancellation.
@@ -193,7 +194,8 @@ public final class RemoteFanOut {
     /**
      * Returns this policy with a limit on how long a call waits for cancelled tasks. This keeps an unresponsive member from delaying
      * {@code firstSuccess}, {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still be running after the call has
-     * returned.</b> Tasks whose termination was not confirmed in time are logged, and their results are dropped.
+     * returned.</b> Tasks whose termination was not confirmed in time are logged, and their results are dropped. Their
+     * elements count as started.
      *
      * @param timeout how long to wait for a task after cancelling it; zero returns immediately
      * @throws IllegalArgumentException if {@code timeout} is negative

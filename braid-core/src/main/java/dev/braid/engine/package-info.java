@@ -21,7 +21,8 @@
  * of Braid's protocol, is skipped with a warning.
  *
  * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts the
- * transfer, and the task then counts as cancelled. A cancelled call still waits for smaller results, and for all results if the policy
+ * transfer, and the task then counts as cancelled. A cancelled call still waits for smaller results, for
+ * {@linkplain dev.braid##late-results late results} that its policy keeps, and for all results if the policy
  * {@linkplain dev.braid.FanOut#handlingDiscarded handles discarded ones}. Set a concurrency limit to keep that wait short. If a heap cannot
  * hold both an object and its serialized form, the task fails with a message that gives the size. Allow about 1 Mbit/s of bandwidth per
  * caller.

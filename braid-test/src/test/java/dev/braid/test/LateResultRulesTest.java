@@ -255,7 +255,7 @@ class LateResultRulesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"SUBMIT", "COMPLETION_SERVICE", "CLUSTER"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"SUBMIT", "COMPLETION_SERVICE"})
     void an_attempt_whose_timeout_expired_in_the_shield_of_a_nested_call_is_not_retried(Form nested) throws Exception {
         FanOut retrying = TIMED.withRetry(Retry.times(3));
         inSchedules(() -> {

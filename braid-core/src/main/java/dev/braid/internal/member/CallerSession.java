@@ -158,16 +158,14 @@ final class CallerSession {
                 if (running != null) {
                     running.run().cancel(running);
                 }
-                responder.dropLargeResults(result -> result.task() == task && dropsResults(result.run()));
+                responder.dropLargeResults(result -> result.task() == task && mayDrop(result));
             }
             case Command.End(int run) -> {
                 MemberRun ended = runs.remove(run);
                 if (ended != null) {
                     ended.end();
                 }
-                if (ended == null || !ended.keepsResults()) {
-                    responder.dropLargeResults(result -> result.run() == run);
-                }
+                responder.dropLargeResults(result -> result.run() == run && (ended == null || !ended.isNeeded(result)));
             }
             case Command.Reserve reserve -> reserve(reserve);
             case Command.Standby(long id, List<Need> needs) -> send(member.resources().addStandby(newReservation(id, needs)));
@@ -176,12 +174,12 @@ final class CallerSession {
     }
 
     /**
-     * Returns whether the run's large results may be dropped. Returns false if the run has ended, because the run's {@code End} command has
+     * Returns whether a large result may be dropped. Returns false if its run has ended, because the run's {@code End} command has
      * already dropped the unwanted results.
      */
-    private boolean dropsResults(int run) {
-        MemberRun open = runs.get(run);
-        return open != null && !open.keepsResults();
+    private boolean mayDrop(Event.Returned result) {
+        MemberRun open = runs.get(result.run());
+        return open != null && !open.isNeeded(result);
     }
 
     private void begin(Command.Begin begin) {
@@ -261,6 +259,9 @@ final class CallerSession {
         synchronized (this) {
             if (!tasks.containsKey(task.id())) {
                 return;
+            }
+            if (task.wasCancelledInShield()) {
+                responder.addCompletion(new Event.CancelledInShield(task.id()));
             }
             // Add the event before removing the task. Otherwise the task would be forgotten if adding the event failed.
             responder.addCompletion(event);

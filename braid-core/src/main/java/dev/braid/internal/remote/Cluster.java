@@ -317,6 +317,7 @@ public final class Cluster {
         change(changes -> {
             MemberLink link = task.link;
             if (link != null) {
+                task.mayHaveStarted = true;
                 task.run.unconfirmed.add(task.name() + " at " + link.member);
                 dispatcher.complete(task, new Result.NotRun(null), changes);
             }

@@ -339,6 +339,7 @@ final class Dispatcher {
                 case Event.Returned(long id, _, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
                 case Event.Threw(long id, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
                 case Event.Unfinished unfinished -> onUnfinished(link, remove.apply(unfinished.task()), unfinished, changes);
+                case Event.CancelledInShield(long id) -> link.task(id).wasCancelledInShield = true;
                 case Event.Late(long id) -> onLate(link, remove.apply(id), changes);
                 case Event.TaskRefused(long id, String reason) -> onRefused(link, remove.apply(id), reason, changes);
                 case Event.RunRefused(int id, String reason) -> link.run(id).ifPresent(run -> onRunRefused(link, run, reason, changes));
@@ -448,7 +449,7 @@ final class Dispatcher {
     private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, ClusterSideEffects changes) {
         if (event.begun()) {
             task.unfinished++;
-            task.spendTokens();
+            task.markStarted();
         }
         task.run.stalled.add(link);
         task.run.hasStalled = true;
@@ -474,7 +475,7 @@ final class Dispatcher {
     List<SentTask> onLost(MemberLink link, ClusterSideEffects changes) {
         List<SentTask> tasks = link.removeAll();
         List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();
-        begun.forEach(SentTask::spendTokens);
+        begun.forEach(SentTask::markStarted);
         SentTask poison = suspects.onLost(link, begun);
         for (SentTask task : tasks) {
             if (task.cancelled || task != poison) {

@@ -275,12 +275,20 @@ final class MemberLink {
         return unsent;
     }
 
-    /** Removes and returns a task that is no longer assigned to the member. */
-    SentTask remove(long id) {
-        SentTask task = tasks.remove(id);
+    SentTask task(long id) {
+        return requireKnown(tasks.get(id));
+    }
+
+    private SentTask requireKnown(@Nullable SentTask task) {
         if (task == null) {
             throw new IllegalStateException(member + " reported a task that was never sent to it");
         }
+        return task;
+    }
+
+    /** Removes and returns a task that is no longer assigned to the member. */
+    SentTask remove(long id) {
+        SentTask task = requireKnown(tasks.remove(id));
         detach(task);
         runs.computeIfPresent(task.run, (_, count) -> count - 1);
         if (!isFull(task.run)) {

@@ -105,7 +105,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
                 interruption.chosenCleanupTime() == null ? 0 : Durations.nanos(interruption.cleanupTime()),
                 interruption.interruptsTasks(),
                 plan().threads().computing(),
-                plan().threads().threadPerTask());
+                plan().threads().threadPerTask(),
+                plan().attempts().lateResults());
         return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()), function.getClass());
     }
 

@@ -56,6 +56,8 @@ final class SentTask implements SentReservation.Claimant {
     Set<String> avoided = Set.of(); // members to use only if there are no others
     PoisonTaskDetector.Losses losses = PoisonTaskDetector.Losses.NONE;
     int unfinished; // how many times a member started the task but produced no usable outcome; lost members do not count
+    boolean mayHaveStarted; // whether a member may have called the function; read by the task's thread once there is a result
+    boolean wasCancelledInShield; // likewise read by the task's thread
 
     /** Creates an attempt for the task that is running on the current thread. */
     SentTask(
@@ -84,12 +86,13 @@ final class SentTask implements SentReservation.Claimant {
         next.refusals.putAll(refusals);
         next.losses = losses;
         next.unfinished = unfinished + 1;
-        spendTokens();
+        markStarted();
         return next;
     }
 
-    /** Marks the rate limit tokens as spent, because the function may have started. A rerun then needs new tokens. */
-    void spendTokens() {
+    /** Records that the function may have started. That spends the rate limit tokens, so a rerun needs new ones. */
+    void markStarted() {
+        mayHaveStarted = true;
         if (pacing != null) {
             pacing.tokens.spend();
         }

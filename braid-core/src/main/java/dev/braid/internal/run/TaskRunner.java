@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import dev.braid.EngineException;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.CancellationReports;
@@ -242,6 +243,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             boolean wasCancelled = worker.end();
             listener.functionThrew(worker);
             boolean isCancelled = wasCancelled || overdue || context.isCauseOf(thrown);
+            if (task instanceof OwnedTask owned && RemoteStarts.isMissing(worker, index)) {
+                owned.takeBack();
+            }
             if (isCancelled) {
                 onCancelled(worker, task, index, thrown);
             } else if (thrown instanceof InterruptedException) {
@@ -266,7 +270,16 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         boolean isOptional = termination.isOptional(task);
         ContextNode call = callOf(task);
         termination.adoptNotes(failure, call); // do this before calling the fan-in, which may hand the exception to another thread
+        // If no member accepts tasks, they all fail at once, through no fault of their elements. A tolerated failure accounts for its
+        // element. The fan-in releases an earlier stage's result, so that result must be handed over first or not at all.
+        boolean foundNoMember = failure instanceof EngineException && RemoteStarts.isMissing(worker, index);
+        if (foundNoMember && !isOptional) {
+            unstarted.add(task, index);
+        }
         fanIn.onFailed(task, index, failure);
+        if (foundNoMember && isOptional && context.ownCause() != null && !(task instanceof OwnedTask)) {
+            unstarted.add(task, index);
+        }
         worker.counts().addReportedWithoutResult();
         termination.nameTask(failure, call, index, element);
         // If the failure cancels the run, the cancellation must start before the permits are released. Otherwise, another task of the run
@@ -281,7 +294,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private void onCancelled(TaskWorker worker, Object task, long index, Throwable thrown) {
         worker.counts().addCancel();
         Throwable cause = Objects.requireNonNullElse(context.ownCause(), thrown);
-        if (worker.isQueued()) {
+        if (worker.isQueued() || RemoteStarts.isMissing(worker, index)) {
             unstarted.add(task, index);
         }
         Object element = Wrapper.unwrap(task);

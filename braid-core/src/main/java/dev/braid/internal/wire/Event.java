@@ -54,6 +54,9 @@ public sealed interface Event extends Message {
      */
     record Unfinished(long task, boolean begun) implements Event {}
 
+    /** A task's cancellation has arrived inside a shield, which then finished its work. Sent before the task's completion. */
+    record CancelledInShield(long task) implements Event {}
+
     /** A task was not started, because its {@linkplain Command.Begin#startBy start deadline} had passed. */
     record Late(long task) implements Event {}
 
@@ -105,6 +108,10 @@ public sealed interface Event extends Message {
                 out.writeByte(9);
                 out.writeLong(task);
             }
+            case CancelledInShield(long task) -> {
+                out.writeByte(10);
+                out.writeLong(task);
+            }
             case RunRefused(int run, String reason) -> {
                 out.writeByte(3);
                 out.writeInt(run);
@@ -151,6 +158,7 @@ public sealed interface Event extends Message {
             case 7 -> new Offer(Set.copyOf(Frames.readList(in, Frames::readText)), readResources(in));
             case 8 -> new Warning(Frames.readText(in));
             case 9 -> new Late(in.readLong());
+            case 10 -> new CancelledInShield(in.readLong());
             default -> throw new IOException("unknown event type " + kind);
         };
     }

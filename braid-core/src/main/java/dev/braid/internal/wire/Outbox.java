@@ -31,7 +31,11 @@ public final class Outbox {
 
     /** Returns whether a message is so large that it is sent in parts. */
     public static boolean isLarge(Message message) {
-        return message.payload().size() > WINDOW_BYTES;
+        return isLarge(message.payload());
+    }
+
+    public static boolean isLarge(Payload payload) {
+        return payload.size() > WINDOW_BYTES;
     }
 
     public void add(Message message) {

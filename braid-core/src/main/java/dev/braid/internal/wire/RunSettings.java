@@ -1,5 +1,6 @@
 package dev.braid.internal.wire;
 
+import dev.braid.internal.plan.LateResultRule;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.List;
  * @param classes the classes whose lambdas the function needs
  * @param taskTimeoutNanos the timeout for each attempt; 0 for none
  * @param cleanUpNanos the cleanup time; 0 for the default
+ * @param lateResults the caller's rule, which tells the member whether a large late result is worth sending
  */
 public record RunSettings(
         String label,
@@ -24,7 +26,8 @@ public record RunSettings(
         long cleanUpNanos,
         boolean interrupts,
         boolean computing,
-        boolean threadPerTask) {
+        boolean threadPerTask,
+        LateResultRule lateResults) {
 
     void write(DataOutput out) throws IOException {
         Frames.writeText(out, label);
@@ -40,6 +43,7 @@ public record RunSettings(
         out.writeBoolean(interrupts);
         out.writeBoolean(computing);
         out.writeBoolean(threadPerTask);
+        Frames.writeText(out, lateResults.name());
     }
 
     static RunSettings read(DataInput in) throws IOException {
@@ -52,6 +56,7 @@ public record RunSettings(
                 in.readLong(),
                 in.readBoolean(),
                 in.readBoolean(),
-                in.readBoolean());
+                in.readBoolean(),
+                LateResultRule.valueOf(Frames.readText(in)));
     }
 }

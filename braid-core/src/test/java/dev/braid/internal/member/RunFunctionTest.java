@@ -2,6 +2,7 @@ package dev.braid.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.internal.plan.LateResultRule;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.ObjectCodec;
@@ -43,7 +44,7 @@ class RunFunctionTest {
 
     private static RunFunction functionFilteredBy(ObjectInputFilter filter) throws IOException {
         var member = new MemberNode(2, new Event.Offer(Set.of(), Map.of()), null, filter);
-        var settings = new RunSettings("calls", "", List.of(), 0, 0, 0, true, false, false);
+        var settings = new RunSettings("calls", "", List.of(), 0, 0, 0, true, false, false, LateResultRule.KEEP);
         Payload bytes = Payload.pair(ObjectCodec.write(List.of("any serialized object")), Payload.EMPTY);
         return new RunFunction(member, new Command.Open(1, settings, bytes, -1, false));
     }

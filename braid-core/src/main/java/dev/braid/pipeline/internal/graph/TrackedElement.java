@@ -101,7 +101,8 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
     }
 
     /** Records that user code has passed the value on. Ends all loans, including any to earlier attempts that threw. */
-    synchronized void takeBack() {
+    @Override
+    public synchronized void takeBack() {
         if (loans > 0) {
             loans = 0;
             tracker().takeBack(results);
