@@ -99,7 +99,7 @@ class UnstartedLedgerTest {
     @MethodSource("formsAndCauses")
     void P3_each_element_that_was_taken_has_either_started_or_come_back(Form form, Cause cause) throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {
-            long mixed = new Random(seed * 100 + form.ordinal() * 4L + cause.ordinal()).nextLong();
+            long mixed = new Random((seed + " " + form + " " + cause).hashCode()).nextLong();
             VirtualTime.withSeed(seed).run(() -> new Program(form, cause, mixed).runLocally());
             VirtualTime.withSeed(seed).run(() -> new Program(form, cause, mixed).runOnCluster());
         }
@@ -173,7 +173,7 @@ class UnstartedLedgerTest {
                 case 2 -> policy.on(cluster).withAffinity((Integer number) -> number / 5);
                 default -> policy.on(cluster);
             };
-            Incident incident = Incident.values()[random.nextInt(Incident.values().length)];
+            Incident incident = List.of(Incident.values()).get(random.nextInt(Incident.values().length));
             Thread trouble = after(random.nextInt(stopMillis), () -> {
                 switch (incident) {
                     case NONE -> {}
