@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ class UnstartedLedgerTest {
 
     private static final int SEEDS = Integer.getInteger("braid.ledger.seeds", 4);
     private static final int ELEMENTS = 2_000;
+    private static final Pattern LOST_TASKS = Pattern.compile("lost the member m0 with (\\d+) task");
 
     /** The elements for which the function was called. It is static, because members get a copy of the function. */
     private static final Set<Integer> STARTED = ConcurrentHashMap.newKeySet();
@@ -183,12 +185,13 @@ class UnstartedLedgerTest {
                 }
             });
 
-            List<Integer> missing = run(remote);
+            List<Integer> missing = new ArrayList<>();
+            List<String> warnings = LogLines.record(() -> missing.addAll(run(remote)));
 
             trouble.join();
-            if (incident != Incident.KILL) { // nobody knows whether the elements on a lost member have started
-                assertThat(missing).as("lost by %s after the incident %s", remote, incident).isEmpty();
-            }
+            // A lost member's tasks count as started. A drained member is lost too, if it leaves while a task is in transit.
+            int unknown = LOST_TASKS.matcher(String.join("\n", warnings)).results().mapToInt(lost -> Integer.parseInt(lost.group(1))).sum();
+            assertThat(missing).as("lost by %s after the incident %s", remote, incident).hasSizeLessThanOrEqualTo(unknown);
             Context.sleep(ofMinutes(1));
             assertThat(returned).as("started after the call").noneMatch(STARTED::contains);
         }
