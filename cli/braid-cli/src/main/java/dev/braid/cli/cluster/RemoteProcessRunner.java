@@ -253,7 +253,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     private Call tryRun(ProcessSpec process, Duration slotWait, Reservation reservation) throws InterruptedException, IOException {
-        var request = new ProcessRequest(process.command(), process.variables(), grace, timeout, slotWait, process.fallback(), reservation.id);
+        var request =
+                new ProcessRequest(process.command(), process.variables(), grace, timeout, slotWait, process.fallback(), reservation.id);
         var observer = new CallObserver();
         ProcessReply reply = call(request, reservation.affinity, observer);
         return new Call(observer.member, reply);
