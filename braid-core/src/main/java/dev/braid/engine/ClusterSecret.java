@@ -24,9 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that the callers and members of a cluster share. When a secret is configured, each request and response is authenticated with
- * HMAC-SHA256 before any of its content is deserialized. A replayed request never starts a task again. Messages are <b>not encrypted</b>.
- * Immutable.
+ * The secret that the callers and members of a cluster share. Each request and response is authenticated with HMAC-SHA256 before any of
+ * its content is deserialized. A replayed request never starts a task again. Messages are <b>not encrypted</b>. Immutable.
  *
  * <p>A secret must be 32 to 4,096 bytes long and must be random, because anyone who sees a message can test guesses offline. Use {@link
  * #generateText} or {@code openssl rand -hex 32}. If the secret is text, Braid ignores any byte order mark, surrounding whitespace and

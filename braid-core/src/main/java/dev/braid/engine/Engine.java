@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * incoming requests to a {@link TaskServer}. Braid tolerates lost, duplicated and delayed messages. If the cluster stores data, also
  * override {@link #memberOwning}. To restrict the classes of results, override {@link #resultFilter}.
  *
- * <p>To authenticate messages, pass the same {@link ClusterSecret} to the constructors of the engine and the servers. Authentication adds
- * 65 bytes to a request, 33 bytes to a response, and one round trip on first contact with a member.
+ * <p>Pass the same {@link ClusterSecret} to the constructors of the engine and the servers. Authentication adds 65 bytes to a request,
+ * 33 bytes to a response, and one round trip on first contact with a member.
  */
 public abstract class Engine {
 
@@ -53,7 +53,7 @@ public abstract class Engine {
         }
     });
 
-    /** Creates an engine without a secret. The engine can use only members that also have no secret. */
+    /** Creates an engine without a secret, which can use only servers from {@link TaskServer#withoutSecret}. */
     protected Engine() {
         this(null);
     }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * The slots, tags and resources that a member offers to callers. Immutable.
  *
  * <pre>{@code
- * MemberConfigs.requireSecret(config, secret);
+ * MemberConfigs.harden(config, secret);
  * MemberConfigs.setProfile(config, MemberProfile.ofSlots(64).withTag("eu").withResource("gpu", 2));
  * }</pre>
  */

@@ -2,6 +2,7 @@ package dev.braid.engine;
 
 import dev.braid.internal.member.MemberNode;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.MessageKey;
 import dev.braid.internal.wire.RequestVerifier;
 import java.io.ObjectInputFilter;
 import java.time.Duration;
@@ -13,55 +14,47 @@ import org.jspecify.annotations.Nullable;
  * Runs the tasks that callers send to a cluster member. This thread-safe class is for {@link Engine} implementations; applications do not
  * need it.
  *
- * <p><b>Tasks are code.</b> Without a {@link ClusterSecret}, anyone who can send requests to a member can run code there.
+ * <p><b>Tasks are code,</b> so a server requires a {@link ClusterSecret}, unless it is created by {@link #withoutSecret}.
  */
 public final class TaskServer implements AutoCloseable {
 
     private final MemberNode member;
+    private final @Nullable MessageKey key;
     private final RequestVerifier verifier;
 
     /**
-     * Creates a server without a secret.
+     * Creates a server for callers whose {@link Engine} has the same secret. Other requests are rejected unread, and a warning is logged at
+     * most once a minute.
      *
-     * @param slots the maximum number of tasks to run concurrently for each call
      * @param classes the class loader for task classes
      * @param filter a deserialization filter that applies in addition to the JVM's ({@code jdk.serialFilter}); null for none
-     * @throws IllegalArgumentException if {@code slots} is less than 1
+     * @param secret authenticates all requests and responses
      */
-    public TaskServer(int slots, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
-        this(profileOf(slots), classes, filter);
+    public TaskServer(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter, ClusterSecret secret) {
+        Objects.requireNonNull(secret, "the secret is null; pass a ClusterSecret, or use TaskServer.withoutSecret to run anyone's tasks");
+        this(newMember(profile, classes, filter), ClusterSecret.taskKey(secret));
     }
 
-    /** Like {@link #TaskServer(int, ClassLoader, ObjectInputFilter)}, for a member with tags or resources. */
-    public TaskServer(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
-        this(profile, classes, filter, null);
+    private TaskServer(MemberNode member, @Nullable MessageKey key) {
+        this.member = member;
+        this.key = key;
+        this.verifier = new RequestVerifier(key, member::answer);
     }
 
     /**
-     * Like {@link #TaskServer(MemberProfile, ClassLoader, ObjectInputFilter)}, for callers whose {@link Engine} has the same secret. Other
-     * requests are rejected unread, and a warning is logged at most once a minute.
-     *
-     * @param secret authenticates all requests and responses; null for none
+     * Like the constructor, for callers whose {@link Engine} has no secret. <b>Anyone who can send requests to this server can run code in
+     * its process,</b> so use it only if the engine's transport authenticates them.
      */
-    public TaskServer(
-            MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter, @Nullable ClusterSecret secret) {
-        this(new MemberNode(profile.slots(), offerOf(profile), classes, filter), secret);
+    public static TaskServer withoutSecret(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
+        return new TaskServer(newMember(profile, classes, filter), null);
     }
 
-    private TaskServer(MemberNode member, @Nullable ClusterSecret secret) {
-        this.member = member;
-        this.verifier = new RequestVerifier(ClusterSecret.taskKey(secret), member::answer);
+    private static MemberNode newMember(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
+        return new MemberNode(profile.slots(), offerOf(profile), classes, filter);
     }
 
     private static Event.Offer offerOf(MemberProfile profile) {
         return new Event.Offer(profile.tags(), profile.resources());
-    }
-
-    private static MemberProfile profileOf(int slots) {
-        if (slots < 1) {
-            throw new IllegalArgumentException("TaskServer(" + slots + ", …): a member must have at least 1 slot");
-        }
-        return MemberProfile.ofSlots(slots);
     }
 
     /**
@@ -83,15 +76,12 @@ public final class TaskServer implements AutoCloseable {
     }
 
     /**
-     * {@linkplain #close Closes} this server, if it is still open, and returns a replacement with the given settings. Unlike a newly
-     * constructed server, the replacement treats the resources held by this server's cancelled tasks as in use until those tasks finish.
-     * Does not block.
-     *
-     * @param secret the replacement's secret; null for none, even if this server has one
+     * {@linkplain #close Closes} this server, if it is still open, and returns a replacement with the given settings and the same secret.
+     * Unlike a newly constructed server, the replacement treats the resources held by this server's cancelled tasks as in use until those
+     * tasks finish. Does not block.
      */
-    public TaskServer restart(
-            MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter, @Nullable ClusterSecret secret) {
-        return new TaskServer(member.restart(profile.slots(), offerOf(profile), classes, filter), secret);
+    public TaskServer restart(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
+        return new TaskServer(member.restart(profile.slots(), offerOf(profile), classes, filter), key);
     }
 
     /** Cancels all tasks without waiting for them. They are rerun on other members, if there are any. */

@@ -12,6 +12,7 @@ import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.TaskRunnable;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.SystemHost;
@@ -255,7 +256,7 @@ class TimerThreadTest {
     @Test
     void an_engine_and_its_callbacks_do_not_run_on_the_timer() throws Exception {
         var ticks = new CountDownLatch(3); // after the first call, only periodic timer ticks call members()
-        try (var server = new TaskServer(1, getClass().getClassLoader(), null)) {
+        try (var server = TaskServer.withoutSecret(MemberProfile.ofSlots(1), getClass().getClassLoader(), null)) {
             Engine engine = new Engine() {
                 @Override
                 protected List<String> members() {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-process cluster that lets a test kill, hang and restart members. Functions, elements and results are serialized as on a real
- * cluster, so tests catch serialization errors. In {@link VirtualTime}, failure detection takes no real time.
+ * cluster, so tests catch serialization errors. In {@link VirtualTime}, failure detection takes no real time. The cluster opens no port, so
+ * it needs no secret.
  *
  * <pre>{@code
  * VirtualTime.run(() -> {

@@ -21,7 +21,8 @@ final class TestMember {
     private @Nullable List<Runnable> heldBack; // the deliveries queued while the member is hung, or null if it is not hung
 
     TestMember(MemberProfile profile, @Nullable ClusterSecret secret) {
-        this.server = new TaskServer(profile, Thread.currentThread().getContextClassLoader(), null, secret);
+        ClassLoader classes = Thread.currentThread().getContextClassLoader();
+        this.server = secret == null ? TaskServer.withoutSecret(profile, classes, null) : new TaskServer(profile, classes, null, secret);
     }
 
     void receive(byte[] request, Consumer<byte[]> respond) {

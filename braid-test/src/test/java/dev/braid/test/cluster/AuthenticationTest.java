@@ -33,6 +33,8 @@ class AuthenticationTest {
 
     private static final ClusterSecret SECRET = ClusterSecret.of("a".repeat(32).getBytes(UTF_8), "right.key");
     private static final ClusterSecret OTHER = ClusterSecret.of("b".repeat(32).getBytes(UTF_8), "wrong.key");
+    private static final MemberProfile PROFILE = MemberProfile.ofSlots(2);
+    private static final ClassLoader LOADER = AuthenticationTest.class.getClassLoader();
 
     /** An engine that records all messages and lets a test intercept requests. */
     private static final class RecordingEngine extends Engine {
@@ -49,10 +51,10 @@ class AuthenticationTest {
         }
 
         void start(String member, ClusterSecret secret) {
-            var profile = MemberProfile.ofSlots(2);
-            ClassLoader loader = getClass().getClassLoader();
-            servers.compute(member, (_, old) ->
-                    old == null ? new TaskServer(profile, loader, null, secret) : old.restart(profile, loader, null, secret));
+            TaskServer old = servers.put(member, new TaskServer(PROFILE, LOADER, null, secret));
+            if (old != null) {
+                old.close();
+            }
         }
 
         void intercept(int count, BiFunction<String, byte[], CompletionStage<byte[]>> responder) {
@@ -123,9 +125,25 @@ class AuthenticationTest {
     }
 
     @VirtualTimeTest
+    @SuppressWarnings("NullAway") // a secret that the application failed to find
+    void a_null_secret_does_not_create_an_open_server() {
+        assertThatThrownBy(() -> new TaskServer(PROFILE, LOADER, null, null)).hasMessageContaining("TaskServer.withoutSecret");
+    }
+
+    @VirtualTimeTest
+    void a_restarted_server_keeps_its_secret() throws Exception {
+        var engine = new RecordingEngine("a");
+        engine.servers.replaceAll((_, server) -> server.restart(PROFILE, LOADER, null));
+
+        run(engine, 1);
+
+        assertThat(Journal.entries()).hasSize(1);
+    }
+
+    @VirtualTimeTest
     void a_call_succeeds_as_long_as_one_member_has_the_matching_secret() throws Exception {
         var engine = new RecordingEngine("c");
-        engine.start("a", null);
+        engine.servers.put("a", TaskServer.withoutSecret(PROFILE, LOADER, null));
         engine.start("b", OTHER);
 
         assertEachRunsOnce(engine, 6, () -> {});

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -39,7 +40,7 @@ class BrokenEngineTest {
     /** An engine with an injectable fault. Its only member responds on the calling thread. */
     private static final class BreakingEngine extends Engine {
 
-        private final TaskServer server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
+        private final TaskServer server = TaskServer.withoutSecret(MemberProfile.ofSlots(4), BrokenEngineTest.class.getClassLoader(), null);
         private volatile Fault fault;
 
         private BreakingEngine(Fault fault) {
@@ -117,7 +118,7 @@ class BrokenEngineTest {
     /** An engine with one normal member and one member that uses a different protocol version. */
     private static final class MixedEngine extends Engine {
 
-        private final TaskServer server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
+        private final TaskServer server = TaskServer.withoutSecret(MemberProfile.ofSlots(4), BrokenEngineTest.class.getClassLoader(), null);
         private int requestsToOther;
 
         @Override
@@ -148,7 +149,7 @@ class BrokenEngineTest {
 
     @VirtualTimeTest
     void the_call_fails_immediately_and_explains_why_if_the_engine_reports_every_member_as_unusable() throws Exception {
-        var server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
+        var server = TaskServer.withoutSecret(MemberProfile.ofSlots(4), BrokenEngineTest.class.getClassLoader(), null);
         Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
             boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
             return isRepaired ? server.answer(request) : CompletableFuture.failedFuture(new EngineException("does not have Braid"));
@@ -172,7 +173,7 @@ class BrokenEngineTest {
         private volatile boolean repeatNext;
 
         private static TaskServer server() {
-            return new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
+            return TaskServer.withoutSecret(MemberProfile.ofSlots(4), BrokenEngineTest.class.getClassLoader(), null);
         }
 
         @Override

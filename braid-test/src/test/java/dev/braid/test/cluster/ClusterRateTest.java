@@ -186,7 +186,7 @@ class ClusterRateTest {
 
     @VirtualTimeTest(schedules = 5)
     void tasks_still_start_if_the_network_stays_slow() throws Exception {
-        var server = new TaskServer(64, getClass().getClassLoader(), null);
+        var server = TaskServer.withoutSecret(MemberProfile.ofSlots(64), getClass().getClassLoader(), null);
         Engine congested = new Engine() {
             @Override
             protected List<String> members() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFunction;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.VirtualTime;
@@ -31,7 +32,9 @@ class DeserializationFilterTest {
     static Engine engine(String pattern) {
         ObjectInputFilter filter = createFilter(pattern); // null if the pattern is empty
         ClassLoader loader = DeserializationFilterTest.class.getClassLoader();
-        var servers = Map.of("a", new TaskServer(1, loader, filter), "b", new TaskServer(1, loader, filter));
+        var servers = Map.of(
+                "a", TaskServer.withoutSecret(MemberProfile.ofSlots(1), loader, filter),
+                "b", TaskServer.withoutSecret(MemberProfile.ofSlots(1), loader, filter));
         return new Engine() {
             @Override
             protected List<String> members() {

@@ -14,6 +14,7 @@ import dev.braid.EngineException;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.Schedule;
@@ -161,7 +162,7 @@ class LargeObjectsTest {
 
     @VirtualTimeTest
     void a_chunked_transfer_does_not_recurse_if_the_engine_responds_synchronously() throws Exception {
-        var server = new TaskServer(1, getClass().getClassLoader(), null);
+        var server = TaskServer.withoutSecret(MemberProfile.ofSlots(1), getClass().getClassLoader(), null);
         var depths = new IntSummaryStatistics();
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
             depths.accept(new Throwable().getStackTrace().length);

@@ -1,6 +1,7 @@
 package dev.braid.test.cluster;
 
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +34,8 @@ final class LossyEngine extends Engine {
 
     /** Starts a member, replacing any existing member with the same name. */
     void start(String member) {
-        servers.put(member, new TaskServer(2, new ClassLoader(member, getClass().getClassLoader()) {}, null));
+        servers.put(member, TaskServer.withoutSecret(
+                MemberProfile.ofSlots(2), new ClassLoader(member, getClass().getClassLoader()) {}, null));
     }
 
     TaskServer server(String member) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
@@ -70,7 +71,8 @@ class MissingClassesTest {
 
     @VirtualTimeTest
     void the_error_identifies_a_class_rejected_by_the_deserialization_filter_of_a_member() {
-        var server = new TaskServer(1, getClass().getClassLoader(), ObjectInputFilter.Config.createFilter("!java.util.BitSet"));
+        var server = TaskServer.withoutSecret(
+                MemberProfile.ofSlots(1), getClass().getClassLoader(), ObjectInputFilter.Config.createFilter("!java.util.BitSet"));
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> server.answer(request));
 
         assertThatThrownBy(() -> CALLS.on(engine).map(List.of(new BitSet()), BitSet::size))

@@ -12,6 +12,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
@@ -101,7 +102,7 @@ class PausedCallerTest {
 
     @VirtualTimeTest(schedules = 10)
     void P1_if_only_responses_are_lost_the_member_still_cancels_its_tasks_before_the_call_fails() {
-        var server = new TaskServer(1, getClass().getClassLoader(), null);
+        var server = TaskServer.withoutSecret(MemberProfile.ofSlots(1), getClass().getClassLoader(), null);
         Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
             CompletionStage<byte[]> response = server.answer(request);
             return VirtualTime.elapsed().toSeconds() < 1 ? response : new CompletableFuture<>();

@@ -116,7 +116,7 @@ class ReturningOwnerTest {
         }
 
         private static TaskServer start(String name, MemberProfile profile) {
-            return new TaskServer(profile, new ClassLoader(name, TwoMembers.class.getClassLoader()) {}, null);
+            return TaskServer.withoutSecret(profile, new ClassLoader(name, TwoMembers.class.getClassLoader()) {}, null);
         }
 
         @Override

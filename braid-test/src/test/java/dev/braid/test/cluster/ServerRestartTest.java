@@ -20,12 +20,12 @@ class ServerRestartTest {
     void a_task_that_outlives_a_drain_keeps_its_resource_after_the_restart() throws Exception {
         var profile = MemberProfile.ofSlots(4).withResource("gpu", 1);
         ClassLoader loader = getClass().getClassLoader();
-        var server = new AtomicReference<>(new TaskServer(profile, loader, null));
+        var server = new AtomicReference<>(TaskServer.withoutSecret(profile, loader, null));
         var engine = new ScriptedEngine(List.of("a"), (_, request) -> server.get().answer(request));
         BackgroundThread.startAfter(ofSeconds(1), () -> {
             server.get().drain(ofSeconds(1));
             server.get().close();
-            server.set(server.get().restart(profile, loader, null, null));
+            server.set(server.get().restart(profile, loader, null));
         });
 
         CALLS.on(engine).withResource("gpu", 1).forEach(numbers(2), _ -> Context.shielded().call(() -> Journal.work(ofSeconds(5))));

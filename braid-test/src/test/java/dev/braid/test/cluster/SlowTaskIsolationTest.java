@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
@@ -95,7 +96,8 @@ class SlowTaskIsolationTest {
     /** An engine that counts the requests to its only member, which has 8 slots. */
     private static final class CountingEngine extends Engine {
 
-        private final TaskServer server = new TaskServer(8, SlowTaskIsolationTest.class.getClassLoader(), null);
+        private final TaskServer server =
+                TaskServer.withoutSecret(MemberProfile.ofSlots(8), SlowTaskIsolationTest.class.getClassLoader(), null);
         private int requests;
 
         @Override

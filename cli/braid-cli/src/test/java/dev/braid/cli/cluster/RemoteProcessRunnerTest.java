@@ -13,6 +13,7 @@ import dev.braid.cli.task.ProcessRunner;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.fixtures.shell.Shell;
 import java.io.ByteArrayOutputStream;
@@ -361,7 +362,7 @@ class RemoteProcessRunnerTest {
         /** A test can set this exception before starting a job, to make the remote call fail. */
         Optional<RuntimeException> failure = Optional.empty();
 
-        private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
+        private final TaskServer server = TaskServer.withoutSecret(MemberProfile.ofSlots(1), OneMember.class.getClassLoader(), null);
 
         /** A test can replace this engine before starting a job. */
         Engine engine = new Engine() {

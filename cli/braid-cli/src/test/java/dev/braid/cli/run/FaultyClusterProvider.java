@@ -13,6 +13,7 @@ import dev.braid.cli.cluster.RunningMember;
 import dev.braid.cli.console.Version;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ public final class FaultyClusterProvider implements ClusterProvider {
     private static final class FaultyCluster implements Cluster {
 
         private final ProcessHost host = ProcessHost.start(1, Bytes.of(Command.SCRATCH.toString()), Duration.ofMinutes(1));
-        private final TaskServer server = new TaskServer(1, FaultyCluster.class.getClassLoader(), null);
+        private final TaskServer server = TaskServer.withoutSecret(MemberProfile.ofSlots(1), FaultyCluster.class.getClassLoader(), null);
         private final AtomicInteger callsLeft = new AtomicInteger(3); // one access check and two job attempts
         private final AtomicInteger port = new AtomicInteger(1);
 

@@ -26,7 +26,9 @@ final class ModelCluster extends Engine implements AutoCloseable {
     ModelCluster(int members, MemberProfile profile, @Nullable ClusterSecret secret) {
         super(secret);
         names = IntStream.range(0, members).mapToObj(i -> "node-" + i + ":5701").toList();
-        names.forEach(name -> servers.put(name, new TaskServer(profile, ModelCluster.class.getClassLoader(), null, secret)));
+        ClassLoader classes = ModelCluster.class.getClassLoader();
+        names.forEach(name -> servers.put(
+                name, secret == null ? TaskServer.withoutSecret(profile, classes, null) : new TaskServer(profile, classes, null, secret)));
     }
 
     RemoteFanOut policy() {
