@@ -33,7 +33,7 @@ final class ClientConnection {
             restrictDeserialization(config);
         }
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
-        boolean isDerived = secret != null && cluster.equals(clusterName(secret)); // such a name is a credential, so messages omit it
+        boolean isDerived = secret != null && cluster.endsWith(clusterName(secret)); // such a name is a credential, so messages omit it
         String problem;
         AuthenticationException cause = null;
         try {
@@ -64,9 +64,10 @@ final class ClientConnection {
         var nothing = new JavaSerializationFilterConfig();
         nothing.getBlacklist().addPrefixes("");
         config.getSerializationConfig().setJavaSerializationFilterConfig(nothing);
-        config.setClassLoader(new ResponseClassLoader(Thread.currentThread().getContextClassLoader()));
+        config.setClassLoader(new RestrictedClassLoader(Thread.currentThread().getContextClassLoader(), _ -> false,
+                "a client from HazelcastEngine.connect", "to read objects from Hazelcast, pass your own client to HazelcastEngine.of"));
         // Authenticated results are subject only to the JVM's filter.
-        InstanceSetting.TASK_FILTER.put(config.getUserContext(), new JavaSerializationFilterConfig().setDefaultsDisabled(true));
+        InstanceSetting.TASK_FILTER.put(config.getUserContext(), TaskClassFilter.acceptingAll());
     }
 
     private static ClientConfig config(String cluster, List<String> addresses) {

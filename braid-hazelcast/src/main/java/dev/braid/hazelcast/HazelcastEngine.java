@@ -24,11 +24,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An engine that runs tasks on the members of a Hazelcast cluster. Members need only this module and the task classes on their class path.
+ * An engine that runs tasks on the members of a Hazelcast cluster. Members need this module and the task classes on their class path, and
+ * the cluster secret.
  *
  * <pre>{@code
  * ClusterSecret secret = ClusterSecret.read(Path.of("/etc/braid/cluster-secret"));
- * HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(MemberConfigs.requireSecret(Config.load(), secret));
+ * HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(MemberConfigs.harden(Config.load(), secret));
  * HazelcastEngine cluster = HazelcastEngine.of(hazelcast, secret);
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
@@ -41,8 +42,9 @@ import org.jspecify.annotations.Nullable;
  * {@value #THREADS} threads unless you configure it. Hazelcast adds little to the cost of a task in a large call, but makes each request
  * several times as expensive as Braid's own processing. Enlarge the executor if more than 500 callers share a member.
  *
- * <p><b>Security.</b> The caller's serialization filter applies to results and exceptions. A secret authenticates Braid's messages, but it
- * encrypts nothing and does not protect Hazelcast's own services, so restrict access to the members' ports as well.
+ * <p><b>Security.</b> A member runs tasks only for callers that have its secret, unless it has {@linkplain MemberConfigs#withoutSecret
+ * opted out}. The secret authenticates Braid's messages, but it encrypts nothing and does not protect Hazelcast's own services, so restrict
+ * access to the members' ports as well. The caller's serialization filter applies to results and exceptions.
  *
  * <p><b>Out of memory.</b> A task that hits an {@code OutOfMemoryError} simply fails, but the error can also kill one of Hazelcast's I/O
  * threads. If the heap has recovered by then, the member keeps running but stops hearing from some peers, and the cluster may split
@@ -122,8 +124,11 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     /**
      * Returns an engine that uses the application's own Hazelcast member or client. A member also runs tasks itself, unless it is drained.
      *
-     * <p>A member uses the secret that it {@linkplain MemberConfigs#requireSecret started with}. If it has none, it logs one warning,
-     * either when its engine is created or on its first request. A client created by {@code connect} keeps its secret.
+     * <p>A member uses the secret that it {@linkplain MemberConfigs started with}. A client created by {@code connect} keeps its secret,
+     * and any other client has none.
+     *
+     * @throws IllegalStateException if {@code hazelcast} is a member that has no secret and has not
+     *     {@linkplain MemberConfigs#withoutSecret opted out}
      */
     public static HazelcastEngine of(HazelcastInstance hazelcast) {
         if (isMember(hazelcast)) {
@@ -145,7 +150,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
             if (!secret.equals(actual)) {
                 throw new IllegalStateException("the member " + hazelcast.getName() + " should require " + secret + ", but it started with "
                         + (actual == null ? "no secret" : "a different one, " + actual)
-                        + "; call MemberConfigs.requireSecret(config, secret) before Hazelcast.newHazelcastInstance(config)");
+                        + "; call MemberConfigs.harden or MemberConfigs.requireSecret before Hazelcast.newHazelcastInstance");
             }
             MemberServer.of(hazelcast);
         }
@@ -159,6 +164,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * @param slots the maximum number of tasks that the member runs concurrently for each call; the default is
      *     {@value MemberServer#DEFAULT_SLOTS}
      * @throws IllegalArgumentException if {@code slots} is less than 1, or {@code hazelcast} is a client, which runs no tasks
+     * @throws IllegalStateException if the member has no secret and has not {@linkplain MemberConfigs#withoutSecret opted out}
      */
     public static HazelcastEngine of(HazelcastInstance hazelcast, int slots) {
         if (slots < 1) {
@@ -186,7 +192,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Creates a client and connects it to the cluster with Hazelcast's default name, {@code dev}. {@link #close} shuts the client down.
+     * Creates a client and connects it to the cluster with Hazelcast's default name, {@code dev}. The client has no secret, so it can use
+     * only members that have {@linkplain MemberConfigs#withoutSecret opted out}. {@link #close} shuts the client down.
      *
      * <p>The client tries the addresses one at a time, in random order, so each unresponsive address can add 5 seconds. An address without
      * a port counts as three addresses, with the ports 5701 to 5703.
@@ -199,8 +206,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster whose {@linkplain #clusterName name is derived from} {@code secret}, such as one that {@code braid member}
-     * started, and authenticates all requests and responses. {@link #close} shuts the client down.
+     * Connects to the cluster whose {@linkplain #clusterName name is derived from} {@code secret}, as it is for {@code braid member}
+     * and {@link MemberConfigs#harden}, and authenticates all requests and responses. {@link #close} shuts the client down.
      *
      * <p>The client is meant for Braid only: Hazelcast deserializes no application classes in it. To read them from maps, pass your
      * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
@@ -231,8 +238,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster name that {@code braid member} and {@link #connect(ClusterSecret, String...)} derive from {@code secret}. The
-     * derivation is one-way. Keep the name private anyway, because it is all that Hazelcast asks of a client.
+     * Returns the cluster name that {@link MemberConfigs#harden} and {@link #connect(ClusterSecret, String...)} derive from {@code secret}.
+     * The derivation is one-way. Keep the name private anyway, because it is all that Hazelcast asks of a client.
      */
     public static String clusterName(ClusterSecret secret) {
         return ClientConnection.clusterName(Objects.requireNonNull(secret, "secret"));
@@ -273,9 +280,13 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     private byte[] call(String name, byte[] request) throws InterruptedException, ExecutionException, TimeoutException {
         Member member = memberNamed(name);
         boolean _ = configuration.join(MAX_CONFIGURATION_TIME);
-        return hazelcast.getExecutorService(EXECUTOR)
+        byte[] response = hazelcast.getExecutorService(EXECUTOR)
                 .submitToMember(new MemberCall(request), member)
                 .get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        if (response.length == 0) { // see MemberServer.answer
+            throw new EngineException(MemberServer.NEEDS_SECRET);
+        }
+        return response;
     }
 
     /** Relies on {@link #members} to keep the snapshot fresh, because a client copies its member list each time it is asked for it. */

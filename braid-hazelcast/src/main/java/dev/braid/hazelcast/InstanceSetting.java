@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 record InstanceSetting<T>(String key, Class<T> type) {
 
     static final InstanceSetting<ClusterSecret> SECRET = new InstanceSetting<>("dev.braid.secret", ClusterSecret.class);
+    static final InstanceSetting<Boolean> NO_SECRET = new InstanceSetting<>("dev.braid.noSecret", Boolean.class);
     static final InstanceSetting<MemberProfile> PROFILE = new InstanceSetting<>("dev.braid.profile", MemberProfile.class);
     static final InstanceSetting<ClassLoader> TASK_LOADER = new InstanceSetting<>("dev.braid.taskLoader", ClassLoader.class);
     static final InstanceSetting<JavaSerializationFilterConfig> TASK_FILTER =

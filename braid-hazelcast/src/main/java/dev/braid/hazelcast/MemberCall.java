@@ -30,6 +30,6 @@ final class MemberCall implements Callable<byte[]>, HazelcastInstanceAware, Seri
     /** Blocks for about 100 ms at most. Never fails: Hazelcast would repeat the request after some exceptions. */
     @Override
     public byte[] call() throws InterruptedException, ExecutionException {
-        return MemberServer.of(Objects.requireNonNull(member)).answer(request).toCompletableFuture().get();
+        return MemberServer.answer(Objects.requireNonNull(member), request).toCompletableFuture().get();
     }
 }

@@ -11,6 +11,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +27,42 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     static final int DEFAULT_SLOTS = 64;
 
+    /** Follows the name of a member in a message. */
+    static final String NEEDS_SECRET = "has no cluster secret, so it runs no tasks; start it with MemberConfigs.harden or requireSecret (in"
+            + " Spring Boot, set braid.cluster.secret-file to a file with the output of openssl rand -hex 32), or let anyone who can"
+            + " connect run code there with MemberConfigs.withoutSecret (braid.cluster.no-secret=true)";
+
     private static final MemberProfile DEFAULT_PROFILE = MemberProfile.ofSlots(DEFAULT_SLOTS);
 
     private static final String KEY = "dev.braid.hazelcast.MemberServer";
+    private static final String REFUSAL_LOGGED = KEY + ".refusalLogged";
 
     private static final System.Logger LOG = System.getLogger("dev.braid.hazelcast");
 
     /** Logs only the warning about a missing secret, so that a program with its own warning can turn this one off. */
     private static final System.Logger SECRET_LOG = System.getLogger("dev.braid.hazelcast.secret");
+
+    /**
+     * Answers a request. A member that has no secret and has not opted out has no server, and leaves the request unread. Its response is
+     * empty, unlike any server's. An exception would not do, because Hazelcast logs each one.
+     */
+    static CompletionStage<byte[]> answer(HazelcastInstance member, byte[] request) {
+        if (member.getUserContext().get(KEY) instanceof MemberServer server) {
+            return server.tasks.answer(request);
+        }
+        if (mayRunTasks(member)) {
+            return of(member).answer(request);
+        }
+        if (member.getUserContext().putIfAbsent(REFUSAL_LOGGED, true) == null) {
+            LOG.log(Level.WARNING, "rejected a request (logged only once): the member " + member.getName() + " " + NEEDS_SECRET);
+        }
+        return CompletableFuture.completedFuture(new byte[0]);
+    }
+
+    /** Reads the opt-out from the configuration rather than from the member's copy of it, because it may be set after startup. */
+    private static boolean mayRunTasks(HazelcastInstance member) {
+        return InstanceSetting.SECRET.get(member.getUserContext()) != null || MemberConfigs.isWithoutSecret(member.getConfig());
+    }
 
     /** Returns the server of a member, drained or not; creates it if nobody has. */
     static TaskServer of(HazelcastInstance member) {
@@ -79,12 +109,14 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     /** Safe inside compute(): the onCancel actions of the old server's tasks run on other threads. */
     private MemberServer replace(HazelcastInstance member, MemberProfile newProfile, @Nullable ClassLoader newClasses) {
-        ClusterSecret secret = InstanceSetting.SECRET.get(member.getUserContext());
-        return new MemberServer(newProfile, newClasses, tasks.restart(newProfile, newClasses, TaskClassFilter.of(member), secret), false);
+        return new MemberServer(newProfile, newClasses, tasks.restart(newProfile, newClasses, TaskClassFilter.of(member)), false);
     }
 
     /** Starts the first server of a member, with one listener for it and all that replace it. */
     private static MemberServer startFirst(HazelcastInstance member, MemberProfile profile) {
+        if (!mayRunTasks(member)) {
+            throw new IllegalStateException("the member " + member.getName() + " " + NEEDS_SECRET);
+        }
         Map<String, Object> context = member.getUserContext();
         member.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTTING_DOWN && context.get(KEY) instanceof MemberServer server) {
@@ -92,7 +124,9 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
             }
         });
         ClassLoader classes = classes(member);
-        var tasks = new TaskServer(profile, classes, TaskClassFilter.of(member), InstanceSetting.SECRET.get(context));
+        TaskClassFilter filter = TaskClassFilter.of(member);
+        ClusterSecret secret = InstanceSetting.SECRET.get(context);
+        var tasks = secret == null ? TaskServer.withoutSecret(profile, classes, filter) : new TaskServer(profile, classes, filter, secret);
         return new MemberServer(profile, classes, tasks, false);
     }
 
@@ -107,10 +141,10 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     private static void warnOfMissingSecret(HazelcastInstance member) {
         if (InstanceSetting.SECRET.get(member.getUserContext()) == null) {
-            SECRET_LOG.log(Level.WARNING, "the member " + member.getName() + " has no cluster secret, so anyone who can connect to "
+            SECRET_LOG.log(Level.WARNING, "the member " + member.getName() + " runs without a cluster secret, so anyone who can connect to "
                     + Membership.nameOf(member.getCluster().getLocalMember()) + ", including other users of this machine, can run code"
-                    + " in this process; call MemberConfigs.requireSecret before the member starts (in Spring Boot, set"
-                    + " braid.cluster.secret-file), and restrict access to the port");
+                    + " in this process; to prevent that, replace MemberConfigs.withoutSecret with harden or requireSecret (in Spring Boot,"
+                    + " braid.cluster.no-secret with braid.cluster.secret-file)");
         }
     }
 

@@ -20,6 +20,10 @@ record TaskClassFilter(JavaSerializationFilterConfig config) implements ObjectIn
         return config == null ? null : new TaskClassFilter(config);
     }
 
+    static JavaSerializationFilterConfig acceptingAll() {
+        return new JavaSerializationFilterConfig().setDefaultsDisabled(true);
+    }
+
     @Override
     public Status checkInput(FilterInfo info) {
         Class<?> type = info.serialClass();

@@ -26,7 +26,7 @@ class DeadAddressTest {
             String silent = "127.0.0.1:" + socket.getLocalPort();
             var alone = new FutureTask<>(() -> HazelcastEngine.connectToCluster(NAME, silent));
             Thread.ofPlatform().start(alone);
-            cluster.startMember(_ -> {});
+            cluster.startMember(MemberConfigs::withoutSecret);
 
             try (HazelcastEngine engine = HazelcastEngine.connectToCluster(NAME, silent, cluster.address)) {
                 assertThat(FanOut.unlimited().on(engine).map(List.of(1), LocalCluster::currentMember)).containsExactly(cluster.address);

@@ -1,11 +1,14 @@
 package dev.braid.hazelcast;
 
+import static dev.braid.hazelcast.MemberConfigs.withoutSecret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.DataSerializable;
@@ -52,12 +55,12 @@ class DeserializationTest {
     }
 
     @Test void hazelcasts_filter_applies_to_tasks_and_to_results() throws Exception {
-        assertRejectsBitSets(cluster.startMember(config -> reject(config.getSerializationConfig(), BitSet.class)));
+        assertRejectsBitSets(cluster.startMember(config -> reject(withoutSecret(config).getSerializationConfig(), BitSet.class)));
         assertRejectsBitSets(cluster.startClient(config -> reject(config.getSerializationConfig(), BitSet.class)));
     }
 
     @Test void a_client_needs_no_filter_entry_for_the_jdks_results_and_exceptions() throws Exception {
-        cluster.startMember(_ -> {});
+        cluster.startMember(MemberConfigs::withoutSecret);
         HazelcastInstance client = cluster.startClient(
                 config -> config.getSerializationConfig().setJavaSerializationFilterConfig(new JavaSerializationFilterConfig()));
         var calls = FanOut.unlimited().on(HazelcastEngine.of(client));
@@ -83,7 +86,7 @@ class DeserializationTest {
 
         public static void main(String[] args) throws InterruptedException {
             try (var cluster = new LocalCluster("filters")) {
-                assertRejectsBitSets(cluster.startMember(config -> reject(config.getSerializationConfig(), Void.class)));
+                assertRejectsBitSets(cluster.startMember(config -> reject(withoutSecret(config).getSerializationConfig(), Void.class)));
                 assertRejectsBitSets(cluster.startClient(config -> reject(config.getSerializationConfig(), Void.class)));
             }
         }
@@ -93,13 +96,39 @@ class DeserializationTest {
         var envelope = new JavaSerializationFilterConfig().setDefaultsDisabled(true);
         envelope.getWhitelist().addClasses("dev.braid.hazelcast.MemberCall", "[B");
         ClassLoader loader = new ClassLoader("tasks", getClass().getClassLoader()) {};
-        HazelcastInstance member = cluster.startMember(config -> MemberConfigs.setTaskClasses(config, loader, filterRejecting(BitSet.class))
-                .getSerializationConfig()
-                .setJavaSerializationFilterConfig(envelope));
+        HazelcastInstance member = cluster.startMember(config -> {
+            MemberConfigs.setTaskClasses(withoutSecret(config), loader, filterRejecting(BitSet.class));
+            config.getSerializationConfig().setJavaSerializationFilterConfig(envelope);
+        });
 
         assertRejectsBitSets(member);
         assertThat(FanOut.limit(1).on(HazelcastEngine.of(member, 3)).map(List.of(1), LocalCluster::currentMember)).containsOnly("tasks");
         assertRejectsBitSets(member);
+    }
+
+    @Test void a_hardened_member_applies_its_class_loader_and_filter_to_tasks() throws Exception {
+        HazelcastInstance member = cluster.startMember(config -> {
+            reject(config.getSerializationConfig(), BitSet.class);
+            MemberConfigs.harden(MemberConfigs.harden(config, SECRET), SECRET); // the second call must not take the first one's settings
+        });
+
+        assertRejectsBitSets(member);
+        assertThat(FanOut.limit(1).on(HazelcastEngine.of(member)).map(List.of(1), LocalCluster::currentMember))
+                .containsOnly(cluster.address);
+    }
+
+    @Test void a_hardened_member_creates_application_objects_only_for_authenticated_tasks() throws Exception {
+        HazelcastInstance member = cluster.startMember(config -> MemberConfigs.harden(config, SECRET));
+        IMap<Integer, Object> unauthenticated = cluster.startClient(_ -> {}).getMap("objects");
+
+        for (Object object : List.of(new JavaObject(1), new CompactObject(1), new DataObject())) {
+            unauthenticated.set(1, object);
+            int before = CREATED.get();
+            Throwable _ = catchThrowable(() -> member.getMap("objects").get(1)); // Compact returns a generic record instead of failing
+            assertThat(CREATED).as("%s", object).hasValue(before);
+        }
+        var calls = FanOut.unlimited().on(HazelcastEngine.of(member)).withAffinity(_ -> new CompactObject(1));
+        assertThat(calls.map(List.of(new JavaObject(7)), JavaObject::value)).containsExactly(7);
     }
 
     @Test void a_connection_with_a_secret_creates_no_objects_from_an_unauthenticated_response() {

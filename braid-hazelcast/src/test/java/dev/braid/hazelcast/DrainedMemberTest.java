@@ -30,7 +30,8 @@ class DrainedMemberTest {
 
     @BeforeAll static void startMember() {
         List<String> addresses = FreeAddresses.find(1);
-        member = MemberProcess.newMember("braid-" + ProcessHandle.current().pid(), addresses.getFirst(), addresses);
+        member = MemberProcess.newMember(
+                "braid-" + ProcessHandle.current().pid(), addresses.getFirst(), addresses, HardenedMember::configure);
     }
 
     @AfterAll static void stopMember() {

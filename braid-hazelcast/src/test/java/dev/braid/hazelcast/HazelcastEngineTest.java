@@ -47,10 +47,10 @@ class HazelcastEngineTest {
 
     @BeforeAll static void startCluster() {
         List<String> seeds = ADDRESSES.subList(0, 3);
-        seeds.forEach(address -> PROCESSES.add(MemberProcess.start(CLUSTER, address, seeds)));
+        seeds.forEach(address -> PROCESSES.add(MemberProcess.start(CLUSTER, address, seeds, HardenedMember.class)));
         PROCESSES.forEach(MemberProcess::awaitReady);
-        member = MemberProcess.newMember(CLUSTER, ADDRESSES.get(3), seeds);
-        client = HazelcastEngine.connectToCluster(CLUSTER, seeds.toArray(new String[0]));
+        member = MemberProcess.newMember(CLUSTER, ADDRESSES.get(3), seeds, HardenedMember::configure);
+        client = HardenedMember.connect(CLUSTER, seeds.toArray(new String[0]));
     }
 
     @AfterAll static void stopCluster() {
@@ -214,7 +214,7 @@ class HazelcastEngineTest {
     }
 
     @Test void a_member_that_joins_gets_work() {
-        MemberProcess joined = MemberProcess.start(CLUSTER, ADDRESSES.get(4), List.of(ADDRESSES.get(3)));
+        MemberProcess joined = MemberProcess.start(CLUSTER, ADDRESSES.get(4), List.of(ADDRESSES.get(3)), HardenedMember.class);
         PROCESSES.addFirst(joined);
 
         Stream<Integer> endless = Stream.iterate(0, task -> task + 1);

@@ -31,7 +31,7 @@ class HazelcastPlacementTest {
     private static HazelcastEngine client;
 
     @BeforeAll static void startCluster() {
-        List<HazelcastInstance> members = Stream.generate(() -> CLUSTER.startMember(_ -> {})).limit(4).toList();
+        List<HazelcastInstance> members = Stream.generate(() -> CLUSTER.startMember(MemberConfigs::withoutSecret)).limit(4).toList();
         int _ = members.getFirst().getMap("orders").size(); // assigns the partitions
         member = HazelcastEngine.of(members.getFirst());
         client = HazelcastEngine.of(CLUSTER.startClient(_ -> {}));

@@ -31,9 +31,9 @@ class LostClusterTest {
     private static HazelcastEngine cluster;
 
     @BeforeAll static void startCluster() {
-        member = MemberProcess.start(NAME, ADDRESS, List.of(ADDRESS), entry -> entry.contains("assertj"));
+        member = MemberProcess.start(NAME, ADDRESS, List.of(ADDRESS), entry -> entry.contains("assertj"), HardenedMember.class);
         member.awaitReady();
-        cluster = HazelcastEngine.connectToCluster(NAME, ADDRESS);
+        cluster = HardenedMember.connect(NAME, ADDRESS);
     }
 
     @AfterAll static void stopCluster() {
@@ -59,7 +59,7 @@ class LostClusterTest {
     @Test @Order(1) void the_error_says_that_no_member_has_Braid() {
         String address = FreeAddresses.find(1).getFirst();
         Predicate<String> isBraid = entry -> entry.contains("braid-core") || Path.of(entry).equals(Path.of("target/classes").toAbsolutePath());
-        try (MemberProcess _ = MemberProcess.start(NAME + "-plain", address, List.of(address), isBraid).awaitReady();
+        try (MemberProcess _ = MemberProcess.start(NAME + "-plain", address, List.of(address), isBraid, MemberProcess.class).awaitReady();
                 HazelcastEngine plain = HazelcastEngine.connectToCluster(NAME + "-plain", address)) {
             assertThatThrownBy(() -> FanOut.unlimited().on(plain).map(List.of(1), Tasks::place))
                     .isInstanceOf(EngineException.class)

@@ -1,6 +1,7 @@
 package dev.braid.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.client.AuthenticationException;
@@ -39,6 +40,57 @@ class MemberSecretTest {
 
     private static List<String> call(HazelcastEngine engine) throws InterruptedException {
         return FanOut.unlimited().on(engine).map(Collections.nCopies(20, 0), LocalCluster::currentMember);
+    }
+
+    @Test void a_member_that_merely_has_Braid_on_its_class_path_runs_nothing_and_both_sides_learn_why() {
+        cluster.startMember(_ -> {});
+        HazelcastInstance client = cluster.startClient(_ -> {});
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger("dev.braid.hazelcast");
+        logger.setFilter(entry -> !warnings.add(entry.getMessage()));
+        try {
+            for (HazelcastEngine caller : List.of(HazelcastEngine.of(client), HazelcastEngine.of(client, SECRET))) {
+                assertThatThrownBy(() -> call(caller))
+                        .isInstanceOf(EngineException.class)
+                        .hasMessageContainingAll(cluster.address + " has no cluster secret", "MemberConfigs.harden", "withoutSecret");
+            }
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(warnings).singleElement().asString().contains("rejected a request", "has no cluster secret");
+    }
+
+    @Test void a_member_without_a_secret_gets_no_engine_and_stays_closed_until_it_opts_out() throws Exception {
+        HazelcastInstance member = cluster.startMember(_ -> {});
+        HazelcastEngine caller = HazelcastEngine.of(cluster.startClient(_ -> {}));
+
+        assertThatIllegalStateException().isThrownBy(() -> HazelcastEngine.of(member)).withMessageContaining("MemberConfigs.harden");
+        assertThatIllegalStateException().isThrownBy(() -> HazelcastEngine.of(member, 2)).withMessageContaining("MemberConfigs.harden");
+        assertThatThrownBy(() -> call(caller)).hasMessageContaining("has no cluster secret");
+
+        MemberConfigs.withoutSecret(member.getConfig());
+
+        assertThat(call(HazelcastEngine.of(member))).containsOnly(cluster.address);
+    }
+
+    @Test void a_secret_and_the_opt_out_contradict_each_other() {
+        Config open = MemberConfigs.withoutSecret(new Config());
+        Config closed = MemberConfigs.requireSecret(new Config(), SECRET);
+
+        assertThatThrownBy(() -> MemberConfigs.harden(open, SECRET)).hasMessageContainingAll("right.txt", "withoutSecret");
+        assertThatThrownBy(() -> MemberConfigs.withoutSecret(closed)).hasMessageContainingAll("right.txt", "withoutSecret");
+    }
+
+    @Test void hardening_derives_the_cluster_name_and_keeps_a_custom_name_as_a_prefix() {
+        assertThat(MemberConfigs.harden(new Config(), SECRET).getClusterName()).isEqualTo(cluster.name);
+        assertThat(MemberConfigs.harden(new Config().setClusterName("shop"), SECRET).getClusterName()).isEqualTo("shop-" + cluster.name);
+    }
+
+    @Test void a_running_member_cannot_be_hardened() {
+        Config running = startMember(SECRET).getConfig();
+
+        assertThatThrownBy(() -> MemberConfigs.harden(running, SECRET)).hasMessageContaining("has already started");
     }
 
     @Test void the_secret_and_the_profile_apply_before_the_member_has_an_engine() throws Exception {
@@ -89,7 +141,8 @@ class MemberSecretTest {
 
     @Test void during_adoption_and_rotation_each_replica_uses_those_with_its_own_secret() throws Exception {
         List<Integer> keys = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9);
-        for (HazelcastInstance member : List.of(cluster.startMember(_ -> {}), startMember(SECRET), startMember(OTHER))) {
+        HazelcastInstance open = cluster.startMember(MemberConfigs::withoutSecret);
+        for (HazelcastInstance member : List.of(open, startMember(SECRET), startMember(OTHER))) {
             var calls = FanOut.unlimited().on(HazelcastEngine.of(member));
             String own = LocalCluster.addressOf(member);
 
@@ -109,12 +162,12 @@ class MemberSecretTest {
                 .hasMessageNotContaining(HazelcastEngine.clusterName(OTHER));
     }
 
-    @Test void only_a_member_without_a_secret_warns_and_only_once() {
+    @Test void only_a_member_that_has_opted_out_warns_and_only_once() {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger("dev.braid.hazelcast.secret");
         logger.setFilter(entry -> !warnings.add(entry.getMessage()));
         try {
-            HazelcastInstance open = cluster.startMember(_ -> {});
+            HazelcastInstance open = cluster.startMember(MemberConfigs::withoutSecret);
             HazelcastEngine.of(open);
             HazelcastEngine.of(open, 3);
             HazelcastEngine.of(startMember(SECRET));
@@ -122,7 +175,7 @@ class MemberSecretTest {
             logger.setFilter(null);
         }
 
-        assertThat(warnings).singleElement().asString().contains(cluster.address, "can run code", "MemberConfigs.requireSecret");
+        assertThat(warnings).singleElement().asString().contains(cluster.address, "can run code", "requireSecret");
     }
 
     /** SECURITY.md states this limit. */

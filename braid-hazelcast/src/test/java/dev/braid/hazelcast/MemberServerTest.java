@@ -16,7 +16,8 @@ class MemberServerTest {
 
     @Test void a_blocked_logger_does_not_block_other_requests() throws Exception {
         List<String> addresses = FreeAddresses.find(1);
-        HazelcastInstance member = MemberProcess.newMember("braid-" + ProcessHandle.current().pid(), addresses.getFirst(), addresses);
+        HazelcastInstance member = MemberProcess.newMember(
+                "braid-" + ProcessHandle.current().pid(), addresses.getFirst(), addresses, HardenedMember::configure);
         member.getConfig().getProperties().setProperty("hazelcast.shutdownhook.enabled", "true");
         var logging = new CompletableFuture<String>();
         var released = new CompletableFuture<Boolean>();

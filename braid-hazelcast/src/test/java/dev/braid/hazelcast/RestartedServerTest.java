@@ -47,7 +47,7 @@ class RestartedServerTest {
 
     @ParameterizedTest @ValueSource(strings = {"resume", "profile change"})
     void a_task_that_still_runs_keeps_its_resource(String cause) throws Exception {
-        HazelcastInstance member = cluster.startMember(_ -> {});
+        HazelcastInstance member = cluster.startMember(MemberConfigs::withoutSecret);
         HazelcastEngine engine = HazelcastEngine.of(member, PROFILE);
         RemoteFanOut calls = FanOut.unlimited().on(engine);
         var stubborn = start(calls, "stubborn");

@@ -37,7 +37,7 @@ public final class HazelcastClusterProvider implements ClusterProvider {
             }
             String remedy = options.secret() instanceof SecretSetting.Present
                     ? "if the member has a different secret or none, restart it with this one, or use --secret-file or --no-secret"
-                    : "if the member has a secret, copy its file to this machine, and pass it with --secret-file";
+                    : "copy the member's secret file to the same place on this machine, or pass a copy with --secret-file";
             throw new EngineException("no member at " + String.join(", ", addresses) + " accepted this caller, which uses "
                     + options.secret() + "; " + remedy + "; otherwise check that a member runs there and is responsive", e);
         }

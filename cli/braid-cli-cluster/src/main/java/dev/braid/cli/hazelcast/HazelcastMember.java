@@ -1,6 +1,5 @@
 package dev.braid.cli.hazelcast;
 
-import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
@@ -76,7 +75,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         }
         String who = address.isLoopbackAddress() ? "every user of this machine" : "anyone who can reach " + address.getHostAddress();
         return Optional.of("warning: " + who + " can run commands here as " + System.getProperty("user.name") + ", because this member has "
-                + secret + "; to prevent that, create one with braid secret, and restart the member with it"
+                + secret + "; to prevent that, restart it without that option"
                 + (address.isLoopbackAddress() ? "" : "; " + unencrypted));
     }
 
@@ -95,10 +94,10 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
         filter.setWhitelist(classes.filter().addPrefixes("dev.braid."));
         if (settings.secret() instanceof SecretSetting.Present present) {
-            // Hazelcast must not see the class path: its DataSerializable format instantiates classes by name, and has no filter.
             MemberConfigs.setTaskClasses(config, classes.loader(), filter);
-            requireSecret(config, present.secret(), onRejectedClass);
+            harden(config, present.secret(), onRejectedClass);
         } else {
+            MemberConfigs.withoutSecret(config);
             config.setClassLoader(classes.loader()).getSerializationConfig().setJavaSerializationFilterConfig(filter);
         }
         config.getMemberAttributeConfig()
@@ -121,18 +120,11 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         return config;
     }
 
-    private static void requireSecret(Config config, ClusterSecret secret, Consumer<String> onRejectedClass) {
-        MemberConfigs.requireSecret(config, secret).setClusterName(HazelcastEngine.clusterName(secret));
+    private static void harden(Config config, ClusterSecret secret, Consumer<String> onRejectedClass) {
+        MemberConfigs.harden(config.setClassLoader(HazelcastMember.class.getClassLoader()), secret);
         SignedOutputCall.register(config, new SignedOutput.Server(secret, OutputRequest::answer));
-        config.setClassLoader(HazelcastMember.class.getClassLoader());
-        config.getSerializationConfig().setJavaSerializationFilterConfig(only(new EnvelopeFilter(onRejectedClass)));
-        config.getSerializationConfig().getCompactSerializationConfig().setZeroConfigFilter(only(new ClassFilter()));
-        // No connection comes from this address, so all management operations are denied. An empty list would allow them.
-        config.getManagementCenterConfig().setDataAccessEnabled(false).addTrustedInterface("0.0.0.0");
-    }
-
-    private static JavaSerializationFilterConfig only(ClassFilter accepted) {
-        return new JavaSerializationFilterConfig().setDefaultsDisabled(true).setWhitelist(accepted);
+        JavaSerializationFilterConfig filter = config.getSerializationConfig().getJavaSerializationFilterConfig();
+        filter.setWhitelist(new ReportingFilter(filter.getWhitelist().addClasses(SignedOutputCall.class.getName()), onRejectedClass));
     }
 
     @Override

@@ -47,7 +47,7 @@ class HazelcastMemberTest {
     @Test void binding_to_a_network_address_causes_a_warning_even_with_a_secret() {
         InetAddress address = InetAddress.ofLiteral("192.0.2.1");
 
-        assertThat(HazelcastMember.warning(address, ABSENT).orElseThrow()).contains("anyone who can reach 192.0.2.1", "braid secret");
+        assertThat(HazelcastMember.warning(address, ABSENT).orElseThrow()).contains("anyone who can reach 192.0.2.1", "restart it");
         assertThat(HazelcastMember.warning(address, PRESENT).orElseThrow()).contains("not encrypted").doesNotContain("anyone");
     }
 

@@ -11,8 +11,10 @@ import dev.braid.benchmarks.measure.Turns;
 import dev.braid.benchmarks.peer.Braid;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteTask;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.fixtures.members.MemberProcess;
 import dev.braid.hazelcast.HazelcastEngine;
+import dev.braid.hazelcast.MemberConfigs;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -97,16 +99,16 @@ final class Clusters {
     }
 
     private static List<MemberProcess> startProcesses(int count) {
-        return MemberProcess.startAll(NAME, count, Member.class);
+        return MemberProcess.startAll(NAME, count, ChildJvm::standard, Member.class);
     }
 
-    /** The main class of a member process. */
+    /** The main class of a member process. It has no secret, because Hazelcast's executor, the alternative, authenticates nothing. */
     static final class Member {
 
         private Member() {}
 
         public static void main(String[] args) throws IOException {
-            MemberProcess.serve(args, member -> HazelcastEngine.of(member, SLOTS));
+            MemberProcess.serve(args, MemberConfigs::withoutSecret, member -> HazelcastEngine.of(member, SLOTS));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.braid.benchmarks.measure.Row;
 import dev.braid.benchmarks.measure.Turns;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.fixtures.members.MemberProcess;
 import dev.braid.hazelcast.HazelcastEngine;
 import dev.braid.hazelcast.MemberConfigs;
@@ -80,7 +81,7 @@ final class RealMembers {
     }
 
     private static HazelcastInstance connect(int members) {
-        return Clusters.connect(MemberProcess.startAll(Clusters.NAME, members, Member.class));
+        return Clusters.connect(MemberProcess.startAll(Clusters.NAME, members, ChildJvm::standard, Member.class));
     }
 
     /** Starts the members and warms them up. The members exit when this process does. */

@@ -1,4 +1,4 @@
-package dev.braid.cli.hazelcast;
+package dev.braid.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,8 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvelopeFilterTest {
 
-    private final List<String> rejected = new ArrayList<>();
-    private final EnvelopeFilter filter = new EnvelopeFilter(rejected::add);
+    private final EnvelopeFilter filter = new EnvelopeFilter();
 
     @Test void members_can_send_each_other_the_exceptions_that_trigger_retries() throws IOException {
         var member = new MemberImpl(new Address(InetAddress.getLoopbackAddress(), 1), MemberVersion.UNKNOWN, false);
@@ -49,8 +48,7 @@ class EnvelopeFilterTest {
         "java.util.HashMap", "java.net.URL", "javax.management.BadAttributeValueExpException", "com.hazelcast.config.Config",
         "com.hazelcast.MissingException"
     })
-    void classes_outside_the_allowlist_are_rejected_and_reported(String name) {
+    void classes_outside_the_allowlist_are_rejected(String name) {
         assertThat(filter.isListed(name)).isFalse();
-        assertThat(rejected).containsExactly(name);
     }
 }

@@ -1,12 +1,11 @@
-package dev.braid.cli.hazelcast;
+package dev.braid.hazelcast;
 
 import com.hazelcast.config.ClassFilter;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Restricts the classes that a member with a secret deserializes before authentication. It allows Braid's envelopes, which hold only bytes,
+ * Restricts the classes that a hardened member deserializes before authentication. It allows Braid's envelope, which holds only bytes,
  * and the exceptions that Hazelcast members send each other. If those exceptions were rejected, an operation would hang after a membership
  * change instead of being retried.
  */
@@ -19,22 +18,14 @@ final class EnvelopeFilter extends ClassFilter {
     private static final Pattern EXCEPTION_PACKAGES =
             Pattern.compile("java\\.(?:lang|io|net|util|util\\.concurrent)\\.\\w+|com\\.hazelcast\\.(?!shaded\\.).+");
 
-    private final Consumer<String> onRejected;
-
-    /** @param onRejected receives the name of each rejected class, which is untrusted input */
-    EnvelopeFilter(Consumer<String> onRejected) {
-        this.onRejected = onRejected;
+    EnvelopeFilter() {
         // Register these with the superclass, because Hazelcast ignores a filter whose own lists are empty.
-        addClasses("dev.braid.hazelcast.MemberCall", SignedOutputCall.class.getName(), byte[].class.getName());
+        addClasses(MemberCall.class.getName(), byte[].class.getName());
     }
 
     @Override
     public boolean isListed(String name) {
-        if (super.isListed(name) || EXCEPTION_PARTS.contains(name) || isException(name)) {
-            return true;
-        }
-        onRejected.accept(name);
-        return false;
+        return super.isListed(name) || EXCEPTION_PARTS.contains(name) || isException(name);
     }
 
     private static boolean isException(String name) {
