@@ -40,7 +40,8 @@ class FailedMemberIT {
     void a_failed_member_prints_the_reason_and_exits_with_status_1(Failure failure, String message, @TempDir Path directory)
             throws Exception {
         List<String> addresses = FreeAddresses.find(1);
-        MemberProcess member = MemberProcess.start(directory, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
+        MemberProcess member = MemberProcess.start(
+                directory, addresses.getFirst(), addresses, "--no-secret", "--classpath", MemberProcess.testClasses());
         try {
             member.awaitPrinted("ready at");
             try (HazelcastEngine cluster = HazelcastEngine.connect(member.address())) {

@@ -32,7 +32,8 @@ class JobPlacementIT {
         ADDRESSES.addAll(FreeAddresses.find(3));
         Files.createFile(directory.resolve("data"));
         startMember(directory, "--tags", "pair,first,growing");
-        startMember(Files.createDirectory(directory.resolve("empty")), "--tags", "pair,broken");
+        String secret = directory.resolve(".config/braid/cluster-secret").toString(); // the first member has created it
+        startMember(Files.createDirectory(directory.resolve("empty")), "--tags", "pair,broken", "--secret-file", secret);
     }
 
     private static void startMember(Path directory, String... options) throws IOException {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how a real member with a secret treats peers that lack the secret. {@link ClusterIT} covers peers that share it. */
+/** Tests how a real member that has created its secret treats peers that lack it. {@link ClusterIT} covers peers that share it. */
 @Tag("slow")
 class SecretIT {
 
@@ -44,10 +44,11 @@ class SecretIT {
     private static MemberProcess member;
 
     @BeforeAll static void startMember() throws Exception {
-        file = MemberProcess.createSecret(directory);
-        clusterName = HazelcastEngine.clusterName(ClusterSecret.read(file));
+        file = directory.resolve(".config/braid/cluster-secret");
         List<String> addresses = FreeAddresses.find(1);
         member = MemberProcess.start(directory, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
+        member.awaitPrinted("created a cluster secret in " + file);
+        clusterName = HazelcastEngine.clusterName(ClusterSecret.read(file));
         member.awaitPrinted("using the cluster secret in " + file);
         member.awaitPrinted("ready at");
     }
@@ -90,7 +91,7 @@ class SecretIT {
     @Test void a_member_without_a_secret_warns_and_cannot_join_but_serves_its_own_callers() throws Exception {
         MemberProcess open = MemberProcess.start(directory, FreeAddresses.find(1).getFirst(), List.of(member.address()), "--no-secret");
         try {
-            assertThat(open.awaitPrinted("warning")).contains("every user of this machine can run commands here", "braid secret");
+            assertThat(open.awaitPrinted("warning")).contains("every user of this machine can run commands here", "--no-secret");
             open.awaitPrinted("cannot join the member at " + member.address());
             assertThat(open.awaitPrinted("ready at")).endsWith("a cluster of 1 member");
             member.awaitPrinted("rejected a member at " + open.address());
@@ -136,7 +137,7 @@ class SecretIT {
 
             IExecutorService executor = stranger.hazelcast().getExecutorService("test");
             assertThatThrownBy(() -> executor.submit(new JavaGreeting()).get()).hasMessageContaining("is not allowed");
-            assertThatThrownBy(() -> executor.submit(new DataGreeting()).get()).hasStackTraceContaining("ClassNotFoundException");
+            assertThatThrownBy(() -> executor.submit(new DataGreeting()).get()).hasStackTraceContaining("does not deserialize");
             assertThatThrownBy(() -> executor.submit(new CompactGreeting()).get()).hasMessageContaining("GenericRecord");
 
             var client = ((HazelcastClientProxy) stranger.hazelcast()).client;

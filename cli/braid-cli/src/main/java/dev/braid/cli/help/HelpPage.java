@@ -165,22 +165,22 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
             List.of("braid secret [--secret-file FILE]"),
             List.of(
                     new Paragraph("""
-                            Creates a random cluster secret in a file that only you can read. A member with a secret runs commands only
-                            for callers that have the same one. An existing file is never overwritten."""),
+                            Creates a random cluster secret in a file that only you can read. A member runs commands only for callers
+                            that have its secret. An existing file is never overwritten."""),
                     Definitions.ofOptions(Subcommand.SECRET.options()),
                     new Paragraph("""
                             The default file is ~/.config/braid/cluster-secret. XDG_CONFIG_HOME, if set, replaces ~/.config. If HOME
                             is unset or inaccessible, ~ is the account's home directory."""),
                     new Paragraph("""
-                            Once the default file exists, braid member, braid members and braid run --cluster use it automatically.
-                            It must be owned by you and private (chmod 600). A file that you pass with --secret-file may have any
-                            owner and permissions."""),
+                            braid member, braid members and braid run --cluster use the default file automatically, and braid member
+                            creates it if it is missing. It must be owned by you and private (chmod 600). A file that you pass with
+                            --secret-file may have any owner and permissions."""),
                     new Paragraph("""
                             If the file is unreadable, shorter than 32 bytes or behind a dangling symlink, these commands exit with
                             status 2 rather than running without a secret."""),
                     new Paragraph("""
-                            Copy the file to every machine that runs a member or a caller. Members read it only at startup, so to add
-                            or rotate a secret, stop all members, distribute the file, and restart them."""),
+                            Copy the file to every machine that runs a member or a caller. Members read it only at startup, so to
+                            rotate a secret, stop all members, distribute the file, and restart them."""),
                     new Paragraph("""
                             A caller with the wrong secret exits with status 1 after 5 seconds and reports which file it used. A
                             member with the wrong secret warns that it cannot join, and forms a separate cluster. The rejecting
@@ -195,9 +195,12 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             new cluster."""),
                     Definitions.ofOptions(Subcommand.MEMBER.options()),
                     new Paragraph("""
-                            Run braid secret first. Without a secret, anyone who can reach the port can run commands as you, including
-                            every other user of this machine. A secret does not encrypt traffic, so use --bind only on a trusted network,
-                            or tunnel with ssh -L."""),
+                            A member serves only callers that have its cluster secret, and creates ~/.config/braid/cluster-secret if
+                            that file is missing. Copy it to the other machines before you start members there. The secret does not
+                            encrypt traffic, so use --bind only on a trusted network, or tunnel with ssh -L."""),
+                    new Paragraph("""
+                            With --no-secret, anyone who can reach the port can run commands as you, including every other user of this
+                            machine."""),
                     new Paragraph("""
                             On SIGTERM or Ctrl-C, the member finishes its running jobs and exits. A second signal kills the jobs. If the
                             member runs out of memory, or Hazelcast shuts it down for another reason, it prints an error and exits with

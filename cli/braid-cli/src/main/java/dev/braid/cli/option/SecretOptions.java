@@ -86,7 +86,8 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
         }
     }
 
-    private static SecretSetting readDefault(Bytes file) throws UsageException {
+    /** Reads the default file, which must exist and be private. */
+    public static SecretSetting readDefault(Bytes file) throws UsageException {
         try (FdInput in = FdInput.open(file)) {
             if (!FileStatus.isOwned(in)) {
                 throw notPrivate(file, "belongs to another user; change its owner with chown");

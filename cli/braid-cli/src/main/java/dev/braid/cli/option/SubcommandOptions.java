@@ -32,7 +32,7 @@ public final class SubcommandOptions {
             .withDetails("braid secret --help describes the default file");
     static final OptionSpec NEW_SECRET_FILE =
             option(SecretOptions.FILE, file(SecretOptions.EXAMPLE), "create FILE instead of the default file");
-    static final OptionSpec NO_SECRET = flag(SecretOptions.NONE, "use no cluster secret, even if the default file exists");
+    static final OptionSpec NO_SECRET = flag(SecretOptions.NONE, "use no cluster secret; a member then runs anyone's commands");
     static final OptionSpec HELP = flag("-h --help", "show this help");
 
     private SubcommandOptions() {}

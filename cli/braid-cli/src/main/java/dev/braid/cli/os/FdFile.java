@@ -143,6 +143,13 @@ public final class FdFile extends OutputStream {
         return Path.of("/proc/self/fd/" + fd);
     }
 
+    /** Gives a file a second name, atomically. Returns false on failure, for example if the name is taken. */
+    public static boolean tryLink(Bytes existing, Bytes name) {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).link(NativeStrings.of(arena, existing), NativeStrings.of(arena, name)) == 0;
+        }
+    }
+
     /** Deletes a file if it exists. */
     public static void delete(Bytes name) {
         try (Arena arena = Arena.ofConfined()) {

@@ -17,7 +17,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +77,49 @@ class SecretTest {
         assertThatThrownBy(() -> create("file")).hasMessageContaining("use --secret-file");
         assertThatThrownBy(() -> create("--secret-file=")).hasMessageContaining("the file name is empty");
         assertThat(home).isEmptyDirectory();
+    }
+
+    @Test void a_member_creates_the_default_file_once_and_says_where_it_is() throws Exception {
+        String first = startMember();
+        String secret = Files.readString(file);
+
+        assertThat(first).contains("created a cluster secret in " + file, "other machines need a copy").doesNotContain(secret.strip());
+        assertThat(selected()).isEqualTo("the cluster secret in " + file);
+        assertThat(startMember()).doesNotContain("created");
+        assertThat(file).hasContent(secret);
+    }
+
+    @Test void members_that_start_at_once_share_one_secret() throws Exception {
+        var start = new CyclicBarrier(4);
+        Callable<String> member = () -> {
+            start.await();
+            return startMember();
+        };
+        List<String> printed;
+
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            printed = threads.invokeAll(Collections.nCopies(start.getParties(), member)).stream().map(Future::resultNow).toList();
+        }
+
+        assertThat(printed).filteredOn(text -> text.contains("created a cluster secret")).hasSize(1);
+        assertThat(file.getParent().toFile().list()).containsExactly("cluster-secret");
+    }
+
+    @Test void a_member_creates_no_secret_if_it_has_opted_out_or_was_given_a_file() throws Exception {
+        create("--secret-file", home + "/named");
+
+        startMember("--no-secret");
+        startMember("--secret-file", home + "/named");
+
+        assertThat(home.resolve(".config")).doesNotExist();
+    }
+
+    @Test void a_member_that_cannot_create_a_secret_does_not_start() throws IOException {
+        Files.createFile(home.resolve(".config"));
+
+        assertThatThrownBy(this::startMember)
+                .isInstanceOf(UsageException.class)
+                .hasMessageContainingAll("cannot create a cluster secret in " + file, "--secret-file");
     }
 
     @Test void the_default_file_is_used_once_it_exists() throws Exception {
@@ -168,6 +217,11 @@ class SecretTest {
 
     private Result create(String... options) throws UsageException {
         return command().run(console -> SecretCommand.run(args(options), console));
+    }
+
+    /** Returns what {@code braid member} prints. It fails once it has its secret, because the cluster module is not on the class path. */
+    private String startMember(String... options) throws UsageException {
+        return command().run(console -> MemberCommand.run(args(options), console)).err();
     }
 
     /** Describes the secret that {@code braid run --cluster} selects. */
