@@ -196,6 +196,10 @@
  *
  * <p>The MDC, user, locale and trace propagate to tasks on other replicas, but the request does not.
  *
+ * <p>A member runs no tasks unless it has a secret or {@code braid.cluster.no-secret} is true. With neither, startup fails if a bean
+ * injects the engine or any {@code braid.cluster} property is set. Other applications start as usual, and fail only if they look the engine
+ * up later.
+ *
  * <p>With {@code hazelcast.yaml}, {@code hazelcast.xml} or a {@code Config} bean, the secret in {@code braid.cluster.secret-file} applies
  * from the moment the port opens. With a client configuration, the starter's engine uses it.
  *

@@ -15,13 +15,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param resources Total amount of each resource on this member, shared by all calls, as in braid.cluster.resources.gpu=2.
  * @param secretFile Path of the file that contains the cluster secret, which authenticates tasks and results. The file is read once, at
  *     startup. Startup fails if the property is empty or the file is unusable.
+ * @param noSecret Whether this member runs tasks for callers without a secret. Anyone who can connect to its port can then run code in the
+ *     application.
  */
 @ConfigurationProperties("braid.cluster")
 record ClusterProperties(
         @DefaultValue("64") int slots,
         @DefaultValue List<String> tags,
         @DefaultValue Map<String, Long> resources,
-        @Nullable String secretFile) {
+        @Nullable String secretFile,
+        @DefaultValue("false") boolean noSecret) {
 
     ClusterProperties {
         if (slots < 1) {

@@ -17,23 +17,31 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 
 /**
- * Adds the cluster secret to {@link Config} beans, and fails startup if a member bean was started without it. Does nothing if no secret is
- * configured.
+ * Adds the cluster secret or the opt-out to {@link Config} beans, and fails startup if a member bean was started without the secret. Does
+ * nothing if neither is configured.
  */
 final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrdered {
 
     static final String PROPERTY = "braid.cluster.secret-file";
 
+    private static final String NO_SECRET = "braid.cluster.no-secret";
+
     private final @Nullable ClusterSecret secret;
+    private final boolean isOptedOut;
 
     ClusterSecretPostProcessor(Environment environment) {
-        String file = Binder.get(environment).bind(PROPERTY, String.class).orElse(null); // ClusterProperties is not bound this early
+        Binder binder = Binder.get(environment); // ClusterProperties is not bound this early
+        String file = binder.bind(PROPERTY, String.class).orElse(null);
+        this.isOptedOut = binder.bind(NO_SECRET, Boolean.class).orElseGet(() -> false);
+        if (file != null && isOptedOut) {
+            throw new IllegalArgumentException(PROPERTY + " and " + NO_SECRET + "=true contradict each other; remove one of them");
+        }
         this.secret = file == null ? null : read(file);
     }
 
     private static ClusterSecret read(String file) {
         if (file.isBlank()) {
-            throw new IllegalArgumentException(PROPERTY + " is empty; set it to the path of the secret, or remove it to run without one");
+            throw new IllegalArgumentException(PROPERTY + " is empty; set it to the path of the secret");
         }
         try {
             return ClusterSecret.read(Path.of(file));
@@ -49,6 +57,8 @@ final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrd
     void configure(Config config) {
         if (secret != null) {
             MemberConfigs.requireSecret(config, secret);
+        } else if (isOptedOut) {
+            MemberConfigs.withoutSecret(config);
         }
     }
 
@@ -71,15 +81,22 @@ final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrd
         return bean;
     }
 
-    /** Checks that a member was started with the configured secret. If it was not, shuts the member down and throws. */
+    /** Checks that a running member has the configured secret, or applies the opt-out. On failure, shuts the member down and throws. */
     void verify(HazelcastInstance hazelcast, String name) {
-        if (secret == null || !(hazelcast.getLocalEndpoint() instanceof Member)) {
+        if ((secret == null && !isOptedOut) || !(hazelcast.getLocalEndpoint() instanceof Member)) {
             return;
         }
         try {
-            HazelcastEngine.of(hazelcast, secret);
+            if (secret == null) {
+                MemberConfigs.withoutSecret(hazelcast.getConfig());
+            } else {
+                HazelcastEngine.of(hazelcast, secret);
+            }
         } catch (IllegalStateException e) {
             hazelcast.shutdown(); // Spring does not destroy a bean whose creation failed, so its port would stay open
+            if (secret == null) {
+                throw e;
+            }
             throw new IllegalStateException(PROPERTY + " is set, but the Hazelcast member '" + name + "' started without " + secret
                     + " and has been shut down; start it from a Config bean, or inject the ClusterSecret bean and call"
                     + " MemberConfigs.requireSecret(config, secret) first", e);

@@ -1,6 +1,5 @@
 package dev.braid.spring.shutdown;
 
-import com.hazelcast.cluster.Member;
 import dev.braid.hazelcast.HazelcastEngine;
 import dev.braid.spring.FanOutCustomizer;
 import java.time.Duration;
@@ -74,8 +73,8 @@ public class BraidShutdownAutoConfiguration {
 
         @Bean
         @ConditionalOnBean(HazelcastEngine.class)
-        MemberDrain braidMemberDrain(HazelcastEngine cluster) {
-            return cluster.hazelcast().getLocalEndpoint() instanceof Member ? new HazelcastMemberDrain(cluster) : MemberDrain.NONE;
+        MemberDrain braidMemberDrain(ConfigurableListableBeanFactory beans) {
+            return new HazelcastMemberDrain(beans);
         }
 
         @Bean

@@ -1,6 +1,7 @@
 package dev.braid.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
@@ -33,6 +34,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 /** Tests an application whose replicas form a Hazelcast cluster. */
 @Tag("slow")
 class ClusterInSpringTest {
+
+    private static final String NO_SECRET = "braid.cluster.no-secret=true";
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -68,7 +71,7 @@ class ClusterInSpringTest {
         LocaleContextHolder.setLocale(Locale.KOREA);
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ada", "secret"));
 
-        String[] profile = {"braid.cluster.slots=3", "braid.cluster.tags=eu,ssd", "braid.cluster.resources.gpu=2"};
+        String[] profile = {"braid.cluster.slots=3", "braid.cluster.tags=eu,ssd", "braid.cluster.resources.gpu=2", NO_SECRET};
 
         application.withUserConfiguration(Shop.class).withPropertyValues(profile).run(context -> {
             FanOut policy = context.getBean(FanOut.class);
@@ -90,7 +93,7 @@ class ClusterInSpringTest {
 
     @Test
     void shutdown_waits_for_a_task_from_a_remote_caller_before_destroying_beans() {
-        application.withUserConfiguration(Shop.class, Pool.class).run(context -> {
+        application.withUserConfiguration(Shop.class, Pool.class).withPropertyValues(NO_SECRET).run(context -> {
             String address = context.getBean(HazelcastInstance.class).getCluster().getLocalMember().getAddress().toString();
             try (var caller = HazelcastEngine.connect(address.substring(address.indexOf('[') + 1).replace("]", ""))) {
                 CompletableFuture<String> result = CompletableFuture.supplyAsync(() -> callTask(caller), Thread::startVirtualThread);
@@ -134,6 +137,23 @@ class ClusterInSpringTest {
         public void destroy() {
             closed = true;
         }
+    }
+
+    @Test
+    void an_application_that_does_not_use_the_cluster_needs_no_secret_and_runs_no_tasks() {
+        application.withUserConfiguration(Shop.class).run(context -> {
+            HazelcastInstance member = context.getBean(HazelcastInstance.class);
+            try (var caller = HazelcastEngine.connect("127.0.0.1:" + member.getCluster().getLocalMember().getAddress().getPort())) {
+                assertThatThrownBy(() -> FanOut.limit(1).on(caller).map(List.of("a"), String::length))
+                        .hasMessageContaining("braid.cluster.secret-file");
+            }
+
+            context.stop();
+            context.start();
+
+            assertThat(member.getLifecycleService().isRunning()).isTrue();
+            assertThatThrownBy(() -> context.getBean(Engine.class)).hasMessageContaining("braid.cluster.secret-file");
+        });
     }
 
     @Test

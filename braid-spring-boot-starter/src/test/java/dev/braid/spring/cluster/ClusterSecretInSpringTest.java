@@ -30,7 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Tests {@code braid.cluster.secret-file} with each way of starting Hazelcast. */
+/** Tests {@code braid.cluster.secret-file} and {@code braid.cluster.no-secret} with each way of starting Hazelcast. */
 @Tag("slow")
 class ClusterSecretInSpringTest {
 
@@ -39,13 +39,15 @@ class ClusterSecretInSpringTest {
     private Path file;
     private ApplicationContextRunner application;
 
+    private final ApplicationContextRunner unconfigured = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    HazelcastAutoConfiguration.class, BraidClusterAutoConfiguration.class, BraidClusterSecretAutoConfiguration.class))
+            .withPropertyValues("spring.hazelcast.config=classpath:lone-member.yaml");
+
     @BeforeEach
     void createSecret() throws IOException {
         file = Files.writeString(directory.resolve("secret"), ClusterSecret.generateText());
-        application = new ApplicationContextRunner()
-                .withConfiguration(AutoConfigurations.of(
-                        HazelcastAutoConfiguration.class, BraidClusterAutoConfiguration.class, BraidClusterSecretAutoConfiguration.class))
-                .withPropertyValues("braid.cluster.secret-file=" + file, "spring.hazelcast.config=classpath:lone-member.yaml");
+        application = unconfigured.withPropertyValues("braid.cluster.secret-file=" + file);
     }
 
     private static Config loneMember() {
@@ -123,6 +125,52 @@ class ClusterSecretInSpringTest {
         application.withPropertyValues("braid.cluster.secret-file=" + value)
                 .run(context -> assertThat(context).getFailure().hasMessageContainingAll("braid.cluster.secret-file", value));
     }
+
+    @ParameterizedTest
+    @ValueSource(classes = {EngineUser.class, EngineBean.class})
+    void without_a_secret_startup_fails_if_the_application_uses_an_engine(Class<?> beans) {
+        assertNamesProperties(unconfigured.withUserConfiguration(beans));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"braid.cluster.slots=8", "braid.cluster.no-secret=false"})
+    void without_a_secret_startup_fails_if_the_member_is_configured_for_tasks(String property) {
+        assertNamesProperties(unconfigured.withPropertyValues(property));
+    }
+
+    @Test
+    void a_secret_and_the_opt_out_contradict_each_other() {
+        assertNamesProperties(application.withPropertyValues("braid.cluster.no-secret=true"));
+    }
+
+    private static void assertNamesProperties(ApplicationContextRunner runner) {
+        runner.run(context ->
+                assertThat(context).getFailure().hasMessageContainingAll("braid.cluster.secret-file", "braid.cluster.no-secret=true"));
+    }
+
+    @Test
+    void the_opt_out_also_applies_to_a_member_that_the_application_starts() {
+        unconfigured.withPropertyValues("braid.cluster.no-secret=true")
+                .withBean(HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(loneMember()),
+                        bean -> bean.setDestroyMethodName("shutdown"))
+                .run(context -> {
+                    try (var caller = HazelcastEngine.connect(addressOf(context.getBean(HazelcastInstance.class)))) {
+                        assertThat(call(caller)).containsExactly(3);
+                    }
+                });
+    }
+
+    @Test
+    void a_member_that_is_hardened_in_code_gets_its_engine_at_startup() throws IOException {
+        Config config = MemberConfigs.harden(loneMember(), ClusterSecret.read(file));
+
+        unconfigured.withBean(Config.class, () -> config).run(context -> {
+            assertThat(context.getBeanFactory().containsSingleton("braidCluster")).as("the engine, which shutdown drains").isTrue();
+            assertThat(call(context.getBean(Engine.class))).containsExactly(3);
+        });
+    }
+
+    record EngineUser(Engine cluster) {}
 
     static class ConfigBean {
 

@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstance;
 import dev.braid.FanOut;
 import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.hazelcast.HazelcastEngine;
+import dev.braid.hazelcast.MemberConfigs;
 import java.io.BufferedReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ class MemberShutdownTest {
 
         @Bean
         HazelcastEngine cluster(HazelcastInstance hazelcast) {
+            MemberConfigs.withoutSecret(hazelcast.getConfig());
             return HazelcastEngine.of(hazelcast);
         }
     }
