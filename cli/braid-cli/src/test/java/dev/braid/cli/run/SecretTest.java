@@ -102,7 +102,7 @@ class SecretTest {
         }
 
         assertThat(printed).filteredOn(text -> text.contains("created a cluster secret")).hasSize(1);
-        assertThat(file.getParent().toFile().list()).containsExactly("cluster-secret");
+        assertThat(home.resolve(".config/braid").toFile().list()).containsExactly("cluster-secret");
     }
 
     @Test void a_member_creates_no_secret_if_it_has_opted_out_or_was_given_a_file() throws Exception {
