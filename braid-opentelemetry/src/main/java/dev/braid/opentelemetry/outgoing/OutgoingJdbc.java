@@ -81,7 +81,7 @@ public final class OutgoingJdbc {
      *
      * <p>A wrapped data source already cancels statements in tasks. This method also cancels them outside tasks, and adds the query
      * timeout. That timeout is less precise than cancellation, but if the driver delegates it to the server, it applies even after a client
-     * crash.
+     * crash. No timeout is set on MySQL and MariaDB, where it could stop another session's query, or half of a write.
      *
      * <p>This method waits for the function and for any cancel request in flight, so no late request can reach the statement. It restores
      * the original query timeout before returning.

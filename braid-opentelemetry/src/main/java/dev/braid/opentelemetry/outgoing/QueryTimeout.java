@@ -20,7 +20,7 @@ interface QueryTimeout extends AutoCloseable {
         int seconds = seconds(left.get());
         try {
             int previous = statement.getQueryTimeout();
-            if (previous != 0 && previous <= seconds) {
+            if ((previous != 0 && previous <= seconds) || isMySql(statement)) {
                 return () -> {};
             }
             statement.setQueryTimeout(seconds);
@@ -32,6 +32,12 @@ interface QueryTimeout extends AutoCloseable {
         } catch (SQLFeatureNotSupportedException e) {
             return () -> {}; // the driver has no query timeouts, but cancellation still stops the statement
         }
+    }
+
+    /** There, a timeout can stop a write halfway, and the driver may enforce it with a {@code KILL} that reaches another session. */
+    private static boolean isMySql(Statement statement) throws SQLException {
+        String product = statement.getConnection().getMetaData().getDatabaseProductName();
+        return product.equals("MySQL") || product.equals("MariaDB");
     }
 
     /**

@@ -21,6 +21,7 @@ import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -234,13 +235,14 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     }
 
     /** Creates a statement that supports only {@code cancel}, and has no query timeout. */
-    private static Statement statement(SqlRunnable onCancel) {
+    private Statement statement(SqlRunnable onCancel) {
         return (Statement) Proxy.newProxyInstance(
                 OutgoingJdbcTest.class.getClassLoader(), new Class<?>[] {Statement.class}, (_, method, _) -> switch (method.getName()) {
                     case "cancel" -> {
                         onCancel.run();
                         yield null;
                     }
+                    case "getConnection" -> connection;
                     case "getQueryTimeout", "setQueryTimeout" -> throw new SQLFeatureNotSupportedException("no timeout");
                     default -> throw new AssertionError(method);
                 });
@@ -312,6 +314,26 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
         String result = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, _ -> "done"));
 
         assertThat(result).isEqualTo("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MySQL", "MariaDB", "H2"})
+    void no_query_timeout_is_set_where_the_driver_could_kill_another_session(String product) throws Exception {
+        try (Statement real = connection.createStatement()) {
+            DatabaseMetaData metadata = answering(DatabaseMetaData.class, connection.getMetaData(), "getDatabaseProductName", product);
+            Connection disguised = answering(Connection.class, connection, "getMetaData", metadata);
+            Statement statement = answering(Statement.class, real, "getConnection", disguised);
+
+            int timeout = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, Statement::getQueryTimeout));
+
+            assertThat(timeout > 0).isEqualTo(product.equals("H2"));
+        }
+    }
+
+    /** Returns a view of {@code real} in which the method {@code name} returns {@code answer}. */
+    private static <T> T answering(Class<T> type, T real, String name, Object answer) {
+        return type.cast(Proxy.newProxyInstance(OutgoingJdbcTest.class.getClassLoader(), new Class<?>[] {type},
+                (_, method, arguments) -> method.getName().equals(name) ? answer : method.invoke(real, arguments)));
     }
 
     @Test

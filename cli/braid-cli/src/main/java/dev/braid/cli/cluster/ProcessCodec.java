@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes and decodes requests and replies. Java serialization of these records would take longer than starting a process. The format has no
- * version of its own, so any change requires a new version of the library's protocol.
+ * Encodes and decodes requests and replies. Java serialization of these records would take longer than starting a process. The format has
+ * no version of its own, so any change requires a new version of the library's protocol.
  */
 final class ProcessCodec {
 
