@@ -27,7 +27,7 @@ enum CommitGuard implements TransactionExecutionListener {
             }
         }
 
-        /** Spring rolls back if this method throws. */
+        // Spring rolls back if this method throws.
         @Override
         public void beforeCommit(TransactionExecution transaction) {
             GuardedTransaction.of(transaction).ifPresent(GuardedTransaction::beforeCommit);
