@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the statements of a MySQL or MariaDB connection, and never those of another session.
+ * Stops the statements of a MySQL or MariaDB connection, and never another session's statements.
  *
  * <p>A cancel request is a {@code KILL} statement with a connection ID, sent on a second connection. Behind a load balancer or a rotating
  * DNS name, that connection may reach a server where the ID belongs to someone else. So Braid does not let the driver send the request.
